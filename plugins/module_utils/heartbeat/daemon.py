@@ -99,6 +99,7 @@ class Daemon:
             ping_payload=lambda name: self._station.ping_payload(name, wall_s()),
             foretell=self._station.foretell,
         )
+        self._host.hooks.use(start.loaded.scripts)
         worker.on_death = lambda: log.emit(Level.ERROR, "worker-died")
         self._control = ControlServer(loop, self._serve)
         self._observation.publish(self._control.publish)
@@ -364,6 +365,7 @@ class Daemon:
 
     def _apply(self, new: Configuration, loaded: Loaded) -> list[str]:
         self._observation.configure(loaded.hooks)
+        self._host.hooks.use(loaded.scripts)
         if new == self._configuration:
             self._log.emit(Level.INFO, "reload-same")
             return []

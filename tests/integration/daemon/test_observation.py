@@ -11,6 +11,7 @@ import subprocess
 from pathlib import Path
 from typing import Any
 
+import pytest
 from netns import MODULE_UTILS, VIP, Cluster, Node, wait_for
 
 GROUP = f"IPaddr::{VIP}/24/eth0"
@@ -124,3 +125,24 @@ def test_events_are_remembered_followed_and_explained(cluster: Cluster) -> None:
     assert explained.stdout.startswith(f"{GROUP}: taken over from n1, which hands it over [handed]\n")
     assert cluster.n2.hbctl("explain", "no-such-group").returncode == 1
     assert cluster.n1.hbctl("explain").returncode == 3
+
+
+@pytest.mark.fault(
+    "`rc.d/status` still calls `mach_down` of the C heartbeat",
+    "The script is not run, and `hbctl status` says why; without that call it runs",
+)
+def test_a_script_that_would_take_groups_is_not_run(cluster: Cluster) -> None:
+    script, calls = cluster.n1.config / "rc.d" / "status", cluster.directory / "calls"
+    own = f"#!/bin/sh\necho $HA_src $HA_st >> {calls}\n"
+    script.parent.mkdir()
+    script.write_text(own + "$HA_NOARCHBIN/mach_down $HA_src\n")
+    script.chmod(0o755)
+    cluster.configure()
+    cluster.start()
+    wait_for(lambda: cluster.n1.sees("n2", "active"), "n2 is active", logs=cluster.logs)
+    assert any("it calls mach_down" in warning for warning in cluster.n1.status()["warnings"])
+    script.write_text(own)
+    assert cluster.n1.hbctl("reload").returncode == 0
+    cluster.n2.kill()
+    wait_for(lambda: calls.exists() and "dead" in calls.read_text(), "the script is called", logs=cluster.logs)
+    assert calls.read_text().startswith("n2 dead\n")

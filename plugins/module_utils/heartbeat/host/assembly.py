@@ -132,7 +132,7 @@ class Host:
         env = self._environment = script_environment(settings.parameters, settings.env, node_name, config_directory)
         tools = Toolbox.of_this_machine(config_directory, env)
         self.groups.configure(configuration.groups, tools, self.orders.waiting())
-        self.hooks.configure(config_directory, env)
+        self.hooks.configure(env)
         self._systemd = tools.systemd
         self.fencer.configure(settings.fences_of(node_name), systemd=tools.systemd)
         return problems
@@ -183,6 +183,7 @@ class Host:
     def warnings(self) -> tuple[str, ...]:
         """Standing warnings about the configuration on this machine."""
         return (
+            *self.hooks.problems,
             *(
                 f"the interface {name} is called {now} now. Name it {name} again, or correct the files on this node: "
                 "heartbeat cannot start again with them"

@@ -7,16 +7,18 @@ Calls go out one at a time and in order: a slow script delays later calls, never
 
 from __future__ import annotations
 
-import os
 from collections import deque
 from typing import TYPE_CHECKING, Callable
 
 from ..protocol.effects import Level
+from .notifydir import Found
 from .worker import Outcome, Runner, Task
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+#: The scripts of ``rc.d`` that are called.
+NAMES = ("status",)
 TIMEOUT_S = 30.0
 _MAX_WAITING = 256
 
@@ -27,15 +29,22 @@ class Hooks:
     def __init__(self, runner: Runner, log: Callable[[Level, str, Mapping[str, str]], None]) -> None:
         self._runner, self._log = runner, log
         self._path = ""
+        #: Why scripts are not run, as sentences.
+        self.problems: tuple[str, ...] = ()
         self._environment: dict[str, str] = {}
         self._waiting: deque[Task] = deque()
         self._busy = False
 
-    def configure(self, config_directory: str, environment: Mapping[str, str]) -> None:
-        """Look for the script once; it is called with this environment."""
-        path = os.path.join(config_directory, "rc.d", "status")
-        self._path = path if os.access(path, os.X_OK) else ""
+    def configure(self, environment: Mapping[str, str]) -> None:
+        """Scripts are called with this environment."""
         self._environment = dict(environment)
+
+    def use(self, found: Found) -> None:
+        """Call these scripts from now on, and no others."""
+        self._path, self.problems = next(iter(found.hooks), ""), found.problems
+        self._waiting = deque(task for task in self._waiting if task.argv[0] in found.hooks)
+        for problem in found.problems:
+            self._log(Level.WARNING, "hook-skipped", {"detail": problem})
 
     def peer_status(self, peer: str, status: str) -> None:
         """Tell the script that a peer (or ping node) is init, up, active, dead or ping."""

@@ -15,7 +15,9 @@ from ..settings.live import check_live
 from ..settings.load import LoadResult, load_directory
 from ..settings.model import Settings, Ucast
 from ..settings.this_machine import ThisMachine
+from .hooks import NAMES
 from .notifydir import Found, find_hooks
+from .rcdir import find_scripts
 
 
 @dataclass(frozen=True)
@@ -25,6 +27,7 @@ class Loaded:
     result: LoadResult
     names: dict[str, str]
     hooks: Found = field(default_factory=Found)
+    scripts: Found = field(default_factory=Found)  # of rc.d
 
 
 def load(config_directory: str, node_name: str) -> Loaded:
@@ -35,7 +38,8 @@ def load(config_directory: str, node_name: str) -> Loaded:
     result = load_directory(config_directory, node_name)
     result = check_live(result, ThisMachine(config_directory, runs_daemon=True), config_directory, Severity.WARNING)
     settings = result.configuration.settings if result.configuration is not None else None
-    return Loaded(result, _look_up(settings) if settings is not None else {}, find_hooks(config_directory))
+    names = _look_up(settings) if settings is not None else {}
+    return Loaded(result, names, find_hooks(config_directory), find_scripts(config_directory, NAMES))
 
 
 def _look_up(settings: Settings) -> dict[str, str]:

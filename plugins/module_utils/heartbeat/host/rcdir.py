@@ -1,0 +1,83 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which scripts of ``rc.d`` may run. Read together with the configuration, never in the loop.
+
+The package of Linux-HA heartbeat keeps parts of its resource manager there. They start and stop groups without this
+daemon, so two nodes would hold one VIP. They never run, and neither does a script that calls them.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+
+from .notifydir import Found
+
+DIRECTORY = "rc.d"
+#: The unchanged scripts of Linux-HA heartbeat 3.0.6, by :func:`checksum`. The daemon does all of their work.
+_PACKAGED = frozenset(
+    {"2a47200932b99b47", "b9d54ab891aa58a7", "29da3c4a23ce3f38", "4b6e3c90fcc96663", "e33616f41821c75b"}
+)
+_MOVES_GROUPS = re.compile(
+    r"\b(?:mach_down|req_resource|ResourceManager(?![\"']?\s+(?:(?:list|our|other|all)keys|status|statgroup)\b))\b"
+)
+#: An absolute path, or the last part of any other: ``$HA_RCDIR/status.orig``, ``$0.distrib``.
+_FILE = re.compile(r"(?:\$0|\$\{0\}|/)[\w./+-]+")
+_COMMENT = re.compile(r"^\s*#.*|\s#[^\"'\n]*$", re.MULTILINE)
+_MAX_BYTES = 1 << 18
+_MAX_FILES = 200
+
+
+def find_scripts(config_directory: str, names: tuple[str, ...]) -> Found:
+    """The paths of the scripts with these names that may run, and a sentence for each changed one that must not."""
+    scripts, problems = [], []
+    for name in names:
+        path = os.path.join(config_directory, DIRECTORY, name)
+        if not os.path.isfile(path) or not os.access(path, os.X_OK) or checksum(_code(path)) in _PACKAGED:
+            continue
+        call = _forbidden_call(path)
+        if call:
+            problems.append(
+                f"{path} is not run: it calls {call} of the C heartbeat, which could put a VIP on two nodes. "
+                "Remove that call and run 'hbctl reload'. This daemon moves the groups itself"
+            )
+        else:
+            scripts.append(path)
+    return Found(tuple(scripts), tuple(problems))
+
+
+def checksum(code: str) -> str:
+    """Of a script's words: white space does not count."""
+    return hashlib.sha256(" ".join(code.split()).encode()).hexdigest()[:16]
+
+
+def _forbidden_call(script: str) -> str:
+    """What moves groups in this script, or in a script that it names; empty if nothing does."""
+    paths = [script]
+    for path in paths:
+        code = _code(path)
+        found = _MOVES_GROUPS.search(code)
+        if found:
+            return found.group() if path == script else f"{found.group()} (in {path})"
+        for word in _FILE.findall(code):
+            named = path + word.partition("0")[2].lstrip("}") if word.startswith("$") else word
+            for other in (named, os.path.join(os.path.dirname(path), os.path.basename(named))):
+                if other not in paths and len(paths) < _MAX_FILES and _is_helper(other):
+                    paths.append(other)
+    return ""
+
+
+def _is_helper(path: str) -> bool:
+    """Not a log file, and not ResourceManager itself: a script may ask that one for the list of groups."""
+    return os.path.isfile(path) and os.access(path, os.X_OK) and os.path.basename(path) != "ResourceManager"
+
+
+def _code(path: str) -> str:
+    """A script without its comments; empty for a compiled program, and for a file that cannot be read."""
+    try:
+        with open(path, "rb") as stream:
+            content = stream.read(_MAX_BYTES)
+    except OSError:
+        return ""
+    return "" if b"\0" in content else _COMMENT.sub("", content.decode(errors="replace"))
