@@ -106,7 +106,7 @@
         budgets: {"*": 150}
         settled_command: >-
           hbctl status --json | python3 -c 'import json, sys; s = json.load(sys.stdin);
-          sys.exit(any(p["state"] != "active" for p in s["peers"]) or s["groups"][0]["holder"] != "node1")'
+          sys.exit(s["groups"][0]["holder"] != "node1")'
 
 # A run after failovers changes nothing and moves nothing; the verify that follows looks at what it changed.
 - name: Note who holds what

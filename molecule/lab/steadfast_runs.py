@@ -18,7 +18,7 @@ Change = tuple[str, str]
 #: title -> the drill, as the report tells it
 Drills = dict[str, dict[str, Any]]
 #: Roles that end check mode after their plan, in which each host says once whether it would change.
-PLANNED = ("steadfast.ha.heartbeat", "steadfast.ha.keepalived")
+PLANNED = ("steadfast.ha.cluster", "steadfast.ha.heartbeat", "steadfast.ha.keepalived")
 
 
 @dataclass(frozen=True)
@@ -97,7 +97,7 @@ def drills_of(report: Path, playbook: str) -> Drills:
 def _counted(plays: tuple[Play, ...]) -> Counter[Change]:
     """How often each task changed a host. A role that plans counts as one task, which says that the host changes."""
     planned = {
-        (host, role) for play in plays for host, task in play.changed if (role := task.partition(" : ")[0]) in PLANNED
+        (host, "the plan") for play in plays for host, task in play.changed if task.partition(" : ")[0] in PLANNED
     }
     others = (one for play in plays for one in play.changed if one[1].partition(" : ")[0] not in PLANNED)
     return Counter([*planned, *others])

@@ -23,6 +23,7 @@
   ansible.builtin.include_tasks: drill_wait.yml
   vars:
     __drill_wait_command: "{{ drill_healthy_command | default(drill_settled_command | default('true')) }}"
+    __drill_has_command: "{{ lookup('ansible.builtin.varnames', '^drill_(healthy|settled)_command$') | length > 0 }}"
     __drill_wait_hosts: "{{ __drill_nodes }}"
     __drill_wait_for: healthy again
   when: __drill_through | bool

@@ -10,6 +10,7 @@
   ansible.builtin.include_tasks: drill_holder.yml
   when:
     - lookup('ansible.builtin.varnames', '^drill_(holder_command|vip)$') | length > 0
+      or (ha_system is defined and __drill_step.target in ['holder', 'other'])
     # While it is cut in two, a pair may have two holders, which healing is to end.
     - __drill_step.fault != 'heal'
 
@@ -35,7 +36,7 @@
     that: __drill_target in __drill_nodes
     fail_msg: >-
       Nobody knows which node {{ __drill_step.target }} is. With target 'holder' or 'other', one node must hold the service
-      (drill_vip or drill_holder_command tells who does); with 'last', a drill must have gone before.
+      (ha_system, drill_vip or drill_holder_command tells who does); with 'last', a drill must have gone before.
     quiet: true
 
 - name: Refuse when the cluster is not healthy before the drill
@@ -46,7 +47,8 @@
     __drill_wait_hosts: >-
       {{ __drill_nodes | reject('in', [__drill_target] if __drill_step.fault in __drill_returns else []) | list }}
     __drill_wait_for: healthy before the drill
-  when: lookup('ansible.builtin.varnames', '^drill_healthy_command$') | length > 0
+    __drill_has_command: "{{ lookup('ansible.builtin.varnames', '^drill_healthy_command$') | length > 0 }}"
+  when: ha_system is defined or __drill_has_command | bool
 
 - name: Compare clocks
   ansible.builtin.include_tasks: drill_clocks.yml
@@ -89,9 +91,8 @@
         __drill_wait_hosts: >-
           {{ __drill_nodes | reject('in', [] if __drill_step.fault in __drill_returns else [__drill_target]) | list }}
         __drill_wait_for: settled after the fault
-      when: >-
-        'settled_command' in __drill_step
-        or lookup('ansible.builtin.varnames', '^drill_settled_command$') | length > 0
+        __drill_has_command: "{{ 'settled_command' in __drill_step or lookup('ansible.builtin.varnames', '^drill_settled_command$') | length > 0 }}"
+      when: ha_system is defined or __drill_has_command | bool
 
     - name: Wait until the client has been answered without a gap for a while
       steadfast.ha.failover_probe:

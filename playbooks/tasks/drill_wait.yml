@@ -2,7 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Waits for a condition instead of for a time: __drill_wait_command exits 0 on each of __drill_wait_hosts.
+# Waits for a condition instead of for a time: on each of __drill_wait_hosts, __drill_wait_command exits 0 (if
+# __drill_has_command), and the health rules of ha_system hold (if it is set).
 
 # `until` does not try again on a node that cannot be reached, and one that has just got its power back cannot be.
 - name: Wait until the nodes can be reached
@@ -32,3 +33,8 @@
   delay: 1
   changed_when: false
   check_mode: false
+  when: __drill_has_command | bool
+
+- name: Apply the health rules of the system
+  ansible.builtin.include_tasks: drill_health.yml
+  when: ha_system is defined

@@ -24,10 +24,10 @@
 
 - name: Refuse without a health check
   ansible.builtin.assert:
-    that: gameday_verify_role is defined or lookup('ansible.builtin.varnames', '^drill_healthy_command$') | length > 0
+    that: ha_system is defined or gameday_verify_role is defined or lookup('ansible.builtin.varnames', '^drill_healthy_command$') | length > 0
     fail_msg: >-
       gameday_verify_role must name the role whose verify tasks tell whether the cluster is healthy, for example
-      steadfast.ha.heartbeat; or drill_healthy_command must.
+      steadfast.ha.heartbeat; or set ha_system or drill_healthy_command.
     quiet: true
 
 - name: Look for a day that was not finished

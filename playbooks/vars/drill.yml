@@ -16,6 +16,7 @@ __drill_off_nodes: >-
   {{ __drill_broken | default([]) | selectattr('returned_by', 'match', 'power_on ') | map(attribute='target') | list }}
 __drill_client: >-
   {{ (groups[drill_client] | first) if (drill_client | default('')) in groups else (drill_client | default('')) }}
+__drill_holder_by_state: "{{ ha_system is defined and lookup('ansible.builtin.varnames', '^drill_holder_command$') | length == 0 }}"
 __drill_become: "{{ drill_become | default(false) | bool }}"
 __drill_dir: "{{ drill_report_dir | default(lookup('ansible.builtin.env', 'PWD') ~ '/build/drill') }}"
 __drill_lead_ms: "{{ drill_lead_ms | default(2000) | float }}"

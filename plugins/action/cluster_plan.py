@@ -18,8 +18,8 @@ from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import
 from ansible_collections.steadfast.ha.plugins.plugin_utils.cluster import cluster, door, inventory, listed, plain
 
 #: step -> what the hosts have to have registered for it
-STEPS = {"draft": ("request", "state"), "plan": ("request", "state", "trial"), "verify": ("request", "state")}
-UNCHANGED, UNASKED = "No configuration was changed on any node.", "Not all nodes could be asked."
+STEPS = {"draft": ("request", "state"), "plan": ("request", "state", "trial")}
+UNCHANGED = "No configuration was changed on any node."
 
 
 class ActionModule(ActionBase):
@@ -31,19 +31,18 @@ class ActionModule(ActionBase):
             argument_spec={
                 "system": {"type": "str", "required": True},
                 "step": {"type": "str", "choices": list(STEPS), "default": "plan"},
-                "tries": {"type": "int", "default": 1},
             }
         )
         variables = task_vars or {}
         drafted = variables.get(f"__{given['system']}_draft") or {}
         if given["step"] == "plan" and drafted.get("tasks"):
             return {**result, "tasks": drafted["tasks"], "msg": drafted["msg"]}
+        registers = {kind: f"__{given['system']}_{kind}" for kind in STEPS[given["step"]]}
         try:
-            known = cluster(given["system"], variables, str(self._task.get_play().strategy), STEPS[given["step"]])
+            known = cluster(given["system"], variables, str(self._task.get_play().strategy), registers)
             return {**result, **getattr(self, f"_{given['step']}")(given, variables, known)}
         except Refused as error:
-            headline = UNASKED if given["step"] == "verify" else UNCHANGED
-            return {**result, "tasks": ["refused"], "msg": listed(headline, error.args)}
+            return {**result, "tasks": ["refused"], "msg": listed(UNCHANGED, error.args)}
 
     def _draft(self, given: dict[str, Any], variables: dict[str, Any], known: Cluster) -> dict[str, Any]:
         """Each node's files, which may have secrets."""
@@ -60,27 +59,16 @@ class ActionModule(ActionBase):
             # in check mode the nodes have shown them already, as what would change
             for trial in known.trials.values():
                 Display().display("".join(entry["prepared"] for entry in trial["diff"]).rstrip())
+        health = door(given["system"], "health")
+        complaints = health.complaints(known.states, list(known.requests))
+        if complaints and any(state["running"] for state in known.states.values()):
+            Display().display(listed(f"Before this run, the {given['system']} cluster is not healthy.", complaints))
         if plan.steps:
             Display().display(table(plan.steps))
         elif not plan.tasks:
-            Display().display(f"Nothing to do. {door(given['system'], 'health').summary(known.states)}")
+            Display().display(f"Nothing to do. {health.summary(known.states)}")
         return {
             "steps": [dataclasses.asdict(step) for step in plan.steps],
             "tasks": [] if self._task.check_mode else plan.tasks,
             **plan.details,
         }
-
-    def _verify(self, given: dict[str, Any], variables: dict[str, Any], known: Cluster) -> dict[str, Any]:
-        """Who holds what; or the task file that follows: look again, or fail."""
-        system, health = given["system"], door(given["system"], "health")
-        complaints = health.complaints(known.states, list(known.requests))
-        if not complaints:
-            said = health.summary(known.states)
-            Display().display(said)
-            return {"tasks": [], "msg": said}
-        last = variables.get(f"__{system}_verdict") or {}
-        tries = 1 + (int(last["tries"]) if last.get("tasks") == ["health"] else 0)
-        # a node that is unwell by itself has had its time; an address may just be moving
-        is_moving = tries < given["tries"] and not any(state["problems"] for state in known.states.values())
-        said = listed(f"The {system} cluster is not well.", complaints)
-        return {"tasks": ["health" if is_moving else "refused"], "msg": said, "tries": tries}

@@ -5,15 +5,20 @@
 from __future__ import annotations
 
 import base64
-import difflib
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible.vars.clean import namespace_facts
-from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import NEEDS_ROOT, Refused
+from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import NEEDS_ROOT, Refused, flag, nearest
 from ansible_collections.steadfast.ha.plugins.plugin_utils.cluster import door, plain
+
+
+def _misspelt(names: list[str], defaults: dict[str, Any]) -> list[str]:
+    """Names that are nearly a variable of the role. Others may be the operator's own."""
+    meant = {name: nearest(name, defaults, cutoff=0.9) for name in names if name not in defaults}
+    return [f"{name} has no effect: did you mean {close}?" for name, close in meant.items() if close]
 
 
 class ActionModule(ActionBase):
@@ -52,16 +57,10 @@ class ActionModule(ActionBase):
             "_ansible_no_log": bool(request.get("no_log", True)),
         }
 
-    def _misspelt(self, names: list[str]) -> list[str]:
-        """Names that are nearly a variable of the role. Others may be the operator's own."""
+    def _defaults(self) -> dict[str, Any]:
+        """The defaults of this role, and of the roles that have called it."""
         role = self._task._role
-        defaults = role.get_default_vars() if role else {}
-        found = []
-        for name in names:
-            close = difflib.get_close_matches(name, defaults, n=1, cutoff=0.9)
-            if close and name not in defaults:
-                found.append(f"{name} has no effect: did you mean {close[0]}?")
-        return found
+        return role.get_default_vars(self._task.get_dep_chain()) if role else {}
 
     def _program(self, name: str) -> str:
         """A file of the controller in base64, looked for where ansible.builtin.copy does."""
@@ -92,16 +91,21 @@ class ActionModule(ActionBase):
         """The system's own variables, checked; or why they can't work."""
         variables = {**more, "host": str(known["inventory_hostname"]), "group_names": plain(known["group_names"])}
         names = [name for name in known if name.startswith(f"{system}_")]
-        check, misspelt = door(system, "request"), self._misspelt(names)
+        check, defaults = door(system, "request"), self._defaults()
         refusals = []
-        for sentence in misspelt:
+        for sentence in _misspelt(names, defaults):
             if getattr(check, "REFUSES_MISSPELT", False):
                 refusals.append(f"{sentence} A variable of your own needs another name")
             else:
                 Display().warning(sentence)
         for name in names:
             try:
-                variables[name[len(system) + 1 :]] = plain(self._templar.template(known[name]))
+                value = plain(self._templar.template(known[name]))
+                # a template or the command line makes text of true and false
+                is_flag = isinstance(defaults.get(name), bool)
+                variables[name[len(system) + 1 :]] = flag(name, value) if is_flag else value
+            except Refused as error:
+                refusals += error.args
             except Exception as error:  # whatever a template ends in, the name of its variable is what helps
                 refusals.append(f"{name}: {error}")
         if refusals:

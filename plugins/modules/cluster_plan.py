@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_plan
-short_description: Draft, plan or verify a whole cluster at once
+short_description: Draft or plan a whole cluster at once
 version_added: 0.1.0
 description:
   - Takes what the hosts of the play have registered as C(__SYSTEM_request), C(__SYSTEM_state) and C(__SYSTEM_trial),
@@ -32,18 +32,10 @@ options:
     description:
       - V(draft) writes the files of every node, by C(draft.py). The result may have secrets, and is not printed.
       - V(plan) prints the steps of the change in their order, by C(plan.py). With nothing to do, it prints who holds
-        what.
-      - V(verify) prints who holds what, or refuses a cluster that is not well, by C(health.py).
+        what. It also prints what C(health.py) finds wrong.
     type: str
-    choices: [draft, plan, verify]
+    choices: [draft, plan]
     default: plan
-  tries:
-    description:
-      - With O(step=verify), how often the role may look before it refuses a cluster whose nodes are well by themselves.
-        They tell their states one after the other, and an address may just be moving. Until then C(tasks) is C(health).
-      - Needs the result as C(__SYSTEM_verdict).
-    type: int
-    default: 1
 seealso:
   - module: steadfast.ha.cluster_request
 """
@@ -76,8 +68,8 @@ tasks:
   returned: always
   sample: [in_turn, health]
 msg:
-  description: Why it is refused, or with O(step=verify) who holds what.
+  description: Why it is refused.
   type: str
-  returned: when refused, and with step=verify
-  sample: web1 holds web (192.0.2.10); web2 is ready to take over.
+  returned: when refused
+  sample: No configuration was changed on any node.
 """

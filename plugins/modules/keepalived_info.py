@@ -18,6 +18,16 @@ description:
   - Changes nothing. A daemon that is not running is an answer, not a failure.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
+options:
+  wait:
+    description: Seconds to wait until the node has no problems.
+    type: float
+    default: 0.0
+  holds:
+    description: Names of instances that have to be master here. Otherwise the node has a problem.
+    type: list
+    elements: str
+    default: []
 notes:
   - Needs root, since it signals the daemon.
 """
@@ -151,10 +161,17 @@ from ansible_collections.steadfast.ha.plugins.module_utils.keepalived.state impo
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(argument_spec={}, supports_check_mode=True)
+    module = AnsibleModule(
+        argument_spec={
+            "wait": {"type": "float", "default": 0.0},
+            "holds": {"type": "list", "elements": "str", "default": []},
+        },
+        supports_check_mode=True,
+    )
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
-    module.exit_json(changed=False, **read(lambda command: module.run_command(list(command))))
+    state = read(lambda command: module.run_command(list(command)), module.params["wait"], module.params["holds"])
+    module.exit_json(changed=False, **state)
 
 
 if __name__ == "__main__":

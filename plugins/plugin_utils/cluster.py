@@ -1,11 +1,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the actions cluster_request and cluster_plan share: a system's doors, and plain data."""
+"""What the actions cluster_* share: a system's doors, and plain data."""
 
 from __future__ import annotations
 
 import importlib
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ansible_collections.steadfast.ha.plugins.module_utils.common.cluster import Cluster, absentees
@@ -14,7 +14,8 @@ from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import
 #: a run-once plan is right only when all hosts reach it together
 OVERTAKING = ("free", "host_pinned")
 
-
+#: the systems that have a health.py and a module SYSTEM_info that can wait
+SYSTEMS = ["heartbeat", "keepalived"]
 #: where the doors of a system are, when module_utils has the daemon itself under its name
 ROOMS = {"heartbeat": "heartbeat_cluster"}
 
@@ -35,8 +36,8 @@ def plain(value: Any) -> Any:
     return str(value)
 
 
-def cluster(system: str, task_vars: Mapping[str, Any], strategy: str, kinds: Sequence[str]) -> Cluster:
-    """Put together what the hosts of this play have registered as __SYSTEM_KIND.
+def cluster(system: str, task_vars: Mapping[str, Any], strategy: str, registers: Mapping[str, str]) -> Cluster:
+    """Put together what the hosts of this play have registered. ``registers``: request, state or trial -> its name.
 
     Raises Refused unless all members have told every kind, and none of their requests was refused.
     """
@@ -47,7 +48,7 @@ def cluster(system: str, task_vars: Mapping[str, Any], strategy: str, kinds: Seq
     told = {}
     for host in task_vars["ansible_play_hosts"]:
         variables = task_vars["hostvars"][host]
-        results = {kind: variables.get(f"__{system}_{kind}") or {"failed": True} for kind in kinds}
+        results = {kind: variables.get(name) or {"failed": True} for kind, name in registers.items()}
         if not any(result.get("failed") for result in results.values()):
             told[str(host)] = plain(results)
     refused: dict[str, list[str]] = {}
@@ -56,7 +57,7 @@ def cluster(system: str, task_vars: Mapping[str, Any], strategy: str, kinds: Seq
             refused.setdefault(sentence, []).append(host)
     if refused:
         raise Refused(*(f"{', '.join(names)}: {sentence}" for sentence, names in refused.items()))
-    request = plain(task_vars[f"__{system}_request"]["request"])
+    request = plain(task_vars[registers["request"]]["request"])
     lost = absentees(request["members"], request["absent_members"], list(told), f"{system}_absent_members")
     if lost:
         raise Refused(*lost)

@@ -13,15 +13,8 @@ drill_service: heartbeat.service
 drill_power_off_command: "{{ lab_driver }} power off {{ node }} --lab {{ lab_name }}"
 drill_power_on_command: "{{ lab_driver }} power on {{ node }} --lab {{ lab_name }}"
 
-# Every group has a holder that this node knows of.
-drill_settled_command: >-
-  hbctl status --json | python3 -c
-  'import json, sys; s = json.load(sys.stdin); sys.exit(any(g["holder"] is None for g in s["groups"]))'
-# And every peer is there; the target of a drill is asked itself, unless it is the one that is about to come back.
-drill_healthy_command: >-
-  hbctl status --json | python3 -c
-  'import json, os, sys; s = json.load(sys.stdin); sys.exit(any(g["holder"] is None for g in s["groups"])
-  or any(p["state"] != "active" for p in s["peers"] if p["name"] != os.environ["TARGET"]))'
+# Holder and health are judged by the rules that the role uses.
+ha_system: heartbeat
 
 # Beside the figures: what runs on a node.
 drill_about_command: >-
@@ -37,12 +30,4 @@ drill_probes:
 drill_series:
   - {title: Clean stop of the holder, fault: service_stop, target: holder, heal: true, budgets: {"*": 150}}
   - {title: Power loss of the holder, fault: power_off, target: holder, budgets: {"*": 1950}}
-  - title: Return of the lost node
-    fault: power_on
-    target: last
-    budgets: {"*": 150}
-    # not before every node sees it active again
-    settled_command: >-
-      hbctl status --json | python3 -c
-      'import json, sys; s = json.load(sys.stdin); sys.exit(any(p["state"] != "active" for p in s["peers"])
-      or any(g["holder"] is None for g in s["groups"]))'
+  - {title: Return of the lost node, fault: power_on, target: last, budgets: {"*": 150}}

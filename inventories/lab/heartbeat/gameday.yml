@@ -88,6 +88,3 @@ gameday_drills:
         fault: heal
         target: last
         budgets: {"*": 1950, holder: {two_holders_ms: 1500}}
-        settled_command: >-
-          hbctl status --json | python3 -c 'import json, sys; s = json.load(sys.stdin);
-          sys.exit(any(p["state"] != "active" for p in s["peers"]) or any(len(g["holders"]) != 1 for g in s["groups"]))'

@@ -18,9 +18,11 @@ drill_power_on_command: "{{ lab_driver }} power on {{ node }} --lab {{ lab_name 
 # With `from: others`, and multicast besides.
 drill_addresses: "{{ [hostvars[node].lab_addresses.service, hostvars[node].lab_addresses6.service] }}"
 
-# All three, though systemctl would be content with one.
-drill_healthy_command: &well >-
-  for unit in keepalived nginx haproxy; do systemctl is-active --quiet "$unit.service" || exit 1; done
+# Holder and health are judged by the rules that the role uses.
+ha_system: keepalived
+# Besides, the services behind the addresses have to run.
+drill_healthy_command: >-
+  for unit in nginx haproxy; do systemctl is-active --quiet "$unit.service" || exit 1; done
 
 # Beside the figures: what runs on a node.
 drill_about_command: >-
@@ -56,4 +58,4 @@ drill_series:
   - {title: VRRP heard again, fault: heal, target: last, budgets: {"*": 6000}}
   - {title: Clean stop of the master, fault: service_stop, target: holder, heal: true, budgets: {"*": "{{ drill_room * drill_promised.web.clean_stop }}"}}
   - {title: Power loss of the master, fault: power_off, target: holder, budgets: {"*": "{{ drill_room * drill_promised.web.silent_loss }}"}}
-  - {title: Return of the lost node, fault: power_on, target: last, settled_command: *well, budgets: {"*": 150}}
+  - {title: Return of the lost node, fault: power_on, target: last, budgets: {"*": 150}}

@@ -43,12 +43,7 @@ gameday_drills:
   - name: crash
     steps:
       - {title: Power loss of the master, fault: power_off, target: holder, budgets: {"*": "{{ drill_room * drill_promised.web.silent_loss }}"}}
-      - title: Return of the lost node
-        fault: power_on
-        target: last
-        settled_command: >-
-          for unit in keepalived nginx haproxy; do systemctl is-active --quiet "$unit.service" || exit 1; done
-        budgets: {"*": 150}
+      - {title: Return of the lost node, fault: power_on, target: last, budgets: {"*": 150}}
   - name: killed
     steps:
       # It leaves its addresses behind; the next start removes them, which the health check looks at.

@@ -44,6 +44,13 @@ class Plan:
 
     ``steps`` are in the order in which they are done. ``tasks`` has the task files of the role that the nodes go
     through together, none when all is done and well. ``warnings`` do not stop the run. ``details`` is for these tasks.
+    The role cluster needs in it:
+
+    * ``order``: the nodes that change
+    * ``gates``: each of them -> arguments of SYSTEM_info that say what is expected of it after its turn
+    * ``hooks``: step of the role rolling -> task file of the system, beside or instead of the shared act and gate
+    * ``departed``: former members, each with ``name``, ``host`` and ``state`` ('active' if it is known to run)
+    * ``starts_in_order``: whether daemons that start together do so in the order of the play
     """
 
     steps: Sequence[Step] = ()

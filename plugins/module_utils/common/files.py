@@ -8,8 +8,9 @@ import base64
 import difflib
 import hashlib
 import os
+import re
 import stat
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 
@@ -64,10 +65,15 @@ def bytes_of(entry: Mapping[str, Any]) -> bytes:
     return base64.b64decode(text) if entry.get("is_base64") else text.encode()
 
 
-def diffs(compared: Iterable[tuple[str, str, str]]) -> list[dict[str, str]]:
-    """Return the differences for ``--diff``, given path, present and wanted text of each file."""
+def diffs(compared: Iterable[tuple[str, str, str]], secret: Sequence[str] = ()) -> list[dict[str, str]]:
+    """Return the differences for ``--diff``, given path, present and wanted text of each file.
+
+    ``secret``: keywords after which the rest of a line is hidden.
+    """
     found = []
     for path, before, after in compared:
         text = "".join(difflib.unified_diff(before.splitlines(True), after.splitlines(True), path, path, n=2))
+        for keyword in secret:
+            text = re.sub(rf"(?i)\b({keyword})[ \t].*", r"\1 ***", text)
         found += [{"prepared": text}] if text else []
     return found

@@ -16,11 +16,16 @@ class Refused(Exception):
         return "; ".join(str(sentence) for sentence in self.args)
 
 
+def nearest(word: str, known: Iterable[str], cutoff: float = 0.6) -> str:
+    """Return the most similar known word; empty when none reaches ``cutoff`` (1 means equal)."""
+    return next(iter(difflib.get_close_matches(word, known, n=1, cutoff=cutoff)), "")
+
+
 def unknown(word: Any, known: Iterable[Any]) -> str:
     """Return the end of a sentence about a word that is none of those known: the nearest of them, or all."""
     names = [str(name) for name in known]
-    close = difflib.get_close_matches(str(word), names, n=1)
-    hint = f"did you mean {close[0]!r}?" if close else f"known: {', '.join(names) or 'none'}"
+    close = nearest(str(word), names)
+    hint = f"did you mean {close!r}?" if close else f"known: {', '.join(names) or 'none'}"
     return f"{str(word)!r}; {hint}"
 
 

@@ -14,7 +14,8 @@ from typing import Any
 from ..common import systemd
 from ..common.files import differing, sum_of, text_of
 from ..common.network import Run
-from .units import METRICS, revision_in, revision_of
+from ..common.revision import revision_in, revision_of
+from .units import METRICS
 
 #: properties of units
 ASKED = ("ActiveState", "FragmentPath", "LoadState", "MainPID", "UnitFileState")

@@ -11,8 +11,9 @@ from typing import Any
 
 from ..common.cluster import Cluster
 from ..common.refusal import Refused
+from ..common.revision import revised
 from . import artefact, lines, links
-from .units import METRICS, UNIT, revised
+from .units import METRICS, UNIT
 
 #: first line of each file
 _OURS = "# Ansible managed: role steadfast.ha.heartbeat\n"

@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tells from the answers of the daemons what is wrong with a cluster, and who holds what. For all who ask."""
+"""The health rules of heartbeat. Plan, gates, verify and drills all use them.
+
+Add a rule about one node to ``problems``, and a rule that compares nodes to ``complaints``.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +12,9 @@ from typing import Any, Optional
 
 from ..common.cluster import who_holds
 from .answers import HOLDING, Status, held_here, holders, peer_states
+
+#: A node reports a missing peer as a problem, so it has to be told which members are absent on purpose.
+WATCHES_PEERS = True
 
 
 def problems(
@@ -84,12 +90,12 @@ def served(group: Mapping[str, Any]) -> list[str]:
     return [str(address).split("/")[0] for address in group["addresses"]] or [str(group["key"])]
 
 
+def addresses_held(state: Mapping[str, Any]) -> list[str]:
+    """Return the addresses of the groups that this node holds."""
+    groups = state["status"]["groups"] if state["running"] else []
+    return [name for group in groups if group["state"] in HOLDING for name in served(group)]
+
+
 def summary(states: Mapping[str, Mapping[str, Any]]) -> str:
     """Return one sentence that says who holds what, and who is ready to take over."""
-    return who_holds(
-        {
-            node: [name for group in state["status"]["groups"] if group["state"] in HOLDING for name in served(group)]
-            for node, state in states.items()
-            if state["running"]
-        }
-    )
+    return who_holds({node: addresses_held(state) for node, state in states.items() if state["running"]})

@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from ..common.change import brief, collected, order, unserved
 from ..common.cluster import Cluster, Plan, Step
 from ..common.refusal import Refused
@@ -11,11 +13,7 @@ from . import health
 
 
 def plan(cluster: Cluster) -> Plan:
-    """Return what the run does. Raises Refused with every reason against it.
-
-    ``details``: ``order`` of the nodes that change, those that ``departed``, names of nodes that are ``starting`` and
-    have to be waited for by nobody, and keys of the groups that are ``held`` now and have to be after each step.
-    """
+    """Return what the run does. Raises Refused with every reason against it."""
     is_unsafe = bool(next(iter(cluster.requests.values()))["allow_unsafe_change"])
     actions = {node: str(trial["action"]) for node, trial in cluster.trials.items()}
     refusals = [f"{node}: {said}" for node, trial in cluster.trials.items() for said in trial["objections"]]
@@ -49,14 +47,25 @@ def plan(cluster: Cluster) -> Plan:
     details = {
         "order": in_order,
         "departed": departed,
-        "starting": [cluster.requests[node]["node_name"] for node in cluster.requests if node not in running],
-        "held": sorted(
-            {key for state in cluster.states.values() for key, who in state.get("holders", {}).items() if who}
-        ),
+        "gates": {node: _gate(cluster, node) for node in in_order},
+        "hooks": {"drain": "drain.yml"},
+        # a daemon that starts waits for its peers
+        "starts_in_order": False,
     }
     return Plan(
         steps, [name for name, is_needed in tasks.items() if is_needed], collected(cluster, "warnings_found"), details
     )
+
+
+def _gate(cluster: Cluster, node: str) -> dict[str, Any]:
+    """What is expected of a node after its turn. New nodes and new groups come up only when all nodes know them."""
+    held = {key for state in cluster.states.values() for key, holder in state.get("holders", {}).items() if holder}
+    starting = [host for host, trial in cluster.trials.items() if not trial["is_running"]]
+    return {
+        "absent": [cluster.requests[host]["node_name"] for host in starting],
+        "groups": sorted(held),
+        "configuration_hash": cluster.trials[node]["configuration_hash"],
+    }
 
 
 def _departed(cluster: Cluster) -> list[dict[str, str]]:

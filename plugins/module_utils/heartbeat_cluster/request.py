@@ -9,13 +9,11 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..common.cluster import membership
-from ..common.refusal import Refused, flag
+from ..common.refusal import Refused
 from . import lines
 
 #: A misspelt variable leaves a default in force, and that would show in the next failover only.
 REFUSES_MISSPELT = True
-#: variables that are true or false; a template or the command line may have made text of them
-_FLAGS = ("allow_unsafe_change", "auto_failback", "is_enabled", "use_ipfail")
 _HOOK = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]*([.](sh|py))?")
 _FILE = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
 _FOLDER = re.compile(r"(/[A-Za-z0-9_.@:+-]+)*")
@@ -28,7 +26,7 @@ def request(variables: Mapping[str, Any]) -> dict[str, Any]:
     ``variables`` has more than these: ``host``, its name in the inventory; ``files``, which the role writes as they
     are; ``programs``, hooks in base64 by their ``src``; and ``found``, the texts of files that the node has.
     """
-    wanted = {**variables, **{name: flag(f"heartbeat_{name}", variables.get(name)) for name in _FLAGS}}
+    wanted = dict(variables)
     wanted["node_name"] = str(variables["node_name"]).lower()
     refusals = [*membership("heartbeat", wanted), *_observers(wanted), *_exposed(wanted)]
     if not wanted["authkeys_content"]:

@@ -4,15 +4,12 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping
 from typing import Any, Callable
 
 from ..common import network
+from ..common.waiting import until_healthy
 from . import answers, health
-
-#: seconds between two questions while a node gets well
-_INTERVAL_S = 0.2
 
 #: asks the daemon for its status; see ``heartbeat.control.client.ask``
 Ask = Callable[[], Mapping[str, Any]]
@@ -24,13 +21,8 @@ def read(run: network.Run, ask: Ask, wait_s: float = 0.0, **expected: Any) -> di
     Waits up to ``wait_s`` seconds until the node has no problems. ``expected``: as ``health.problems`` takes it. Raises
     PermissionError when this user may not ask.
     """
-    deadline = time.monotonic() + wait_s
-    found = _answer(ask, expected)
-    while found["problems"] and time.monotonic() < deadline:
-        time.sleep(_INTERVAL_S)
-        found = _answer(ask, expected)
     return {
-        **found,
+        **until_healthy(lambda: _answer(ask, expected), wait_s, interval_s=0.2),
         "interfaces": network.interfaces(network.links(run)),
         "default_interface": network.default_interface(run),
     }

@@ -18,6 +18,7 @@ from ..common import systemd
 from ..common.change import Action
 from ..common.files import contents, differing, diffs, sum_of
 from ..common.network import Run
+from ..common.revision import revision_in, revision_of
 from ..heartbeat.cli.check import check
 from ..heartbeat.settings.fingerprint import configuration_hash
 from ..heartbeat.settings.load import load_directory, local_node_name
@@ -25,7 +26,7 @@ from ..heartbeat.settings.model import Configuration
 from ..heartbeat.settings.this_machine import ThisMachine
 from . import answers, beside, changes
 from .state import Ask
-from .units import UNIT, revision_in, revision_of
+from .units import UNIT
 
 _IS_PYTHON = "import sys; sys.exit(sys.version_info < (3, 9))"
 
@@ -127,7 +128,7 @@ def compare(run: Run, ask: Ask, draft: Mapping[str, Any], is_installed: bool) ->
         **beside.metrics(run, draft),
         "is_running": running,
         "configuration_hash": wanted_hash,
-        "diff": diffs(contents([*draft["config"], *draft["files"], draft["metrics"]])),
+        "diff": diffs(contents([*draft["config"], *draft["files"], draft["metrics"]]), secret=("stonith_host",)),
     }
 
 

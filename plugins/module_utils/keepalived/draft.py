@@ -9,6 +9,7 @@ from typing import Any
 
 from ..common.cluster import Cluster
 from ..common.refusal import Refused, unknown
+from ..common.revision import revised
 from . import clashes, config
 from .adverts import group_addresses, watched
 from .derive import Node
@@ -64,7 +65,7 @@ def _draft(request: Mapping[str, Any], me: str, members: Sequence[str], nodes: M
     services = [str(entry["service"]) for entry in request.get("scripts") or () if entry.get("service")]
     beside = {
         "config_file": f"{request['config_dir']}/keepalived.conf",
-        "files": request["files"],
+        "files": [{**one, "content": revised(one["content"])} if "content" in one else one for one in request["files"]],
         "settings": {str(name): str(value) for name, value in (request.get("sysctl") or {}).items()},
         "units": sorted({f"steadfast-keepalived-restart@{name.removesuffix('.service')}.path" for name in services}),
         "user": str(request["script_user"]).split()[0],

@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tells from the states of all nodes what is wrong with a group, and who holds what. For plan, verify and drills."""
+"""The health rules of keepalived. Plan, gates, verify and drills all use them.
+
+Add a rule about one node to ``problems``, and a rule that compares nodes to ``complaints``.
+"""
 
 from __future__ import annotations
 
@@ -17,17 +20,21 @@ def held(instances: Mapping[str, State]) -> list[str]:
     return sorted(name for name, entry in instances.items() if entry["state"] == "master")
 
 
-def problems(
-    instances: Mapping[str, State], is_in_maintenance: bool, on_kernel: Iterable[str], neighbours: Mapping[str, str]
-) -> list[str]:
-    """Return what is wrong with one node in its own eyes.
+def addresses_held(state: State) -> list[str]:
+    """Return the addresses that this node is master of."""
+    return [address for name in state["held_here"] for address in state["instances"][name]["addresses"]]
 
-    ``on_kernel``: the addresses that its interfaces have. ``neighbours``: who answers at the others, '' for nobody.
+
+def problems(state: State, holds: Iterable[str] = ()) -> list[str]:
+    """Return what is wrong with one node whose daemon runs, one sentence each.
+
+    ``state``: see RETURN of the module keepalived_info. ``holds``: instances that have to be master here.
     """
-    found = [f"nobody answers at {address}" for address, mac in neighbours.items() if not mac]
-    present = set(on_kernel)
-    for name, entry in instances.items():
-        if entry["state"] == "fault" and not is_in_maintenance:
+    found = [f"nobody answers at {address}" for address, mac in state["neighbours"].items() if not mac]
+    found += [f"{name} has moved away from this node" for name in holds if name not in state["held_here"]]
+    present = {entry["address"] for entries in state["interfaces"].values() for entry in entries}
+    for name, entry in state["instances"].items():
+        if entry["state"] == "fault" and not state["is_in_maintenance"]:
             found.append(f"{name} is in state fault: see 'journalctl -u keepalived'")
         elif entry["state"] not in ("master", "backup", "fault"):
             found.append(f"{name} is in state {entry['state']}")

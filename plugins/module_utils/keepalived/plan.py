@@ -16,10 +16,7 @@ from .timing import promises
 
 
 def plan(cluster: Cluster) -> Plan:
-    """Return what the run does; ``details`` has the ``order`` of the nodes that change, and those that ``departed``.
-
-    Raises Refused with every reason against it.
-    """
+    """Return what the run does. Raises Refused with every reason against it."""
     request = next(iter(cluster.requests.values()))
     actions = {node: str(trial["action"]) for node, trial in cluster.trials.items()}
     is_unsafe = bool(request["allow_unsafe_change"])
@@ -45,7 +42,22 @@ def plan(cluster: Cluster) -> Plan:
         "health": bool(steps or health.complaints(cluster.states, list(cluster.requests))),
     }
     needed = [name for name, is_needed in tasks.items() if is_needed]
-    return Plan(steps, needed, request["warnings"], {"order": in_order, "departed": departed})
+    details = {
+        "order": in_order,
+        "departed": [{"name": name, "host": name, "state": "unknown"} for name in departed],
+        # a reload must move no address
+        "gates": {node: {"holds": _kept(cluster, node) if actions[node] == "reload" else []} for node in in_order},
+        "hooks": {},
+        # so that the first member becomes master, and not the quickest
+        "starts_in_order": True,
+    }
+    return Plan(steps, needed, request["warnings"], details)
+
+
+def _kept(cluster: Cluster, node: str) -> list[str]:
+    """The instances that a node is master of, and that its new configuration still has."""
+    stays = [name_of(entry, family) for entry in cluster.requests[node]["instances"] for family in families(entry)]
+    return [name for name in cluster.states[node]["held_here"] if name in stays]
 
 
 def _objections(cluster: Cluster) -> list[str]:
@@ -97,8 +109,7 @@ def _preparation(node: str, trial: Mapping[str, Any]) -> Step:
 
 def _step(cluster: Cluster, node: str, action: str, is_together: bool) -> Step:
     state, trial, clients = cluster.states[node], cluster.trials[node], "nothing"
-    stays = [name_of(entry, family) for entry in cluster.requests[node]["instances"] for family in families(entry)]
-    gone = [name for name in state["held_here"] if name not in stays]
+    gone = [name for name in state["held_here"] if name not in _kept(cluster, node)]
     if gone:
         clients = f"{', '.join(gone)} ends"
     elif action == "restart" and state["held_here"]:

@@ -8,11 +8,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..common.cluster import membership
-from ..common.refusal import Refused, flag
+from ..common.refusal import Refused
 from .config import families, moving, version_of
-
-#: variables that are true or false; a template or the command line may have made text of them
-_FLAGS = ("allow_unsafe_change", "is_enabled", "is_script_security_enabled", "replace_config")
 
 
 def request(variables: Mapping[str, Any]) -> dict[str, Any]:
@@ -20,7 +17,7 @@ def request(variables: Mapping[str, Any]) -> dict[str, Any]:
 
     ``variables`` has two more: ``host``, its name in the inventory, and ``files``, which the role writes as they are.
     """
-    wanted = {**variables, **{name: flag(f"keepalived_{name}", variables.get(name)) for name in _FLAGS}}
+    wanted = dict(variables)
     refusals = [*membership("keepalived", wanted), *_numbers(wanted)]
     if refusals:
         raise Refused(*refusals)

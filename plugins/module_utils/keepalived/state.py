@@ -14,6 +14,7 @@ from typing import Any, Optional
 from ..common import network, systemd
 from ..common.files import text_of
 from ..common.network import Run
+from ..common.waiting import until_healthy
 from . import dump, health
 from .config import MAINTENANCE
 from .header import header_of
@@ -27,8 +28,15 @@ _DUMP_S = 5.0
 _ANSWER_S = 3.0
 
 
-def read(run: Run) -> dict[str, Any]:
-    """Return the state of this node; see RETURN of the module keepalived_info."""
+def read(run: Run, wait_s: float = 0.0, holds: Sequence[str] = ()) -> dict[str, Any]:
+    """Return the state of this node; see RETURN of the module keepalived_info.
+
+    Waits up to ``wait_s`` seconds until the node has no problems. ``holds``: as ``health.problems`` takes it.
+    """
+    return until_healthy(lambda: _read(run, holds), wait_s, interval_s=0.5)
+
+
+def _read(run: Run, holds: Sequence[str]) -> dict[str, Any]:
     unit = systemd.units(run(systemd.show([UNIT], "ActiveState", "MainPID", "UnitFileState"))[1]).get(UNIT, {})
     pid = int(unit["MainPID"]) if systemd.runs(unit) else 0
     config_file = config_of(arguments(pid))
@@ -64,13 +72,8 @@ def read(run: Run) -> dict[str, Any]:
     every = {address for entry in found["instances"].values() for address in entry["addresses"]}
     present = {entry["address"] for entries in found["interfaces"].values() for entry in entries}
     found["neighbours"] = _neighbours(run, sorted(every - present))
-    return {
-        **found,
-        "running": True,
-        "held_here": health.held(found["instances"]),
-        "moving": sorted(every.union(moving(tree))),
-        "problems": health.problems(found["instances"], found["is_in_maintenance"], present, found["neighbours"]),
-    }
+    found.update(running=True, held_here=health.held(found["instances"]), moving=sorted(every.union(moving(tree))))
+    return {**found, "problems": health.problems(found, holds)}
 
 
 def config_of(given: Sequence[str]) -> str:

@@ -22,6 +22,7 @@ from ..common import packages, systemd
 from ..common.change import Action
 from ..common.files import contents, diffs, text_of
 from ..common.network import Run
+from ..common.revision import revision_in, revision_of
 from . import changes
 from .header import header_of
 from .state import UNIT, arguments, config_of
@@ -30,7 +31,7 @@ from .state import UNIT, arguments, config_of
 _HARMLESS = ("WARNING", "Warning", "NOTICE", "has no preference specified", "Terminated")
 _NOTES = "/run/steadfast-keepalived"
 #: properties of units
-_ASKED = "ActiveState MainPID UnitFileState NeedDaemonReload StateChangeTimestamp ExecMainStartTimestamp".split()
+_ASKED = "ActiveState MainPID UnitFileState NeedDaemonReload StateChangeTimestamp".split()
 
 
 @dataclass(frozen=True)
@@ -123,11 +124,9 @@ def _is_younger(path: str, moment: float) -> bool:
 def _restarts(run: Run, draft: Mapping[str, Any], unit: Mapping[str, str], read: str) -> list[str]:
     """Why a running daemon has to start anew, whatever its configuration says."""
     found = [f"it reads {read}, not {draft['config_file']}"] if read != draft["config_file"] else []
-    started = systemd.moment(unit, "ExecMainStartTimestamp")
-    for entry in draft["files"]:
-        for path in entry["path"] if f"{UNIT}.d/" in str(entry["path"]) and entry.get("content") else ():
-            if text_of(path) != entry["content"] or _is_younger(path, started):
-                found.append("the settings of its unit have changed")
+    wanted = revision_of("\n".join(entry.get("content", "") for entry in draft["files"]))
+    if wanted and revision_in(int(unit["MainPID"])) != wanted:
+        found.append("the settings of its unit have changed")
     if draft["version"]:
         versions = packages.versions(run, draft["package"])
         if draft["version"] not in versions:
@@ -193,8 +192,4 @@ def _tested(run: Run, draft: Mapping[str, Any]) -> list[str]:
 def _diffs(draft: Mapping[str, Any], ours: str) -> list[dict[str, str]]:
     """The differences for ``--diff``, without passwords."""
     every = [*contents(draft["files"]), (draft["config_file"], ours, draft["config"])]
-    return diffs((path, _shown(before), _shown(after)) for path, before, after in every)
-
-
-def _shown(text: str) -> str:
-    return re.sub(r"\b(auth_pass|password) .*", r"\1 ***", text)
+    return diffs(every, secret=("auth_pass", "password"))

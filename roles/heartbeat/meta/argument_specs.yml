@@ -362,7 +362,7 @@ argument_specs:
       heartbeat_no_log:
         type: bool
         default: "{{ steadfast_no_log | default(true) }}"
-        description: Hides the output of tasks that handle the key. Turn it off only to find out why one of them fails.
+        description: Hides the checked variables, which have the key, from verbose output. Errors are always shown.
       heartbeat_ha_cf_content:
         type: str
         default: ""

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Read the state of the node
-  steadfast.ha.heartbeat_info:
-    absent: "{{ __heartbeat_absent }}"
+  steadfast.ha.cluster_state:
+    system: heartbeat
+    absent: "{{ heartbeat_absent_members }}"
   register: __heartbeat_state
 
 - name: Check the variables
@@ -36,14 +37,11 @@
   register: __heartbeat_plan
   run_once: true
 
-- name: Carry out the plan, and stop all if one node cannot go on
-  any_errors_fatal: true
-  block:
-    # In check mode there is nothing to do but to refuse: the table is there, and each node that would change has said so.
-    - name: Carry out the plan
-      ansible.builtin.include_tasks: "{{ __heartbeat_step }}.yml"
-      loop: "{{ __heartbeat_plan.tasks }}"
-      loop_control:
-        loop_var: __heartbeat_step
-      vars:
-        __heartbeat_refusal: "{{ __heartbeat_plan.msg }}"
+# In check mode the plan has no tasks, unless it refuses: each node that would change has said so above.
+- name: Carry out the plan
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    rolespec_validate: false
+  vars:
+    cluster_system: heartbeat
+  when: __heartbeat_plan.tasks | length > 0

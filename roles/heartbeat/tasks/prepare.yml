@@ -28,16 +28,16 @@
 
     - name: Write what the hooks read
       ansible.builtin.copy:
-        content: "{{ item.content }}"
-        dest: "{{ heartbeat_config_dir }}/notify/{{ item.name }}"
+        content: "{{ heartbeat_notify_files[__heartbeat_index].content }}"
+        dest: "{{ heartbeat_config_dir }}/notify/{{ item }}"
         owner: root
         group: root
         mode: "0600"
       diff: false
-      no_log: "{{ heartbeat_no_log }}"
-      loop: "{{ heartbeat_notify_files }}"
+      # names only: Ansible prints the items of a loop
+      loop: "{{ heartbeat_notify_files | map(attribute='name') | list }}"
       loop_control:
-        label: "{{ item.name }}"
+        index_var: __heartbeat_index
 
     - name: Keep the cluster's services from starting at boot by themselves
       ansible.builtin.systemd_service:

@@ -22,12 +22,4 @@ __heartbeat_files:
   - path: [/etc/systemd/system/heartbeat-metrics.service]
     content: "{{ lookup('ansible.builtin.template', role_path ~ '/templates/heartbeat-metrics.service.j2') }}"
 
-# Members that are down, by their names in the inventory and in ha.cf.
-__heartbeat_absent: >-
-  {{ (heartbeat_absent_members + heartbeat_absent_members | select('in', groups.all) | map('extract', hostvars)
-                                 | map(attribute='heartbeat_node_name', default='') | list) | map('lower') | list }}
-
-# Seconds that a node gets to be well before the cluster is judged.
-__heartbeat_patience: "{{ heartbeat_settle_timeout }}"
-
 __heartbeat_mine: "{{ __heartbeat_draft.drafts[inventory_hostname] }}"

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Read the state of the node
-  steadfast.ha.keepalived_info:
+  steadfast.ha.cluster_state:
+    system: keepalived
   register: __keepalived_state
 
 - name: Check the variables
@@ -22,14 +23,11 @@
 - name: Compare the nodes with their drafts, and plan the change
   ansible.builtin.import_tasks: plan.yml
 
-- name: Carry out the plan, and stop all if one node cannot go on
-  any_errors_fatal: true
-  block:
-    # In check mode there is nothing to do but to refuse: the table is there, and each node that would change has said so.
-    - name: Carry out the plan
-      ansible.builtin.include_tasks: "{{ __keepalived_step }}.yml"
-      loop: "{{ __keepalived_plan.tasks }}"
-      loop_control:
-        loop_var: __keepalived_step
-      vars:
-        __keepalived_refusal: "{{ __keepalived_plan.msg }}"
+# In check mode the plan has no tasks, unless it refuses: each node that would change has said so above.
+- name: Carry out the plan
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    rolespec_validate: false
+  vars:
+    cluster_system: keepalived
+  when: __keepalived_plan.tasks | length > 0

@@ -6,26 +6,14 @@
   when: __keepalived_trial.prepare | length > 0
   # Nothing here touches a running keepalived. All of it may be repeated.
   block:
-    - name: Install keepalived on Debian
-      when: not __keepalived_trial.is_installed and __keepalived_state.os_family == 'Debian'
-      block:
-        # The package must not start a daemon that has no configuration yet.
-        - name: Install keepalived without starting it
-          ansible.builtin.apt: &apt
-            name: "{{ [__keepalived_package] + keepalived_packages[1:] }}"
-            install_recommends: false
-            policy_rc_d: 101
-      rescue:
-        # Lists of packages that are some weeks old name files that the archive has no more.
-        - name: Read the lists of packages again, and install keepalived
-          ansible.builtin.apt:
-            <<: *apt
-            update_cache: true
-
-    - name: Install keepalived on EL
-      ansible.builtin.dnf:
-        name: "{{ [__keepalived_package] + keepalived_packages[1:] }}"
-      when: not __keepalived_trial.is_installed and __keepalived_state.os_family == 'RedHat'
+    - name: Install keepalived
+      ansible.builtin.include_role:
+        name: steadfast.ha.cluster
+        tasks_from: install
+      vars:
+        cluster_packages: "{{ [__keepalived_package] + keepalived_packages[1:] }}"
+        cluster_os_family: "{{ __keepalived_state.os_family }}"
+      when: not __keepalived_trial.is_installed
 
     - name: Create the group of the user that runs checks
       ansible.builtin.group:
@@ -44,7 +32,7 @@
 
     - name: Write the check script, units and kernel settings
       steadfast.ha.node_files:
-        files: "{{ __keepalived_request.request.files }}"
+        files: "{{ __keepalived_draft.drafts[inventory_hostname].draft.files }}"
       # shown with the plan
       diff: false
 

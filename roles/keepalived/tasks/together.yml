@@ -7,5 +7,7 @@
   when: __keepalived_trial.action == 'reload'
 
 - name: Start it with the new configuration
-  ansible.builtin.include_tasks: act.yml
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    tasks_from: act
   when: __keepalived_trial.action in ['start', 'restart']

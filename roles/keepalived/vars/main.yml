@@ -6,9 +6,6 @@ __keepalived_package: >-
   {{ keepalived_packages[0]
      ~ ((__keepalived_state.os_family == 'RedHat') | ternary('-', '=') ~ keepalived_version if keepalived_version | length > 0 else '') }}
 
-# Seconds that a node gets to be well before the group is judged.
-__keepalived_patience: "{{ keepalived_settle_timeout }}"
-
 # What stands beside keepalived.conf. A drop-in of the unit is read when the daemon starts.
 __keepalived_files:
   - path: ["{{ keepalived_config_dir }}", "{{ keepalived_script_dir }}", /etc/systemd/system/keepalived.service.d]

@@ -19,9 +19,8 @@
     files:
       - path: "{{ __tomcat_unit }}"
         content: "{{ lookup('ansible.builtin.template', __tomcat_role ~ '/templates/steadfast-tomcat@.service.j2') }}"
-  register: __tomcat_unit_file
 
+# Always: an interrupted run may have written the unit.
 - name: Let systemd read it
   ansible.builtin.systemd_service:
     daemon_reload: true
-  when: __tomcat_unit_file is changed # noqa: no-handler - instances that are started below need it

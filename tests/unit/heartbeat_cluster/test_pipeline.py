@@ -12,6 +12,7 @@ import pytest
 import yaml
 from module_utils.common.cluster import Cluster, Plan
 from module_utils.common.refusal import Refused
+from module_utils.common.revision import REVISION
 from module_utils.heartbeat_cluster import draft, health, plan, request, state, units
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -21,7 +22,7 @@ DEFAULTS = {
 }
 VIP, KEY = "192.0.2.100", "IPaddr::192.0.2.100"
 GROUP = {"node": "n1", "addresses": [{"ip": VIP}]}
-UNITS = [{"path": [path], "content": f"Environment={units.REVISION}=\n"} for path in (units.UNIT, units.METRICS)]
+UNITS = [{"path": [path], "content": f"Environment={REVISION}=\n"} for path in (units.UNIT, units.METRICS)]
 
 
 class Pair:
@@ -83,7 +84,7 @@ class Pair:
         """What the next run would do."""
         known = self.cluster()
         kinds = ("objections", "warnings_found", "reasons", "prepare", "metrics", "hazards", "ends")
-        nothing: dict[str, Any] = {**{kind: [] for kind in kinds}, "departed": {}}
+        nothing: dict[str, Any] = {**{kind: [] for kind in kinds}, "departed": {}, "configuration_hash": "2"}
         trials = {
             name: {**nothing, "action": "none", "is_running": known.states[name]["running"], **self.trial[name]}
             for name in known.requests
@@ -126,7 +127,7 @@ def test_the_holder_comes_last_and_hands_over() -> None:
     pair.trial = {name: {"action": "restart", "reasons": ["x"]} for name in pair.members}
     assert pair.steps() == [("n2", "restart", "nothing"), ("n1", "restart", f"{VIP} handed over")]
     assert pair.plan().tasks == ["in_turn", "health"]
-    assert pair.plan().details["held"] == [KEY]
+    assert pair.plan().details["gates"]["n1"]["groups"] == [KEY]
 
 
 def test_an_address_that_nobody_will_have_is_told() -> None:
@@ -147,7 +148,7 @@ def test_a_new_node_starts_when_all_others_know_it() -> None:
     pair.wants()
     assert [step[:2] for step in pair.steps()] == [("n2", "reload"), ("n1", "reload"), ("n3", "start")]
     # nobody can wait for it before
-    assert pair.plan().details["starting"] == ["n3"]
+    assert pair.plan().details["gates"]["n1"]["absent"] == ["n3"]
 
 
 def test_a_node_that_left_is_stopped_before_the_others_forget_it() -> None:
@@ -247,7 +248,6 @@ def test_a_hook_is_a_program_of_any_kind() -> None:
         ),
         ({"ha_cf_content": "stonith_host\tn1 x y"}, "heartbeat_ha_cf_content: stonith_host has the password"),
         ({"directives": {"stonith_host": "* x y"}}, "heartbeat_directives: stonith_host has the password"),
-        ({"allow_unsafe_change": "perhaps"}, "heartbeat_allow_unsafe_change: must be true or false"),
     ],
 )
 def test_what_is_wrong_with_one_hosts_variables_is_said(variables: dict[str, Any], words: str) -> None:

@@ -10,10 +10,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.heartbeat_cluster import beside, trial, units
+from module_utils.common.revision import REVISION, revised, revision_of
+from module_utils.heartbeat_cluster import beside, trial
 
 HA_CF = "node n1 n2\nbcast lo\nkeepalive 1\ndeadtime 5\n"
-METRICS = f"ExecStart=hbctl metrics --textfile /m\nEnvironment={units.REVISION}=\n"
+METRICS = f"ExecStart=hbctl metrics --textfile /m\nEnvironment={REVISION}=\n"
 
 
 class Node:
@@ -25,11 +26,11 @@ class Node:
         for module in (trial, beside):
             for name, place in places.items():
                 monkeypatch.setattr(module, name, place, raising=False)
-        text = units.revised(f"Environment={units.REVISION}=\n", "")
+        text = revised(f"Environment={REVISION}=\n", "")
         written = {
             places["UNIT"]: text, f"{folder}/ha.cf": HA_CF, f"{folder}/haresources": "", f"{folder}/nodeinfo": "n1\n",
         }  # fmt: skip
-        self.metrics = {"path": [places["METRICS"]], "content": units.revised(METRICS, "")}
+        self.metrics = {"path": [places["METRICS"]], "content": revised(METRICS, "")}
         self.draft: dict[str, Any] = {
             "config_dir": str(folder), "node": "n1", "files": [], "hooks": {}, "services": [], "secrets": {},
             "config": [{"path": [path], "content": content} for path, content in written.items()],
@@ -91,7 +92,7 @@ def test_a_node_that_runs_what_is_written_needs_nothing(node: Node, monkeypatch:
         "peers": [],
         "hooks": [],
     }
-    monkeypatch.setattr(trial, "revision_in", lambda _process: units.revision_of(unit["content"]))
+    monkeypatch.setattr(trial, "revision_in", lambda _process: revision_of(unit["content"]))
     found = node.compare()
     assert (found["action"], found["reasons"], found["diff"], found["hazards"]) == ("none", [], [], [])
     # a file that others may read is written anew
@@ -140,7 +141,7 @@ def test_metrics_come_and_go(node: Node, monkeypatch: pytest.MonkeyPatch) -> Non
     assert node.compare()["metrics"] == ["it does not run"]
     node.units["metrics.service"] = {"ActiveState": "active", "MainPID": str(os.getpid()), "UnitFileState": "enabled"}
     assert node.compare()["metrics"] == ["it was started from an earlier version of its files"]
-    monkeypatch.setattr(beside, "revision_in", lambda _process: units.revision_of(node.metrics["content"]))
+    monkeypatch.setattr(beside, "revision_in", lambda _process: revision_of(node.metrics["content"]))
     assert (node.compare()["metrics"], node.compare()["left"]) == ([], [])
     node.draft["metrics"] = none
     assert (node.compare()["metrics"], node.compare()["left"]) == (["no metrics are wanted"], ["/m/heartbeat.prom"])

@@ -12,9 +12,7 @@ import pytest
 import yaml
 
 #: Roles that do not plan by cluster_plan yet: their runs may end in "censored".
-OLD = {"elasticsearch", "heartbeat", "mod_jk", "pacemaker", "redis_cluster", "tomcat"}
-#: A unit is read again only if this run wrote it. The next run has nothing to write, and the old unit stays in force.
-LEFT = {"redis_cluster/tasks/roll/settings.yml", "tomcat/tasks/shared.yml"}
+OLD = {"elasticsearch", "mod_jk", "pacemaker", "redis_cluster", "tomcat"}
 
 
 def each(tasks: Any) -> Iterator[dict[str, Any]]:
@@ -45,7 +43,7 @@ def files(project: Path) -> dict[str, Any]:
 
 
 def test_a_unit_that_an_interrupted_run_has_written_is_read_by_the_next(project: Path) -> None:
-    assert {name for name, tasks in files(project).items() if forgets_units(tasks)} == LEFT
+    assert {name for name, tasks in files(project).items() if forgets_units(tasks)} == set()
 
 
 def test_no_failure_is_censored(project: Path) -> None:

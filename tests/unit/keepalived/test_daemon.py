@@ -5,10 +5,12 @@
 from __future__ import annotations
 
 import json
+import subprocess
 from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.common.revision import REVISION, revised, revision_of
 from module_utils.keepalived import changes, dump, health, state, syntax, trial
 from module_utils.keepalived.trial import Found, outcome
 
@@ -55,14 +57,20 @@ def entry(state: str) -> dict[str, Any]:
     ],
 )
 def test_a_nodes_own_problems(role: str, drained: bool, present: list[str], complaint: str) -> None:
-    found = health.problems({"web": entry(role)}, drained, present, {})
+    interfaces = {"eth0": [{"address": address} for address in present]}
+    found = health.problems(answer(role, is_in_maintenance=drained, interfaces=interfaces))
     assert bool(found) == bool(complaint)
     assert all(complaint in sentence for sentence in found)
 
 
 def test_an_address_at_which_nobody_answers_is_a_problem() -> None:
-    found = health.problems({}, False, [], {"192.0.2.1": "", "192.0.2.2": "aa"})
+    found = health.problems(answer("backup", interfaces={}, neighbours={"192.0.2.1": "", "192.0.2.2": "aa"}))
     assert found == ["nobody answers at 192.0.2.1"]
+
+
+def test_an_instance_that_had_to_stay_is_missed() -> None:
+    found = health.problems(answer("backup", interfaces={}, held_here=[]), holds=["web"])
+    assert found == ["web has moved away from this node"]
 
 
 def answer(role: str, **more: Any) -> dict[str, Any]:
@@ -260,7 +268,22 @@ def test_differences_have_no_passwords(tmp_path: Path) -> None:
     path = tmp_path / "keepalived.conf"
     old, new = (f"a {{\n    auth_pass {secret}\n    priority {secret[-1]}\n}}\n" for secret in ("older1", "newer2"))
     (shown,) = trial._diffs({"files": [], "config_file": str(path), "config": new}, old)
-    assert "-    priority 1\n+    priority 2\n" in shown["prepared"]
-    assert "     auth_pass ***\n" in shown["prepared"]
+    assert "-    auth_pass ***\n-    priority 1\n+    auth_pass ***\n+    priority 2\n" in shown["prepared"]
     assert "older" not in shown["prepared"]
     assert "newer" not in shown["prepared"]
+
+
+@pytest.mark.parametrize("loaded", ["Nice=1", "Nice=2"])
+def test_a_unit_that_an_interrupted_run_has_written_takes_a_restart(tmp_path: Path, loaded: str) -> None:
+    """Without a daemon-reload, even a process that is younger than the file runs with the old unit."""
+    old, new = (revised(f"Environment={REVISION}=\n{line}\n") for line in (loaded, "Nice=2"))
+    path = tmp_path / "keepalived.service.d" / "steadfast.conf"
+    path.parent.mkdir()
+    path.write_text(new)
+    draft = {"config_file": "/a", "version": "", "files": [{"path": [str(path)], "content": new}]}
+    command, environment = ["/bin/sh", "-c", "echo; read line"], {REVISION: revision_of(old)}
+    with subprocess.Popen(command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as daemon:
+        assert daemon.stdout is not None
+        daemon.stdout.readline()
+        found = trial._restarts(lambda _command: (0, "", ""), draft, {"MainPID": str(daemon.pid)}, "/a")
+    assert found == ([] if old == new else ["the settings of its unit have changed"])

@@ -132,6 +132,7 @@ def test_a_reload_goes_through_the_nodes_and_the_master_comes_last() -> None:
     assert group.steps() == [("n2", "reload"), ("n3", "reload"), ("n1", "reload")]
     assert {step.clients for step in group.plan().steps} == {"nothing"}
     assert group.plan().tasks == ["in_turn", "health"]
+    assert group.plan().details["gates"]["n1"] == {"holds": ["web"]}
 
 
 def test_a_restart_of_the_master_tells_what_clients_notice() -> None:
@@ -172,7 +173,7 @@ def test_a_node_that_left_is_stopped_before_the_others_forget_it() -> None:
     group.members.remove("n3")
     group.wants()
     assert group.steps() == [("n3", "stop keepalived"), ("n2", "reload"), ("n1", "reload")]
-    assert group.plan().details["departed"] == ["n3"]
+    assert group.plan().details["departed"] == [{"name": "n3", "host": "n3", "state": "unknown"}]
 
 
 def test_what_others_would_drop_goes_to_all_at_once() -> None:
@@ -295,7 +296,6 @@ def test_a_member_that_is_down_stays_in_the_configuration() -> None:
         ({"absent_members": ["n9"]}, "n9 is not one of keepalived_members"),
         ({"instances": [{**WEB, "virtual_router_id": 300}]}, "between 1 and 255, not 300"),
         ({"instances": [WEB, {**WEB, "name": "b"}]}, "192.0.2.100 is listed twice"),
-        ({"allow_unsafe_change": "perhaps"}, "keepalived_allow_unsafe_change: must be true or false"),
     ],
 )
 def test_what_is_wrong_with_one_hosts_variables_is_said(variables: dict[str, Any], words: str) -> None:

@@ -15,10 +15,11 @@ from typing import Any
 
 import pytest
 from module_utils.common.change import Action
+from module_utils.common.revision import revised, revision_of
 from module_utils.heartbeat import __version__
 from module_utils.heartbeat.settings.ha_cf import parse_ha_cf
 from module_utils.heartbeat.settings.model import Address, Configuration, Group, Key, KeyRing, Method
-from module_utils.heartbeat_cluster import answers, artefact, changes, health, switching, trial, units
+from module_utils.heartbeat_cluster import answers, artefact, changes, health, switching, trial
 
 RECORDED = Path(__file__).resolve().parent / "recorded"
 WEB, PAGE = "IPaddr::10.81.244.200/24/eth0", "IPaddr::10.81.244.201/24/eth0"
@@ -275,11 +276,11 @@ def test_with_daemons_of_the_last_version_a_line_must_not_change_its_name() -> N
 
 def test_the_revision_tells_units_and_daemons_apart() -> None:
     unit = "[Service]\nEnvironment=STEADFAST_REVISION=\nRestart=always\n"
-    told = {units.revision_of(units.revised(text, sha)) for text in (unit, unit + "x") for sha in ("1", "2")}
+    told = {revision_of(revised(text, sha)) for text in (unit, unit + "x") for sha in ("1", "2")}
     assert len(told) == 4
     assert "" not in told
-    assert units.revision_of("[Service]") == ""
-    assert units.revised(unit, "1").replace(units.revision_of(units.revised(unit, "1")), "") == unit
+    assert revision_of("[Service]") == ""
+    assert revised(unit, "1").replace(revision_of(revised(unit, "1")), "") == unit
 
 
 def test_the_artefact_depends_on_nothing_but_the_sources(tmp_path: Path) -> None:

@@ -42,6 +42,8 @@ def ansible_playbook(*arguments: str | Path, cwd: Path, **environment: str) -> s
 def rendering(tasks: Path, role: Path) -> dict[str, str]:
     """Make tasks that only render files those of a role. Returns the environment in which that needs no modules."""
     (role / "tasks").mkdir(exist_ok=True)
+    if not role.with_name("cluster").exists():
+        role.with_name("cluster").symlink_to(ROOT / "roles" / "cluster")
     text = tasks.read_text().replace("ansible.builtin.copy:", "ansible.legacy.copy:")
     (role / "tasks" / "main.yml").write_text(text)
     return {"ANSIBLE_ACTION_PLUGINS": str(HERE / "writer"), "ANSIBLE_ROLES_PATH": str(role.parent)}

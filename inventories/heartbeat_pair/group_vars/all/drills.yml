@@ -29,14 +29,8 @@ drill_probes:
   - {name: ping, kind: icmp, target: "{{ drill_vip }}"}
   - {name: page, kind: http, target: "{{ drill_vip }}", expect_body: Welcome}
 
-# Every group has a holder that this node knows of, and every peer is there but the one that is being broken.
-drill_settled_command: >-
-  hbctl status --json | python3 -c
-  'import json, sys; s = json.load(sys.stdin); sys.exit(any(g["holder"] is None for g in s["groups"]))'
-drill_healthy_command: >-
-  hbctl status --json | python3 -c
-  'import json, os, sys; s = json.load(sys.stdin); sys.exit(any(g["holder"] is None for g in s["groups"])
-  or any(p["state"] != "active" for p in s["peers"] if p["name"] != os.environ["TARGET"]))'
+# Holder and health are judged by the rules that the role uses.
+ha_system: heartbeat
 gameday_verify_role: steadfast.ha.heartbeat
 
 # Milliseconds without an answer. A move after silence takes deadtime (3 s here) and a little; the rest costs nothing.

@@ -10,12 +10,11 @@
     owner: root
     group: root
     mode: "0644"
-  register: __redis_cluster_unit
 
+# Always: an interrupted run may have written the unit.
 - name: Let systemd read it
   ansible.builtin.systemd_service:
     daemon_reload: true
-  when: __redis_cluster_unit is changed # noqa: no-handler - the instances that are started below need it
 
 # One task for all files of all instances: a machine may have many. The file of CONFIG REWRITE is only created.
 - name: Write configurations, users and folders of the instances

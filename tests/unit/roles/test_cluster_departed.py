@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 HERE = Path(__file__).resolve().parent
-TASKS = HERE.parents[2] / "roles" / "heartbeat" / "tasks" / "departed.yml"
+TASKS = HERE.parents[2] / "roles" / "cluster" / "tasks" / "departed.yml"
 
 spec = importlib.util.spec_from_file_location("roles_conftest", HERE / "conftest.py")
 assert spec is not None
@@ -24,7 +24,8 @@ spec.loader.exec_module(conftest)
 def test_a_node_that_cannot_be_reached(tmp_path: Path, state: str) -> None:
     here = {
         "ansible_connection": "local",
-        "__heartbeat_plan": {"departed": [{"name": "gone", "host": "gone", "state": state}]},
+        "cluster_system": "heartbeat",
+        "__cluster_plan": {"departed": [{"name": "gone", "host": "gone", "state": state}]},
     }
     gone = {"ansible_host": "127.0.0.1", "ansible_port": 1}  # nobody listens there
     (tmp_path / "inventory.json").write_text(json.dumps({"all": {"hosts": {"stays": here, "gone": gone}}}))

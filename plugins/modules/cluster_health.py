@@ -1,0 +1,75 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Module cluster_health. The work is done by the action plugin of this name."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: cluster_health
+short_description: Judge the health of a whole cluster
+version_added: 0.1.0
+description:
+  - Applies the rules in the C(health.py) of a system to the states of its nodes. Roles and drills use it.
+  - Does not fail when the cluster is not healthy. See RV(verdict).
+author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: steadfast.ha.reading
+attributes:
+  action:
+    description: Runs on the controller.
+    support: full
+options:
+  system:
+    description: Name of the system, which is that of its role.
+    type: str
+    required: true
+    choices: [heartbeat, keepalived]
+  requests:
+    description:
+      - In a play on the nodes, the name under which they have registered M(steadfast.ha.cluster_request).
+      - Their states are taken from C(__cluster_state).
+    type: str
+  results:
+    description: In any other play, the results of a loop of M(steadfast.ha.cluster_state) over the nodes.
+    type: list
+    elements: dict
+  is_partial:
+    description: Whether a node is broken on purpose and left out. Rules that compare nodes are not applied then.
+    type: bool
+    default: false
+  address:
+    description: The address that RV(holders) is about. Without it, any address of the cluster.
+    type: str
+    default: ""
+  last:
+    description: The last result of this task, to count the tries.
+    type: dict
+    default: {}
+"""
+
+EXAMPLES = r"""
+- name: Check the health of the whole cluster
+  steadfast.ha.cluster_health:
+    system: keepalived
+    results: "{{ states.results }}"
+"""
+
+RETURN = r"""
+verdict:
+  description: V(healthy), V(unhealthy), or V(again) if an address may just be moving. Read the states again then.
+  type: str
+  returned: always
+  sample: healthy
+msg:
+  description: Who holds what, or what is wrong.
+  type: str
+  returned: always
+  sample: web1 holds 192.0.2.10; web2 is ready to take over.
+holders:
+  description: The nodes that hold O(address).
+  type: list
+  elements: str
+  returned: when all nodes could be asked
+  sample: [web1]
+"""

@@ -1,0 +1,56 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Module cluster_state. The work is done by the action plugin of this name."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: cluster_state
+short_description: Read the state of a node of any system
+version_added: 0.1.0
+description:
+  - Runs the module C(SYSTEM_info) on the node, and returns all that it returns.
+author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: steadfast.ha.reading
+attributes:
+  action:
+    description: Runs on the controller.
+    support: full
+options:
+  system:
+    description: Name of the system, which is that of its role.
+    type: str
+    required: true
+    choices: [heartbeat, keepalived]
+  wait:
+    description: Seconds to wait until the node has no problems.
+    type: float
+    default: 0.0
+  absent:
+    description: Inventory names of members that are down on purpose.
+    type: list
+    elements: str
+    default: []
+  expected:
+    description: More arguments for C(SYSTEM_info).
+    type: dict
+    default: {}
+"""
+
+EXAMPLES = r"""
+- name: Wait until this node is healthy
+  steadfast.ha.cluster_state:
+    system: keepalived
+    wait: 30
+"""
+
+RETURN = r"""
+problems:
+  description: What is wrong with this node, one sentence each.
+  type: list
+  elements: str
+  returned: always
+  sample: []
+"""

@@ -1,0 +1,25 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Wait until every node is healthy
+  steadfast.ha.cluster_state:
+    system: "{{ cluster_system }}"
+    wait: "{{ __cluster_settle_timeout }}"
+    absent: "{{ __cluster_absent }}"
+  register: __cluster_state
+
+- name: Check the health of the whole cluster
+  steadfast.ha.cluster_health:
+    system: "{{ cluster_system }}"
+    requests: "{{ __cluster_requests }}"
+    last: "{{ __cluster_health | default({}) }}"
+  register: __cluster_health
+  run_once: true
+
+- name: Check again, or fail
+  ansible.builtin.include_tasks:
+    file: "{{ (__cluster_health.verdict == 'again') | ternary('health', 'refused') }}.yml"
+  when: __cluster_health.verdict != 'healthy'
+  vars:
+    __cluster_refusal: "{{ __cluster_health.msg }}"

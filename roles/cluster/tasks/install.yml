@@ -1,0 +1,24 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# Installs cluster_packages. A package must not start a daemon that has no configuration yet.
+- name: Install packages on Debian
+  when: cluster_os_family == 'Debian'
+  block:
+    - name: Install packages without starting them
+      ansible.builtin.apt: &apt
+        name: "{{ cluster_packages }}"
+        install_recommends: false
+        policy_rc_d: 101
+  rescue:
+    # Package lists that are some weeks old name files that the archive no longer has.
+    - name: Update the package lists, and install packages
+      ansible.builtin.apt:
+        <<: *apt
+        update_cache: true
+
+- name: Install packages on EL
+  ansible.builtin.dnf:
+    name: "{{ cluster_packages }}"
+  when: cluster_os_family == 'RedHat'

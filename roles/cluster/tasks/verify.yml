@@ -1,0 +1,17 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# The health check that operators run. Changes nothing.
+- name: Check the variables
+  steadfast.ha.cluster_request:
+    system: "{{ cluster_system }}"
+    # the name of the group may be known only to the play that made the cluster
+    members: "{{ ansible_play_hosts_all }}"
+  register: __cluster_request
+
+- name: Check the health of the cluster
+  ansible.builtin.include_tasks: health.yml
+  vars:
+    __cluster_settle_timeout: 10
+    __cluster_requests: __cluster_request

@@ -1,0 +1,168 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The whole way through a system, in a copy of the collection whose nodes are stand-ins.
+
+Roles, playbooks, actions, drafts, trials and health rules are the real ones.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import shutil
+import sys
+from pathlib import Path
+from typing import Any
+
+import pytest
+from staged import ROOT, conftest
+
+ROOMS = {"heartbeat": "heartbeat_cluster", "keepalived": "keepalived"}
+VIP = "192.0.2.100"
+NETWORK = {
+    "default_interface": "eth0",
+    "interfaces": {"eth0": [{"address": "192.0.2.11", "prefix": 24, "scope": "global", "label": "eth0"}]},
+}
+STATUS = {
+    "schema_version": 1, "node": "n1", "state": "active", "cluster_hash": "1", "configuration_hash": "2", "peers": [],
+    "groups": [{"key": VIP, "state": "held", "holder": "n1", "addresses": [f"{VIP}/24"]}],
+}  # fmt: skip
+MASTER = {
+    "running": True, "pid": 0, "is_foreign": False, "is_in_maintenance": False, "shared_hash": "1", "members": ["n1"],
+    "macs": [], "neighbours": {}, "held_here": ["web"], "moving": [VIP], "os_family": "Debian", "is_enabled": True,
+    "instances": {"web": {"state": "master", "virtual_router_id": 51, "addresses": [VIP]}}, "default_interface": "eth0",
+    "interfaces": {"eth0": [{"address": ip, "prefix": 24, "scope": "global"} for ip in ("192.0.2.11", VIP)]},
+}  # fmt: skip
+#: what state.read returns: a healthy node that holds the VIP
+STATES = {
+    "heartbeat": f"{{**_answer(lambda: {STATUS}, {{}}), **{NETWORK}}}",
+    "keepalived": f"{{**{MASTER}, 'problems': health.problems({MASTER})}}",
+}
+#: The real trial, but no command is run, and this machine need not have the node's interfaces.
+TRIAL = """
+_compare = compare
+def compare(run, *given, **more):
+    return {**_compare(lambda command: (0, "", ""), *given, **more), "objections": []}
+def _tested(run, draft):
+    return []
+"""
+TOUCHING = (
+    r"(?:ansible\.builtin\.(?:apt|command|dnf|group|package|systemd_service|user)"
+    r"|steadfast\.ha\.(?:node_files|heartbeat_(?!trial)\w+)):"
+)
+#: Prints its arguments, as a module does with -vvv.
+STAND_IN = """
+from ansible.plugins.action import ActionBase
+class ActionModule(ActionBase):
+    def run(self, tmp=None, task_vars=None):
+        return {"changed": True, "arguments": self._task.args}
+"""
+RULE = """
+_{0} = {0}
+def {0}(*given, **more):
+    return [*_{0}(*given, **more), "new rule in {0}"]
+"""
+#: Every secret begins with "hush".
+VARIABLES = {
+    "heartbeat_vip_groups": [{"node": "n1", "addresses": [{"ip": VIP}]}],
+    "heartbeat_links": [{"type": "bcast", "device": "eth0"}],
+    "heartbeat_extra_keys": [{"id": 2, "secret": "hush-extra-0123456789"}],
+    "heartbeat_notify_files": [{"name": "token", "content": "hush-token"}],
+    "keepalived_instances": [
+        {
+            "name": "web",
+            "virtual_router_id": 51,
+            "version": 2,
+            "addresses": [{"ip": VIP}],
+            "auth": {"password": "hush-new"},
+        }
+    ],
+    "keepalived_listen_seconds": 0,
+    "drill_client": "n1",
+    "drill_nodes": ["n1"],
+    "drill_vip": VIP,
+    "drill_probes": [{"name": "ping", "kind": "icmp", "target": "127.0.0.1"}],
+    "drill_series": [{"fault": "freeze", "target": "holder"}],
+    "ansible_connection": "local",
+    "ansible_python_interpreter": sys.executable,
+}
+
+
+class Copy:
+    """The collection, with one node n1 of a system. Its configuration is in ``etc``."""
+
+    def __init__(self, folder: Path, system: str) -> None:
+        self.folder, self.system, self.etc = folder, system, folder / "etc"
+        self.root = folder / "ansible_collections" / "steadfast" / "ha"
+        for name in ("meta", "playbooks", "plugins", "roles/cluster", "roles/rolling", f"roles/{system}"):
+            shutil.copytree(ROOT / name, self.root / name)
+        shutil.copy(ROOT / "galaxy.yml", self.root)
+        (self.etc / "notify").mkdir(parents=True)
+        (self.root / "plugins/action/stand_in.py").write_text(STAND_IN)
+        for path in self.root.glob("roles/*/tasks/*.yml"):
+            text = re.sub(TOUCHING, "steadfast.ha.stand_in:", path.read_text())
+            text = re.sub(r'stand_in: (".*")', r"stand_in: {cmd: \1}", text)
+            path.write_text(re.sub(r" +(owner|group): root\n", "", text))
+        for path in self.root.glob(f"plugins/modules/{system}_*.py"):
+            path.write_text(path.read_text().replace("os.geteuid()", "0"))
+        self.append("state.py", f"def read(*given, **more):\n    return {STATES[system]}\n")
+        self.append("trial.py", TRIAL)
+
+    def append(self, name: str, code: str) -> None:
+        """Add code to a file of the system."""
+        path = self.root / "plugins" / "module_utils" / ROOMS[self.system] / name
+        path.write_text(path.read_text() + code)
+
+    def role(self, entry: str) -> dict[str, Any]:
+        """A play that runs an entry point of the role. Later plays run even if it fails."""
+        task = {"include_role": {"name": f"steadfast.ha.{self.system}", "tasks_from": entry}}
+        return {"hosts": "n1", "gather_facts": False, "tasks": [{"block": [task], "rescue": [{"debug": {}}]}]}
+
+    def run(self, plays: list[dict[str, Any]], *options: str) -> str:
+        """Return all that Ansible prints."""
+        variables = {**VARIABLES, "ha_system": self.system, f"{self.system}_config_dir": str(self.etc)}
+        inventory = {"all": {"vars": variables, "children": {self.system: {"hosts": {"n1": {}}}}}}
+        (self.folder / "hosts.json").write_text(json.dumps(inventory))
+        (self.folder / "plays.json").write_text(json.dumps(plays))
+        done = conftest.ansible_playbook(
+            "-i", "hosts.json", "plays.json", *options, cwd=self.folder, ANSIBLE_COLLECTIONS_PATH=str(self.folder)
+        )
+        return str(done.stdout + done.stderr)
+
+
+@pytest.mark.parametrize(
+    ("system", "rules"),
+    [
+        *((system, ["problems", "complaints"]) for system in ROOMS),
+        # alone, a rule that compares nodes is tried several times
+        pytest.param("keepalived", ["complaints"], marks=pytest.mark.slow),
+    ],
+)
+def test_a_new_health_rule_shows_in_plan_verify_and_drills(tmp_path: Path, system: str, rules: list[str]) -> None:
+    copy = Copy(tmp_path, system)
+    copy.append("health.py", "".join(RULE.format(rule) for rule in rules))
+    output = copy.run([copy.role("main"), copy.role("verify"), {"import_playbook": "steadfast.ha.drill"}], "--check")
+    plan, verify, drill = output.split("\nPLAY [")[1:]
+    assert "fatal:" not in plan, plan
+    for shown in (plan, verify.partition("fatal:")[2], drill.partition("fatal:")[2]):
+        assert all(f"new rule in {rule}" in shown for rule in rules), output
+
+
+@pytest.mark.parametrize(
+    ("system", "file", "before", "written"),
+    [
+        ("heartbeat", "authkeys", "auth 1\n1 sha256 hush-old-0123456789\n", "hush-extra"),
+        ("keepalived", "keepalived.conf", "authentication {\n\tauth_pass\thush-old\n}\n", "hush-new"),
+    ],
+    ids=list(ROOMS),
+)
+def test_a_verbose_run_with_diff_shows_no_secret(
+    tmp_path: Path, system: str, file: str, before: str, written: str
+) -> None:
+    copy = Copy(tmp_path, system)
+    (copy.etc / file).write_text(f"# Ansible managed: role steadfast.ha.{system}\n{before}")
+    output = copy.run([copy.role("main")], "--diff", "-vvv")
+    assert "rescued=0" in output, output.partition("fatal:")[2] or output
+    assert written in (copy.etc / file).read_text()
+    assert f"+++ {copy.etc}" in output
+    assert [line for line in output.splitlines() if "hush" in line] == []
