@@ -45,7 +45,7 @@ def test_a_role_that_plans_says_once_that_a_host_changes() -> None:
     role = "steadfast.ha.keepalived"
     done = play(("a", f"{role} : Install"), ("a", f"{role} : Start"), ("a", "x"))
     assert differences(play(("a", f"{role} : Compare"), ("a", "x")), done, {}) == []
-    assert differences(play(("a", "x")), done, {}) == [f"a: '{role}' changes 1 time(s), check mode said 0"]
+    assert differences(play(("a", "x")), done, {}) == ["a: 'the plan' changes 1 time(s), check mode said 0"]
 
 
 def test_the_first_run_of_a_name_counts(tmp_path: Path) -> None:

@@ -106,7 +106,7 @@ def test_units_and_settings_come_with_it(group: str, options: str, drafted: dict
         ("free-debian2", "strategy: remove 'free' from the play"),
         ("limited-debian1", "debian2: not in this play, not reached, or failed above"),
         ("wrong-debian1", "debian1, debian2: keepalived_scripts: 'no_such_variable' is undefined"),
-        ("wrong-debian1", "keepalived_is_sandboxed: must be true or false"),
+        ("wrong-debian1", "debian1, debian2: keepalived_replace_config: must be true or false"),
     ],
 )
 def test_a_play_that_would_end_in_a_wrong_plan_is_refused(
@@ -114,7 +114,8 @@ def test_a_play_that_would_end_in_a_wrong_plan_is_refused(
 ) -> None:
     found = drafted[drafted_by]
     assert found["draft"] == {}
-    assert f"No configuration was changed on any node.\n- {words}" in found["refusal"]
+    assert found["refusal"].startswith("No configuration was changed on any node.\n")
+    assert f"\n- {words}" in found["refusal"]
 
 
 INSTANCE = REQUEST["keepalived_instances"][0]

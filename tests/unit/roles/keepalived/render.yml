@@ -39,7 +39,7 @@
   gather_facts: false
   vars:
     keepalived_instnces: []
-    keepalived_is_sandboxed: perhaps
+    keepalived_replace_config: perhaps
     keepalived_vip: 192.0.2.1
     keepalived_scripts: [{name: chk, command: "{{ no_such_variable }}"}]
   tasks: *draft
