@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import itertools
 import os
 import random
 import socket
@@ -173,14 +174,16 @@ def test_a_peer_that_has_started_anew_is_heard_from_its_new_port_in_a_flood_of_s
 def test_strangers_get_a_part_of_the_time_only(bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
     """A lane that is not emptied in its turn is left alone until others have had theirs."""
     monkeypatch.setattr(receiver, "_STRANGERS_NS", 0)  # as if each portion took all of it
-    stranger = sender(STRANGER)
-    for _ in range(60):
-        stranger.sendto(b"x", ("127.0.0.1", bench.port))
+    # A clock of our own: on a busy machine the real one would end the rest before the test has seen it.
+    ticks = itertools.count(bench.loop.now())
+    monkeypatch.setattr(bench.loop, "_clock", lambda: next(ticks))
+    with sender(STRANGER) as stranger:
+        for _ in range(60):
+            stranger.sendto(b"x", ("127.0.0.1", bench.port))
     assert bench.turns(lambda: bench.garbage)
     assert bench.garbage == 16
     assert Lane.ANYBODY in bench.receiver._resting
     assert bench.turns(lambda: bench.garbage == 60)
-    stranger.close()
 
 
 def test_where_the_kernel_cannot_sort_everything_is_heard_all_the_same(monkeypatch: pytest.MonkeyPatch) -> None:

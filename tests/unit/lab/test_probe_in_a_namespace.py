@@ -54,24 +54,27 @@ class Network:
         pass
 
 
-def probe_for(seconds: float, network: Network, monkeypatch: pytest.MonkeyPatch) -> probing.Probe:
+def probe_for(requests: int, network: Network, monkeypatch: pytest.MonkeyPatch) -> probing.Probe:
     monkeypatch.setattr(probing, "socket_in", lambda *_arguments: network)
     with probing.Probe("nowhere", "192.0.2.1") as probe:
-        time.sleep(seconds)
+        for _ in range(6000):
+            if len(probe.sent) >= requests:
+                break
+            time.sleep(0.005)
     return probe
 
 
 @pytest.mark.parametrize("after_s", [0.0, 0.6])
 def test_an_answer_that_is_under_way_at_the_end_counts(after_s: float, monkeypatch: pytest.MonkeyPatch) -> None:
     """A busy machine answers late: that is no loss."""
-    probe = probe_for(0.1, Network(after_s), monkeypatch)
+    probe = probe_for(10, Network(after_s), monkeypatch)
     assert len(probe.sent) > 5
     assert probe.lost() == []
 
 
 def test_a_request_that_nobody_answers_is_lost(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(probing, "ANSWER_S", 0.2)
-    probe = probe_for(0.1, Network(0.0, silent_from=4), monkeypatch)
+    probe = probe_for(10, Network(0.0, silent_from=4), monkeypatch)
     assert probe.lost() == list(range(4, max(probe.sent) + 1))
 
 
@@ -85,7 +88,7 @@ class Busy(Network):
 
 def test_a_probe_ends_while_others_go_on(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(probing, "ANSWER_S", 0.1)
-    probe = probe_for(0.05, Busy(0.0), monkeypatch)
+    probe = probe_for(5, Busy(0.0), monkeypatch)
     assert not probe._receiver.is_alive()
 
 
