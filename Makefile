@@ -21,10 +21,9 @@ LAB := molecule/lab/lab
 # Where a stage needs root and we are not: without a terminal nobody could type a password.
 AS_ROOT := $(if $(filter 0,$(shell id -u)),,sudo $(if $(CI),--non-interactive) --preserve-env)
 
-export PYTHONDONTWRITEBYTECODE := 1
 export ANSIBLE_INJECT_FACT_VARS := false
 # A stage must not pick up collections or settings of the user's.
-unexport ANSIBLE_CONFIG ANSIBLE_COLLECTIONS_PATH ANSIBLE_COLLECTIONS_PATHS ANSIBLE_ROLES_PATH PYTHONPATH
+unexport ANSIBLE_CONFIG ANSIBLE_COLLECTIONS_PATH ANSIBLE_COLLECTIONS_PATHS ANSIBLE_ROLES_PATH PYTHONPATH PYTHONDONTWRITEBYTECODE
 
 ##@ See it work
 .PHONY: help demo gameday
@@ -52,9 +51,9 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 # What a person waits for, cheap to dear; and what CI adds. `~`: with the processor time that the others leave.
 # `=`: two at a time, the longest first.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
-REST := ~sanity $(addprefix =scenario:,tomcat_mod_jk elasticsearch pacemaker pacemaker_pair redis_cluster \
+REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch pacemaker pacemaker_pair redis_cluster \
 	tomcat_single_host keepalived redis_single_host)
-EVERYTHING := $(QUICK:integration=integration soak+fuzz plays) $(REST)
+EVERYTHING := $(QUICK:integration=~sanity integration soak+fuzz plays) $(REST)
 test: ## What a change must pass, cheap to dear; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 

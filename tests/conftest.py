@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 from pathlib import Path
 
@@ -19,10 +20,16 @@ BYTECODE.mkdir(parents=True, exist_ok=True)
 os.environ["LAB_BYTECODE"] = str(BYTECODE)
 inside = str(ROOT / "molecule" / "lab" / "inside")
 os.environ["PYTHONPATH"] = os.pathsep.join(path for path in (inside, os.environ.get("PYTHONPATH")) if path)
+os.environ["ANSIBLE_CALLBACK_PLUGINS"] = str(ROOT / "molecule" / "lab" / "callback")  # for steadfast_quick
+
+# With thousands of tests in memory, each collection of garbage is slow. Collect less often.
+gc.set_threshold(50_000)
 
 # A property test must say the same thing on every machine: no wall-clock deadline, the same examples each time.
 # To hunt with fresh ones: pytest --hypothesis-profile=hunt
-hypothesis.settings.register_profile("steady", deadline=None, derandomize=True, database=None)
+hypothesis.settings.register_profile(
+    "steady", deadline=None, derandomize=True, database=None, suppress_health_check=[hypothesis.HealthCheck.too_slow]
+)
 hypothesis.settings.register_profile("hunt", deadline=None, max_examples=2000)
 hypothesis.settings.load_profile("steady")
 

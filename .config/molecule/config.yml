@@ -33,6 +33,8 @@ ansible:
       inject_facts_as_vars: false
       host_key_checking: false
       interpreter_python: auto_silent
+      # How often the controller looks whether a task has ended; by default a thousand times a second.
+      internal_poll_interval: 0.005
       callback_result_format: yaml
       callback_plugins: ${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/callback
       callbacks_enabled: steadfast_runs

@@ -2,8 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# What an installed Debian machine has and a fresh image has not: package lists. Without them a first run in check
-# mode cannot know any package.
+# The package lists of a node are as old as its image. Old lists name packages that the archive no longer has.
 
 - name: Let the nodes know what packages there are
   hosts: all
@@ -12,4 +11,4 @@
     - name: Fetch the package lists
       ansible.builtin.apt:
         update_cache: true
-        cache_valid_time: 3600
+        cache_valid_time: 43200

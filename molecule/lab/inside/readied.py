@@ -16,6 +16,7 @@ from __future__ import annotations
 
 import contextlib
 import fcntl
+import gc
 import importlib
 import json
 import os
@@ -138,6 +139,7 @@ def main() -> None:
     if listener is None:
         return
     load(libraries)
+    gc.freeze()  # or each fork copies all of it when it collects garbage, at its end at the latest
     stay()
     become_program(next_task(listener))
     run_program()

@@ -10,6 +10,7 @@ the folder `LAB_BYTECODE`, by name and source. The interpreter imports a file of
 from __future__ import annotations
 
 import _imp
+import gc
 import marshal
 import os
 import sys
@@ -22,7 +23,7 @@ _compile = getattr(zipimport, "_compile_source", None)  # private to Python: whe
 
 def _kept(pathname: str, source: bytes) -> CodeType:
     """Return the compiled `source` of a file in a zip file, from the folder when it is there."""
-    name = pathname.rpartition(".zip" + os.sep)[2].replace(os.sep, ".")
+    name = pathname.rpartition(".zip" + os.sep)[2].rpartition(".pyz" + os.sep)[2].replace(os.sep, ".")
     digest = _imp.source_hash(0, source).hex()
     path = f"{_FOLDER}/{name}-{sys.implementation.cache_tag}-{digest}"
     try:
@@ -31,7 +32,7 @@ def _kept(pathname: str, source: bytes) -> CodeType:
     except (OSError, EOFError, ValueError, TypeError):
         code = _compile(pathname, source)
     try:
-        with open(f"{path}-{os.getpid()}", "wb") as fresh:
+        with open(f"{path}-{os.urandom(8).hex()}", "wb") as fresh:
             marshal.dump(code, fresh)
         os.replace(fresh.name, path)
     except OSError:
@@ -41,3 +42,6 @@ def _kept(pathname: str, source: bytes) -> CodeType:
 
 if _FOLDER and _compile:
     zipimport._compile_source = _kept
+# Ansible spends a quarter of its start on collecting garbage, and has none yet.
+if "/bin/ansible" in sys.argv[0]:
+    gc.set_threshold(200_000)

@@ -70,7 +70,7 @@ FILES = {
     "/etc/hosts": "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nff02::1\tip6-allnodes\n"
     "ff02::2\tip6-allrouters\n",
 }
-RECIPE_VERSION = 1
+RECIPE_VERSION = 2
 
 
 def sources(release: str) -> list[str]:
@@ -127,6 +127,9 @@ def mmdebstrap_command(release: str, target: str, files_root: str, keyring: Path
         '--customize-hook=: >"$1/etc/machine-id"',
         '--customize-hook=rm -f "$1/etc/hostname" "$1/etc/resolv.conf" "$1/etc/apt/apt.conf.d/99mmdebstrap"',
         f'--customize-hook=cp {files_root}/etc/hosts "$1/etc/hosts"',
+        # Package lists stay, as on an installed machine: to fetch and index them costs each node five seconds.
+        "--skip=cleanup/apt",
+        '--customize-hook=chroot "$1" sh -c "apt-get clean && apt-cache gencaches"',
         release,
         target,
     ]

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from . import process, realtime, weight
 from .engine import Engine
-from .entering import LIBRARIES, SCRIPTS
+from .entering import BYTECODE, LIBRARIES, SCRIPTS
 from .errors import LabError, say
 from .fabric import Fabric
 from .identity import CHECKOUT_LABEL, LAB_LABEL, Identity
@@ -35,8 +35,6 @@ if [ ! -s /etc/hostname ]; then echo "$1" > /etc/hostname; fi
 echo "$2" > /run/boot_id
 mount --bind /run/boot_id /proc/sys/kernel/random/boot_id
 echo "Acquire::http::Proxy \\"$3\\";" > /etc/apt/apt.conf.d/01steadfast-lab
-mkdir -p /var/cache/steadfast-lab
-if ! ls /var/lib/apt/lists/*_InRelease > /dev/null 2>&1; then touch -d @0 /var/lib/apt/lists; fi
 """
 
 
@@ -64,6 +62,9 @@ class Machines:
         labels = {CHECKOUT_LABEL: self.identity.checkout, LAB_LABEL: self.identity.lab, "org.steadfast.node": node.name}
         # What Ansible's connection has its processes import (see there).
         volumes = {str(Path(__file__).resolve().parents[1] / "inside"): f"{SCRIPTS}:ro"}
+        compiled = self.identity.directory.parents[1] / "bytecode" / "machines"
+        compiled.mkdir(parents=True, exist_ok=True)
+        volumes[str(compiled)] = BYTECODE
         if found := libraries():
             volumes[str(found / "ansible")] = f"{LIBRARIES}/ansible:ro"
         if self.state.plan.shared:

@@ -1,0 +1,89 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Callback: saves the controller from doing the same work in every task and every run. For tests only.
+
+Ansible forks for each task and host, so what a task has imported or compiled is lost when it ends. Here results are
+cached in `build/bytecode`, by the checksum of their source. The functions that are wrapped are private to ansible-core,
+whose version is pinned. What they return to Ansible has the same effect as before.
+"""
+
+from __future__ import annotations
+
+import ast
+import gc
+import hashlib
+import marshal
+import os
+import pickle
+import sys
+from collections.abc import Callable
+from pathlib import Path
+from types import CodeType
+from typing import Any
+
+from ansible.executor import module_common
+from ansible.plugins import loader
+from ansible.plugins.callback import CallbackBase
+from ansible.utils.collection_loader import _collection_finder
+
+DOCUMENTATION = r"""
+name: steadfast_quick
+type: aggregate
+short_description: Cache what the controller compiles
+description: Caches the imports of modules and the compiled code of collections, and makes forks cheaper.
+"""
+
+CACHE = Path(__file__).resolve().parents[3] / "build" / "bytecode" / "controller"
+_parse = module_common._compile_module_ast
+
+
+def cached(name: str, source: str | bytes, make: Callable[[], bytes]) -> bytes:
+    """Return what `make` has returned for this name and source, now or in an earlier process."""
+    key = f"{sys.version} {name} ".encode() + (source.encode() if isinstance(source, str) else source)
+    path = CACHE / hashlib.sha256(key).hexdigest()
+    try:
+        return path.read_bytes()
+    except FileNotFoundError:
+        made = make()
+    fresh = path.with_suffix(f".{os.getpid()}")
+    fresh.write_bytes(made)
+    fresh.replace(path)
+    return made
+
+
+def only_imports(tree: ast.Module) -> ast.Module:
+    """Return a tree with the same imports and nothing else. Nested ones stay nested, which means optional."""
+    imports = [node for node in ast.walk(tree) if isinstance(node, (ast.Import, ast.ImportFrom))]
+    nested = ast.If(ast.Constant(True), [node for node in imports if node not in tree.body], [])
+    return ast.Module([*(node for node in imports if node in tree.body), nested], [])
+
+
+def _imports(name: str, source: str | bytes) -> ast.Module:
+    return pickle.loads(cached("imports", source, lambda: pickle.dumps(only_imports(_parse(name, source)))))
+
+
+def _compile(source: str | bytes, filename: str, **options: Any) -> CodeType:
+    return marshal.loads(cached(filename, source, lambda: marshal.dumps(compile(source, filename, **options))))
+
+
+class CallbackModule(CallbackBase):
+    """Takes effect when it is loaded."""
+
+    CALLBACK_VERSION = 2.0
+    CALLBACK_TYPE = "aggregate"
+    CALLBACK_NAME = "steadfast_quick"
+    CALLBACK_NEEDS_ENABLED = False
+
+    def __init__(self) -> None:
+        super().__init__()
+        CACHE.mkdir(parents=True, exist_ok=True)
+        module_common._compile_module_ast = _imports
+        _collection_finder.compile = _compile
+        # What nearly every task loads: once, before the forks.
+        loader.filter_loader.get("bool")
+        loader.test_loader.get("match")
+        for name in ("env", "file", "template", "vars"):
+            loader.lookup_loader.get(f"ansible.builtin.{name}", class_only=True)
+        # A collection of garbage in a fork copies all memory that it looks at.
+        gc.freeze()
+        gc.set_threshold(200_000)
