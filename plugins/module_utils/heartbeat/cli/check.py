@@ -15,7 +15,7 @@ from typing import Any
 
 from ..settings.diagnostics import Severity
 from ..settings.fingerprint import cluster_hash, configuration_hash
-from ..settings.live import check_interfaces, check_live, check_own_addresses
+from ..settings.live import check_api_clients, check_interfaces, check_live, check_own_addresses
 from ..settings.load import CONFIG_DIRECTORY, LoadResult, load_directory, local_node_name
 from ..settings.machine import Machine
 from ..settings.this_machine import ThisMachine
@@ -77,6 +77,7 @@ def check(directory: str, node_name: str | None, *, live: bool, machine: Machine
     findings = (
         *check_interfaces(result, machine, Severity.WARNING),
         *check_own_addresses(result, machine, Severity.WARNING),
+        *check_api_clients(result, machine, Severity.ERROR),
     )
     return result.with_findings(findings)
 

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 
     from ..settings.machine import Machine
     from ..settings.model import Service
+from ..settings import classic_scripts
 from ..settings.resolve import Kind, resolve_service
 from ..settings.this_machine import ThisMachine
 
@@ -89,7 +90,7 @@ def is_running(agent: Agent, outcome: Outcome) -> bool:
     if agent.kind in (Kind.OCF, Kind.SYSTEMD):
         return outcome.code == 0
     text = outcome.output
-    if "not running" in text:
+    if "not running" in text.lower():
         return False
     return any(word in text for word in ("Running", "running", "OK"))
 
@@ -111,19 +112,21 @@ def script_environment(
 
 
 def _ocf_environment(agent: Agent) -> dict[str, str]:
-    provider, _colon, kind = agent.service.name[4:].strip(":").partition(":")
-    found = {
+    name, arguments = agent.service.name, agent.service.arguments
+    provider, kind = agent.path.split("/")[-2:]
+    if name in classic_scripts.SCRIPTS:
+        instance, given = classic_scripts.instance(name, arguments), classic_scripts.parameters(name, arguments)
+    else:
+        instance = "".join(c if c.isalnum() else "_" for c in agent.service.text or kind)
+        given = dict(argument.split("=", 1) for argument in arguments if "=" in argument)
+    return {
         "OCF_RA_VERSION_MAJOR": "1",
         "OCF_RA_VERSION_MINOR": "0",
         "OCF_RESOURCE_PROVIDER": provider,
         "OCF_RESOURCE_TYPE": kind,
-        "OCF_RESOURCE_INSTANCE": "".join(c if c.isalnum() else "_" for c in agent.service.text or kind),
+        "OCF_RESOURCE_INSTANCE": instance,
+        **{f"OCF_RESKEY_{key}": value for key, value in given.items()},
     }
-    for argument in agent.service.arguments:
-        name, equals, value = argument.partition("=")
-        if equals:
-            found[f"OCF_RESKEY_{name}"] = value
-    return found
 
 
 def transient(unit: str, argv: Sequence[str], env: Sequence[tuple[str, str]]) -> tuple[str, ...]:

@@ -33,8 +33,8 @@ class Loaded:
 def load(config_directory: str, node_name: str) -> Loaded:
     """Read the directory as the node of this name, checked against this machine as ``check --live`` does.
 
-    With two differences. A VIP that the machine has for itself is only a warning: it stays where it is, and must not
-    keep the node from serving everything else. A VIP that is here already is none: the daemon finds out why."""
+    With two differences. A VIP that the machine has for itself and a client that needs the C daemon are only warnings:
+    they must not keep the node from serving. A VIP that is here already is none: the daemon finds out why."""
     result = load_directory(config_directory, node_name)
     result = check_live(result, ThisMachine(config_directory, runs_daemon=True), config_directory, Severity.WARNING)
     settings = result.configuration.settings if result.configuration is not None else None

@@ -9,11 +9,13 @@ import os
 from dataclasses import replace
 
 from .addresses import doubts
+from .api_clients import replacement
+from .classic_scripts import SCRIPTS, wrong_usage
 from .diagnostics import Diagnostic, Place, Severity, listed, nearest, shown
 from .load import LoadResult
 from .machine import Machine
 from .model import Address, Group, Ucast
-from .resolve import INIT_D, RESOURCE_D, resolve_service, suggest, unit_name
+from .resolve import INIT_D, RESOURCE_D, Kind, resolve_service, suggest, unit_name
 from .staticnet import StaticAddress, scan
 
 _ROOM_FOR_ALIAS = 13  # an interface name of at most 15 characters, with ":0"
@@ -71,10 +73,11 @@ def check_machine(
     loaded: LoadResult, machine: Machine, config_directory: str, taken: Severity = Severity.ERROR
 ) -> tuple[Diagnostic, ...]:
     """Everything else that only the machine itself can tell: services, VIPs, clients, links. ``taken``: how bad it is
-    that the machine has a VIP for itself."""
+    that the machine has a VIP for itself, or that a client needs the C daemon."""
     found: list[Diagnostic] = []
     found.extend(_check_services(loaded, machine, config_directory))
     found.extend(_check_clients(loaded, machine))
+    found.extend(check_api_clients(loaded, machine, taken))
     found.extend(_check_devices(loaded, machine))
     found.extend(_check_fencing(loaded, machine))
     found.extend(_check_peers(loaded, machine))
@@ -96,7 +99,14 @@ def _check_services(loaded: LoadResult, machine: Machine, config_directory: str)
     found = []
     for group in loaded.groups:
         for service in group.services():
-            if resolve_service(service.name, machine, config_directory) is not None:
+            place = loaded.places["resource", group.key, service.text]
+            resolved = resolve_service(service.name, machine, config_directory)
+            if resolved is not None:
+                is_mapped = resolved.kind is Kind.OCF and service.name in SCRIPTS
+                usage = wrong_usage(service.name, service.arguments) if is_mapped else ""
+                if usage:
+                    message = f"wrong number of arguments for {service.name}: write {usage}"
+                    found.append(Diagnostic(Severity.ERROR, *place, message, service.text))
                 continue
             close, remark = suggest(service.name, machine, config_directory)
             name = shown(service.name)
@@ -112,7 +122,6 @@ def _check_services(loaded: LoadResult, machine: Machine, config_directory: str)
                 )
             if remark:
                 message += f"; {remark}"
-            place = loaded.places["resource", group.key, service.text]
             found.append(Diagnostic(Severity.ERROR, *place, message, service.text, close))
     return found
 
@@ -126,9 +135,24 @@ def _check_clients(loaded: LoadResult, machine: Machine) -> list[Diagnostic]:
             message = f"{name}: there is no user '{shown(client.user)}' on this machine"
             found.append(Diagnostic(Severity.ERROR, *place, message, client.user))
         program = client.command.split()[0]
-        if not machine.is_executable(program):
+        if not machine.is_executable(program) and not replacement(program, machine):
             message = f"{name}: '{shown(program)}' is not an executable file on this machine"
             found.append(Diagnostic(Severity.ERROR, *place, message, program))
+    return found
+
+
+def check_api_clients(loaded: LoadResult, machine: Machine, severity: Severity) -> list[Diagnostic]:
+    """Clients of the C daemon's interface cannot work."""
+    found = []
+    for client in loaded.settings.respawns if loaded.settings is not None else ():
+        program = client.command.split()[0]
+        instead = replacement(program, machine)
+        if instead:
+            message = (
+                f"'{shown(program)}' cannot work: it needs the C daemon's client interface (/run/heartbeat/register). "
+                f"{instead}. Then remove this line"
+            )
+            found.append(Diagnostic(severity, *loaded.places["respawn", client.user, client.command], message, program))
     return found
 
 

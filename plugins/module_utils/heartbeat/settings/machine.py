@@ -70,6 +70,11 @@ class Machine(abc.ABC):
     def is_executable(self, path: str) -> bool:
         """Whether ``path`` is a regular file that may be executed."""
 
+    def head(self, program: str) -> bytes:
+        """The beginning of an executable file, where it names its libraries."""
+        del program
+        return b""
+
     @abc.abstractmethod
     def exists(self, path: str) -> bool:
         """Whether there is anything under this path."""

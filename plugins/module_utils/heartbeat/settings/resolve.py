@@ -3,7 +3,8 @@
 """Which script or unit a resource of haresources stands for on a machine.
 
 As Linux-HA: ``resource.d``, then ``init.d`` (regular and executable). Our additions: a systemd unit when neither has
-it, and the spelled-out forms ``ocf:PROVIDER:TYPE``, ``systemd:UNIT`` and ``lsb:SCRIPT``.
+it, and the spelled-out forms ``ocf:PROVIDER:TYPE``, ``systemd:UNIT`` and ``lsb:SCRIPT``. Last, the name of a script
+of the C package stands for its OCF agent.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ from __future__ import annotations
 import enum
 from dataclasses import dataclass
 
+from .classic_scripts import REMEDIES, SCRIPTS
 from .diagnostics import nearest
 from .machine import Machine
 
@@ -77,6 +79,7 @@ def resolve_service(name: str, machine: Machine, config_directory: str = "/etc/h
         _script(Kind.RESOURCE_D, f"{config_directory}/{RESOURCE_D}/{name}", machine)
         or _script(Kind.INIT_D, f"{INIT_D}/{name}", machine)
         or _unit(name, machine)
+        or (_script(Kind.OCF, f"{OCF_ROOT}/heartbeat/{name}", machine) if name in SCRIPTS else None)
     )
 
 
@@ -95,6 +98,8 @@ def suggest(name: str, machine: Machine, config_directory: str = "/etc/ha.d") ->
     if others:
         who = "Debian calls it" if base == row[0] else "elsewhere it is called"
         return others[0], f"is it installed? {who} '{others[0]}'"
+    if name in REMEDIES:
+        return None, REMEDIES[name]
     close = nearest(name, machine.service_names())
     return close, "" if close else "is its package installed?"
 

@@ -109,6 +109,16 @@ class ThisMachine(Machine):
             return False
         return stat.S_ISREG(mode) and bool(mode & 0o111)
 
+    def head(self, program: str) -> bytes:
+        """The first MiB. Only regular files are opened."""
+        if not os.path.isfile(program):
+            return b""
+        try:
+            with open(program, "rb") as file:
+                return file.read(_LARGEST_FILE)
+        except OSError:
+            return b""
+
     def exists(self, path: str) -> bool:
         """Devices are not opened: that alone would set a watchdog going."""
         return os.path.exists(path)
