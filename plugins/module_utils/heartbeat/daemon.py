@@ -15,7 +15,9 @@ from typing import TYPE_CHECKING, Any
 from . import __version__
 from .control.observation import Observation
 from .control.protocol import Request, verdict
+from .control.public import view
 from .control.report import HostFacts, one_line, report
+from .control.scripts import Directories, Scripts
 from .control.server import ControlServer, Peer, Reply
 from .core.node import Node, Reloaded
 from .host import realtime
@@ -102,6 +104,9 @@ class Daemon:
         self._host.hooks.use(start.loaded.scripts)
         worker.on_death = lambda: log.emit(Level.ERROR, "worker-died")
         self._control = ControlServer(loop, self._serve)
+        self._scripts = Scripts(
+            start.identity.name, self._host.hooks, log, serve=self._serve, send=lambda it: self._send(fx.Send(it))
+        )
         self._observation.publish(self._control.publish)
         self._watchdog = Watchdog()
         problems = self._host.apply(self._configuration, start.loaded.names, self._directory, start.identity.name)
@@ -113,6 +118,8 @@ class Daemon:
     def run(self, control_path: str) -> None:
         """Serve until everything is handed over or released."""
         self._control.open(control_path)
+        directories = Directories(self._directory, os.path.dirname(control_path), self._state_directory)
+        self._scripts.open(self._loop, directories, self._view)
         self._catch_signals()
         settings = self._configuration.settings
         for problem in realtime.engage(settings.rtprio) if settings.realtime else ():
@@ -129,6 +136,7 @@ class Daemon:
         self._feed(Tick())
         self._loop.run(self._next_deadline, self._woke, self._tick)
         self._control.close()
+        self._scripts.close()
         self._host.close()
         self._end_watch()
         self._log.emit(Level.NOTICE, "stopped")
@@ -215,6 +223,8 @@ class Daemon:
             if isinstance(reception.event, Heard) and reception.event.restarted:
                 self._refusals.accepted(reception.event.peer)
             self._feed(reception.event)
+            if isinstance(reception.event, Heard) and reception.event.for_us:
+                self._scripts.heard(reception.event.message)
 
     def _refuse(self, rejected: Reject, link: str, source: str) -> None:
         if self._host.is_spare(link):
@@ -259,13 +269,13 @@ class Daemon:
                 self._host.avoid(effect.addresses)
             elif isinstance(effect, fx.PeerStatusChanged):
                 self._station.peer_status(effect.peer, effect.status)
-                self._host.hooks.peer_status(effect.peer, effect.status)
             elif isinstance(effect, fx.BecameActive):
                 self._active = True
                 self._host.start_clients(self._configuration)
             elif not self._ending:  # Exit
                 self._ending = True
                 self._host.clients.stop(self._loop.stop)
+        self._host.hooks.performed(effects)
 
     def _send(self, effect: fx.Send) -> None:
         for datagram in self._station.send(effect.message, self._loop.now(), wall_s(), self._load_average()):
@@ -315,6 +325,11 @@ class Daemon:
             self._request_number += 1
             self._requests[self._request_number] = reply
             self._feed(Command(Verb(request.command), request.scope, request.key, self._request_number))
+            self._scripts.requested(request, lambda: self._report()["dialect"])
+
+    def _view(self) -> dict[str, Any]:
+        snapshot = self._node.snapshot(self._loop.now())
+        return view(snapshot, self._configuration.settings, self._host.own_addresses(self._names))
 
     def _warnings(self) -> list[str]:
         now = self._loop.now()

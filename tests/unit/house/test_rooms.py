@@ -25,6 +25,7 @@ MAY_IMPORT: Graph = {
     "core": {"protocol", "settings"},
     "host": {"protocol", "settings"},
     "control": {"protocol", "settings", "host"},
+    "tools": {"settings", "host", "control"},
     "simulator": {"protocol", "settings", "wire", "core"},
 }
 #: These join the folders and may import each of them; nobody but the next one imports them.

@@ -30,6 +30,7 @@ COMMANDS = {
     "decode": "decode",
     "migrate": "migrate",
     "simulate": "simulate",
+    "tool": "tool",
     "version": "version",
 }
 

@@ -7,9 +7,10 @@ from __future__ import annotations
 import json
 import os
 import socket
+import struct
 from typing import TYPE_CHECKING, Any
 
-from .protocol import SOCKET_NAME, encode
+from .protocol import PUBLIC_SOCKET_NAME, SOCKET_NAME, encode
 
 RUNTIME_DIRECTORY = "/run/heartbeat"
 
@@ -33,12 +34,33 @@ def ask(request: dict[str, Any], runtime_directory: str = RUNTIME_DIRECTORY, tim
     """Send one request and return the reply. Raises NotRunning, Refused, Busy, or OSError (a time-out among them)."""
     with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) as client:
         _connect(client, request, runtime_directory, timeout_s)
-        received = bytearray()
-        while not received.endswith(b"\n"):
-            data = client.recv(65536)
-            if not data:
-                raise NotRunning("heartbeat ended before it answered")
-            received += data
+        return _reply(client)
+
+
+def public_view(runtime_directory: str) -> dict[str, Any]:
+    """What every user may know; see ``public.view``. Raises as ``ask`` does."""
+    with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) as client:
+        _open(client, runtime_directory, PUBLIC_SOCKET_NAME, 5.0)
+        return _reply(client)
+
+
+def daemon_pid(runtime_directory: str) -> int | None:
+    """The daemon's process, None if there is none. The kernel tells it, also of a daemon that hangs."""
+    with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) as client:
+        try:
+            _open(client, runtime_directory, PUBLIC_SOCKET_NAME, 5.0)
+        except NotRunning:
+            return None
+        return int(struct.unpack("3i", client.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))[0])
+
+
+def _reply(client: socket.socket) -> dict[str, Any]:
+    received = bytearray()
+    while not received.endswith(b"\n"):
+        data = client.recv(65536)
+        if not data:
+            raise NotRunning("heartbeat ended before it answered")
+        received += data
     answer = json.loads(received)
     if not isinstance(answer, dict):
         raise OSError("the reply is not an object")
@@ -64,7 +86,15 @@ def follow(runtime_directory: str = RUNTIME_DIRECTORY) -> Iterator[dict[str, Any
 
 
 def _connect(client: socket.socket, request: dict[str, Any], runtime_directory: str, timeout_s: float) -> None:
-    path = os.path.join(runtime_directory, SOCKET_NAME)
+    _open(client, runtime_directory, SOCKET_NAME, timeout_s)
+    try:
+        client.sendall(encode(request))
+    except BrokenPipeError:
+        pass  # turned away; the reason is there to be read
+
+
+def _open(client: socket.socket, runtime_directory: str, name: str, timeout_s: float) -> None:
+    path = os.path.join(runtime_directory, name)
     client.settimeout(timeout_s)
     try:
         client.connect(path)
@@ -74,7 +104,3 @@ def _connect(client: socket.socket, request: dict[str, Any], runtime_directory: 
         raise NotRunning(f"heartbeat is not running here (nobody listens on {path}){hint}") from error
     except PermissionError as error:
         raise Refused(f"{path} may be used by root and the group haclient only: use sudo") from error
-    try:
-        client.sendall(encode(request))
-    except BrokenPipeError:
-        pass  # turned away; the reason is there to be read

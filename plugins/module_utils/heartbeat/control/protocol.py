@@ -18,6 +18,7 @@ from dataclasses import dataclass
 from typing import Any
 
 SOCKET_NAME = "control.sock"
+PUBLIC_SOCKET_NAME = "status.sock"
 LINE_LIMIT = 4096
 SCOPES = ("all", "local", "foreign", "failback", "group")
 COMMANDS = ("status", "standby", "takeover", "confirm-off", "reload", "version", "metrics", "events", "notify")

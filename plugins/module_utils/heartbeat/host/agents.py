@@ -24,7 +24,7 @@ from ..settings.resolve import Kind, resolve_service
 from ..settings.this_machine import ThisMachine
 
 TIMEOUT_S = {"status": 20.0, "start": 60.0, "stop": 60.0}
-_OCF_ROOT = "/usr/lib/ocf"
+OCF_ROOT = "/usr/lib/ocf"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 
@@ -65,7 +65,7 @@ class Toolbox:
 
     def task(self, agent: Agent, action: str, number: int) -> Task:
         """The call for start, stop or status. ``number`` makes the transient unit's name unique."""
-        environment = {"PATH": PATH, "LC_ALL": "C", "OCF_ROOT": _OCF_ROOT, **dict(self.environment)}
+        environment = {"PATH": PATH, "LC_ALL": "C", "OCF_ROOT": OCF_ROOT, **dict(self.environment)}
         if agent.kind is Kind.SYSTEMD:
             verb = "is-active" if action == "status" else action
             argv: tuple[str, ...] = ("systemctl", verb, agent.path)

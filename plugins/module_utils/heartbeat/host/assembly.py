@@ -132,7 +132,7 @@ class Host:
         env = self._environment = script_environment(settings.parameters, settings.env, node_name, config_directory)
         tools = Toolbox.of_this_machine(config_directory, env)
         self.groups.configure(configuration.groups, tools, self.orders.waiting())
-        self.hooks.configure(env)
+        self.hooks.configure(env, configuration, systemd=tools.systemd)
         self._systemd = tools.systemd
         self.fencer.configure(settings.fences_of(node_name), systemd=tools.systemd)
         return problems
@@ -171,6 +171,11 @@ class Host:
         """These belong to other machines."""
         self._addresses.avoid(addresses)
         self._prepare_announcements()
+
+    def own_addresses(self, names: Mapping[str, str]) -> set[str]:
+        """The addresses that the daemon did not add, and those of ``names`` that stand for one of them."""
+        own = {address.ip for address in self._foreign.values()}
+        return own | {name for name, ip in names.items() if ip in own}
 
     def missing_carriers(self) -> list[str]:
         """Devices in use that have no carrier now."""

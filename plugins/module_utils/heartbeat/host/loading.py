@@ -15,7 +15,6 @@ from ..settings.live import check_live
 from ..settings.load import LoadResult, load_directory
 from ..settings.model import Settings, Ucast
 from ..settings.this_machine import ThisMachine
-from .hooks import NAMES
 from .notifydir import Found, find_hooks
 from .rcdir import find_scripts
 
@@ -39,7 +38,7 @@ def load(config_directory: str, node_name: str) -> Loaded:
     result = check_live(result, ThisMachine(config_directory, runs_daemon=True), config_directory, Severity.WARNING)
     settings = result.configuration.settings if result.configuration is not None else None
     names = _look_up(settings) if settings is not None else {}
-    return Loaded(result, names, find_hooks(config_directory), find_scripts(config_directory, NAMES))
+    return Loaded(result, names, find_hooks(config_directory), find_scripts(config_directory))
 
 
 def _look_up(settings: Settings) -> dict[str, str]:

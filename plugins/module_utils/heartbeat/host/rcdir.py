@@ -12,6 +12,7 @@ import hashlib
 import os
 import re
 
+from .hooks import INTERNAL
 from .notifydir import Found
 
 DIRECTORY = "rc.d"
@@ -20,7 +21,8 @@ _PACKAGED = frozenset(
     {"2a47200932b99b47", "b9d54ab891aa58a7", "29da3c4a23ce3f38", "4b6e3c90fcc96663", "e33616f41821c75b"}
 )
 _MOVES_GROUPS = re.compile(
-    r"\b(?:mach_down|req_resource|ResourceManager(?![\"']?\s+(?:(?:list|our|other|all)keys|status|statgroup)\b))\b"
+    r"\b(?:mach_down|req_resource|"
+    r"ResourceManager(?![\"']?\s+(?:(?:list|our|other|all)keys|stat(?:us|group)|verifyallidle)\b))\b"
 )
 #: An absolute path, or the last part of any other: ``$HA_RCDIR/status.orig``, ``$0.distrib``.
 _FILE = re.compile(r"(?:\$0|\$\{0\}|/)[\w./+-]+")
@@ -29,10 +31,10 @@ _MAX_BYTES = 1 << 18
 _MAX_FILES = 200
 
 
-def find_scripts(config_directory: str, names: tuple[str, ...]) -> Found:
-    """The paths of the scripts with these names that may run, and a sentence for each changed one that must not."""
+def find_scripts(config_directory: str) -> Found:
+    """The paths of the scripts that may run, and a sentence for each changed one that must not."""
     scripts, problems = [], []
-    for name in names:
+    for name in _names(os.path.join(config_directory, DIRECTORY)):
         path = os.path.join(config_directory, DIRECTORY, name)
         if not os.path.isfile(path) or not os.access(path, os.X_OK) or checksum(_code(path)) in _PACKAGED:
             continue
@@ -45,6 +47,14 @@ def find_scripts(config_directory: str, names: tuple[str, ...]) -> Found:
         else:
             scripts.append(path)
     return Found(tuple(scripts), tuple(problems))
+
+
+def _names(directory: str) -> list[str]:
+    """Those that can be the type of a message: not ``status.orig``."""
+    try:
+        return sorted(name for name in os.listdir(directory) if re.fullmatch(r"[\w-]+", name) and name not in INTERNAL)
+    except OSError:
+        return []
 
 
 def checksum(code: str) -> str:

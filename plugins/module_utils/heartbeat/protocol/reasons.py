@@ -142,6 +142,8 @@ CATALOGUE: dict[str, str] = {
     "reload-same": "the files say what is in force already",
     "address-leftover": "{address} was left here by an earlier run of heartbeat and no group needs it here: removed",
     "hook-failed": "{hook}: {detail}",
+    "fifo-refused": "a script's message of the type {type} in the FIFO was not carried out: {detail}",
+    "scripts-unserved": "{path} cannot be opened ({detail}): scripts that use it fail until heartbeat is restarted",
     "hook-skipped": "{detail}",
     "notify-test": "a test of the notification hooks, asked by user {uid}",
     "link-error": "{medium}: {detail}",
