@@ -169,6 +169,21 @@ class Node(Namespace):
         environment = {**os.environ, "PYTHONPATH": str(MODULE_UTILS)}
         return subprocess.run(command, capture_output=True, text=True, env=environment, check=False)
 
+    def tool_arguments(self, *arguments: str) -> list[str]:
+        """The program's arguments for a command of Linux-HA heartbeat on this node."""
+        folders = (f"--config-dir={self.config}", f"--runtime-dir={self.runtime}", f"--state-dir={self.state}")
+        return ["tool", *folders, *arguments]
+
+    def tool(self, *arguments: str) -> subprocess.CompletedProcess[str]:
+        """Run such a command."""
+        return self.run("env", f"PYTHONPATH={MODULE_UTILS}", *self.command(*self.tool_arguments(*arguments)))
+
+    def script(self, path: str, body: str) -> None:
+        """Write a shell script into the configuration directory."""
+        (self.config / path).parent.mkdir(exist_ok=True)
+        (self.config / path).write_text(f"#!/bin/sh\n{body}\n")
+        (self.config / path).chmod(0o755)
+
     def status(self) -> dict[str, Any]:
         """The status reply, or {} while nobody answers."""
         try:

@@ -24,7 +24,7 @@ def look(folder: Path, status: str) -> Found:
     for name, text in scripts.items():
         (folder / name).write_text(f"#!/bin/sh\n{text}\n")
         (folder / name).chmod(0o755)
-    return find_scripts(str(folder), ("status", "missing"))
+    return find_scripts(str(folder))
 
 
 def test_the_script_of_the_package_is_left_out_without_a_warning(tmp_path: Path) -> None:

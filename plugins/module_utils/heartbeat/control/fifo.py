@@ -18,10 +18,11 @@ if TYPE_CHECKING:
     from ..host.loop import Loop
 
 FIFO_NAME = "fifo"
-_LONGEST = 16384
+#: With this and the rule for fields, every message fits into a datagram.
+_LONGEST = 4096
 #: So much is read, then the FIFO rests: a script that writes without end must not delay heartbeats.
 _PORTION, _REST_NS = 256, 50 * MS
-_FIELD = re.compile(r"^([\w.-]+)=([^\0\n]*)$", re.MULTILINE | re.ASCII)
+_FIELD = re.compile(r"^([\w.-]{1,100})=([^\0\n]*)$", re.MULTILINE | re.ASCII)
 
 
 def take_messages(buffer: bytearray) -> list[dict[str, str]]:

@@ -38,7 +38,7 @@ class Directories(NamedTuple):
 
 
 class Scripts:
-    """``serve``: as for the control socket. ``send`` raises ValueError for a message that cannot travel."""
+    """``serve``: as for the control socket. ``send``: to all peers."""
 
     def __init__(
         self,
@@ -101,11 +101,7 @@ class Scripts:
             self._pass_on(Message.of(*fields.items()).without(_ENVELOPE))
 
     def _pass_on(self, message: Message) -> None:
-        try:
-            self._send(message)
-        except ValueError as error:
-            self._refuse(message.kind, str(error))
-            return
+        self._send(message)
         if message.get("dest", self._name).lower() == self._name:
             self._hooks.heard(message.plus(("src", self._name)))
 
