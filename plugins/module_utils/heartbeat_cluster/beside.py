@@ -15,6 +15,7 @@ from ..common import systemd
 from ..common.files import differing, sum_of, text_of
 from ..common.network import Run
 from ..common.revision import revision_in, revision_of
+from .tools import Tools
 from .units import METRICS
 
 #: properties of units
@@ -27,6 +28,7 @@ def missing(run: Run, draft: Mapping[str, Any]) -> tuple[list[str], list[str]]:
     found += [f"user {draft['user']}"] if draft["user"] not in {entry.pw_name for entry in pwd.getpwall()} else []
     found += [f"file {path}" for path in differing(draft["files"])]
     found += [f"file {path}" for path, wanted in draft["secrets"].items() if sum_of(path) != wanted]
+    found += ["cl_status and the other tools of Linux-HA"] if Tools(run, draft["tools"]).pending() else []
     unknown = []
     for name in draft["services"]:
         unit = _unit(run, name)

@@ -78,6 +78,7 @@ def _draft(request: Mapping[str, Any], configuration: Mapping[str, str], daemon:
     authkeys = lines.authkeys([key, *request["extra_keys"]], request["key_id"])
     texts = {path: entry["content"] for entry in request["files"] for path in entry["path"] if "content" in entry}
     units = {path: revised(texts[path], daemon) for path in (UNIT, METRICS)}
+    python = request["python"] or "/usr/bin/python3"
     hooks = {hook["name"]: hook for hook in request["notify_hooks"]}
     written = {
         UNIT: units[UNIT],
@@ -100,7 +101,12 @@ def _draft(request: Mapping[str, Any], configuration: Mapping[str, str], daemon:
             "hooks": {name: hook.get("state") != "absent" for name, hook in hooks.items()},
             "artefact_path": request["artefact_path"],
             "artefact_sha256": daemon,
-            "python": request["python"] or "/usr/bin/python3",
+            "python": python,
+            "tools": {
+                "state": request["classic_tools"],
+                "program": [python, request["artefact_path"]],
+                "config_dir": folder,
+            },
             "user": request["user"],
             "group": request["client_group"],
             "services": request["service_units"],

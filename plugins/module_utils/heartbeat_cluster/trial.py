@@ -143,6 +143,7 @@ def _checked(
             with open(os.open(place, os.O_WRONLY | os.O_CREAT, 0o600), "w", encoding="utf-8") as file:
                 file.write(content)
         # scripts are looked for where they will be
+        os.symlink(os.path.join(wanted, "resource.d"), os.path.join(stage, "resource.d"))
         machine = SoonThisMachine(wanted, [draft["user"]], is_installed)
         result = check(stage, draft["node"], live=True, machine=machine)
         errors = [str(item).replace(stage, wanted) for item in result.errors()]

@@ -73,6 +73,7 @@ heartbeat_haresources_content: ""
 heartbeat_config_dir: /etc/ha.d
 heartbeat_artefact_path: /usr/local/lib/steadfast/heartbeat.pyz
 heartbeat_hbctl_path: /usr/local/sbin/hbctl
+heartbeat_classic_tools: auto
 heartbeat_python: ""
 heartbeat_user: hacluster
 heartbeat_client_group: haclient

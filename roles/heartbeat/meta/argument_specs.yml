@@ -388,6 +388,13 @@ argument_specs:
         type: path
         default: /usr/local/sbin/hbctl
         description: Where the command C(hbctl) goes.
+      heartbeat_classic_tools:
+        type: str
+        default: auto
+        choices: [auto, present, absent]
+        description:
+          - Install C(cl_status), C(hb_standby), the init script and the other commands of Linux-HA heartbeat at the paths of Debian's package.
+          - V(auto) installs them on a node that has this package or these commands. V(absent) removes them and puts the package's files back.
       heartbeat_python:
         type: str
         default: ""

@@ -44,3 +44,9 @@
         name: "{{ item }}"
         enabled: false
       loop: "{{ heartbeat_service_units }}"
+
+    - name: Install or remove cl_status and the other tools of Linux-HA
+      steadfast.ha.heartbeat_tools:
+        state: "{{ __heartbeat_mine.draft.tools.state }}"
+        program: "{{ __heartbeat_mine.draft.tools.program }}"
+        config_dir: "{{ __heartbeat_mine.draft.tools.config_dir }}"

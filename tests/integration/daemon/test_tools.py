@@ -24,9 +24,14 @@ NAMES = {"node1": "n1", "node2": "n2", "NODE2": "N2", "node.*": "n.*", "10.127.1
 NAMES["10.127.119.1"] = CLIENT_ADDRESS
 KEY = f"IPaddr::{VIP}/24/eth0"
 TIMES = "keepalive 500ms\ndeadtime 5\ninitdead 20\nauto_failback on\n"
-#: The differences that docs/heartbeat-tools.md names: our own help texts, and three more defaults.
+#: The differences that docs/heartbeat-tools.md names: our own help texts, and answers where the original has none.
 OWN_TEXTS = ("cl_status", "cl_status -h", "heartbeat -D")
-DEFAULTS = {"rtprio": "1\n", "use_logd": "off\n", "use_apphbd": "off\n"}
+MORE = {
+    "cl_status hbparameter -p rtprio": "1\n",
+    "cl_status hbparameter -p use_logd": "off\n",
+    "cl_status hbparameter -p use_apphbd": "off\n",
+    "cl_status clientstatus N2 ipfail 3000": "online\n",
+}
 
 
 def call(node: Node, command: str) -> tuple[int, str, str]:
@@ -56,8 +61,8 @@ def compare(node: Node, when: str) -> None:
         found: list[object] = []
         for command in commands:
             (code, out, err), row = call(node, command), rows[command]
-            if command.split()[-1] in DEFAULTS:
-                row = {"code": 0, "out": DEFAULTS[command.split()[-1]], "complains": False}
+            if command in MORE:
+                row = {"code": 0, "out": MORE[command], "complains": False}
             same = out[:30] == row["out"][:30] if command in OWN_TEXTS else masked(out) == masked(row["out"])
             if not same or code != row["code"] or (row["complains"] and not err):
                 found.append((row, code, out, err))

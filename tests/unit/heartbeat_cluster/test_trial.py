@@ -36,6 +36,7 @@ class Node:
             "config": [{"path": [path], "content": content} for path, content in written.items()],
             "authkeys": "auth 1\n1 sha256 secretx\n", "artefact_path": str(folder / "pyz"), "artefact_sha256": "",
             "python": "python3", "user": "root", "group": "root", "is_enabled": True,
+            "tools": {"state": "absent"},
             "metrics": {"path": [places["METRICS"]], "state": "absent"},
         }  # fmt: skip
 
@@ -75,6 +76,14 @@ def test_a_bare_node_has_to_start(node: Node) -> None:
     assert (found["action"], found["objections"], found["prepare"], found["metrics"]) == ("start", [], [], [])
     assert "+bcast lo" in "".join(one["prepared"] for one in found["diff"])
     assert "secretx" not in str(found)
+
+
+def test_scripts_are_found_in_the_resource_d_of_the_node(node: Node) -> None:
+    node.draft["config"][2]["content"] = "n1 drbddisk::r0\n"
+    assert "install the package drbd-utils" in node.compare()["objections"][0]
+    (node.folder / "resource.d").mkdir()
+    (node.folder / "resource.d" / "drbddisk").touch(0o755)
+    assert node.compare()["objections"] == []
 
 
 def test_a_node_that_runs_what_is_written_needs_nothing(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:

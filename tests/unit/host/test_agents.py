@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 from heartbeat.host.agents import Agent, AgentNotFoundError, Toolbox, is_running, script_environment
 from heartbeat.host.worker import Outcome
+from heartbeat.settings.classic_scripts import SCRIPTS, wrong_usage
 from heartbeat.settings.model import Service
 from heartbeat.settings.resolve import Kind
 
@@ -34,6 +36,7 @@ def tools(*, systemd: bool = False) -> Toolbox:
         ("Running", True),
         ("OK", True),
         ("web is not running", False),
+        ("web is NOT running", False),
         ("Resource is stopped", False),
         ("running? no, not running", False),
         ("", False),
@@ -97,3 +100,22 @@ def test_scripts_see_directives_and_env_lines() -> None:
     env = script_environment({"deadtime": "2", "auto_failback": "on"}, (("SITE", "b"),), "n1", "/etc/ha.d")
     assert (env["HA_deadtime"], env["HA_SITE"], env["HA_CURHOST"], env["HA_NICEFAILBACK"]) == ("2", "b", "n1", "yes")
     assert script_environment({"auto_failback": "legacy"}, (), "n1", "/x")["HA_NICEFAILBACK"] == "no"
+
+
+def test_an_agent_gets_what_the_script_of_the_c_package_gave_it() -> None:
+    class WithAgents(NoMachine):
+        def is_executable(self, path: str) -> bool:
+            return path.startswith("/usr/lib/ocf/")
+
+    machine: Any = WithAgents()
+    toolbox, seen = Toolbox(machine), set()
+    for line in (Path(__file__).parents[2] / "vectors" / "tools" / "resource.d.txt").read_text().splitlines():
+        text, *recorded = line.split("|")
+        name, *arguments = text.split("::")
+        task = toolbox.task(toolbox.find(Service(name, tuple(arguments), text)), "status", 1)
+        assert task.argv == (f"/usr/lib/ocf/resource.d/heartbeat/{name}", "monitor")
+        given = [f"{key}={value}" for key, value in task.env if key.startswith(("OCF_RESKEY", "OCF_RESOURCE_INSTANCE"))]
+        assert given == [entry.strip() for entry in recorded]
+        assert not wrong_usage(name, arguments)
+        seen.add(name)
+    assert seen == set(SCRIPTS)

@@ -138,7 +138,7 @@ def test_httpd_on_debian_names_apache2(directory: Write, machine: Any, units: tu
     [
         ("mysqld", {"units": ("mariadb.service",)}, "mariadb"),
         ("apache2", {"units": ("httpd.service",)}, "httpd"),
-        ("Filesystem", {"executables": ("/usr/lib/ocf/resource.d/heartbeat/Filesystem",)}, "ocf:heartbeat:Filesystem"),
+        ("exportfs", {"executables": ("/usr/lib/ocf/resource.d/heartbeat/exportfs",)}, "ocf:heartbeat:exportfs"),
         ("ngnix", {"names": ("nginx", "ssh")}, "nginx"),
         ("qqqq", {"names": ("nginx", "ssh")}, None),
         ("ocf:heartbeat:nope", {}, None),

@@ -118,6 +118,7 @@ node2  IPaddr2::10.0.0.10/24/eth0  Filesystem::/dev/drbd0::/data::ext4  \\
 * Anything else is a service, with arguments as `NAME::ARGUMENT::ARGUMENT`. It is looked for as
   `/etc/ha.d/resource.d/NAME`, then `{INIT_D}/NAME` (both must be executable), then as the systemd unit `NAME.service`.
   `ocf:PROVIDER:TYPE` (in `{OCF_ROOT}`), `systemd:UNIT` and `lsb:SCRIPT` name one of them outright.
+  `Filesystem` and the C package's other scripts [work without it](heartbeat-tools.md#resources).
 * One address in two groups is an error. One service in two groups gives a warning: whoever stops first takes it from
   both.
 

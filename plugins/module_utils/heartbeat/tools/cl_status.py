@@ -67,7 +67,7 @@ def run(call: Call) -> Result:
 
 
 def _flags(arguments: list[str]) -> Options:
-    """hbstatus ignores options that it does not know."""
+    """For hbstatus, which ignores options that it does not know."""
     return {f"-{letter}": "" for word in arguments if word.startswith("-") for letter in word[1:]}
 
 

@@ -65,6 +65,8 @@ def without_nodes(content: bytes, names: Sequence[str]) -> bytes:
 def _change(call: Call, names: Sequence[str]) -> str:
     """Returns why it was not done."""
     status = ask({"command": "status"}, call.runtime_directory)
+    if status["state"] != "active":
+        return "heartbeat is starting or stopping here. Try again when 'hbctl status' says active"
     states = {status["node"]: status["state"], **{peer["name"]: peer["state"] for peer in status["peers"]}}
     path = os.path.realpath(os.path.join(call.config_directory, "ha.cf"))
     with open(path, "rb") as file:

@@ -1,0 +1,42 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the check says about resources and clients of the C package."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from heartbeat.cli.check import check
+from heartbeat.host.loading import load
+from heartbeat.settings.this_machine import ThisMachine
+
+Write = Callable[..., str]
+
+
+def test_a_resource_needs_its_agent_and_its_arguments(directory: Write, machine: Any) -> None:
+    path = directory(haresources="node1 Filesystem::/dev/drbd0\n")
+    (error,) = check(path, "node1", live=True, machine=machine).errors()
+    assert "install the package resource-agents" in error.message
+    machine.executables = ("/usr/lib/ocf/resource.d/heartbeat/Filesystem",)
+    (error,) = check(path, "node1", live=True, machine=machine).errors()
+    assert "write Filesystem::DEVICE::DIRECTORY[::FSTYPE][::OPTIONS]" in error.message
+    machine.executables += (f"{path}/resource.d/Filesystem",)  # the operator's own script goes first
+    assert check(path, "node1", live=True, machine=machine).errors() == ()
+
+
+@pytest.mark.parametrize("live", [True, False])
+@pytest.mark.parametrize(("name", "instead"), [("dopd", "add a fence device"), ("own", "hbctl status --json")])
+def test_a_client_is_refused_but_the_daemon_starts(
+    directory: Write, tmp_path: Path, name: str, instead: str, live: bool
+) -> None:
+    (tmp_path / "own").write_bytes(b"\x7fELF\0libhbclient.so.1\0")  # and dopd went with its package
+    path = directory(f"node node1 node2\nbcast lo\nauto_failback on\nrespawn root {tmp_path}/{name}\n", haresources="")
+    (error,) = check(path, "node1", live=live, machine=ThisMachine(path)).errors()
+    assert (error.line, instead in error.message) == (4, True)
+    started = load(path, "node1").result
+    assert started.configuration is not None
+    assert error.message in [warning.message for warning in started.warnings()]
