@@ -35,7 +35,7 @@ def test_a_clone_changes_nothing(three: Cluster, original: str) -> None:
     three.configure(media="bcast eth0")
     clone = three.nodes.pop()
     three.start()
-    shutil.copytree(three.node(original).state, clone.state, dirs_exist_ok=True)
+    shutil.copytree(three.node(original).state, clone.state, dirs_exist_ok=True, ignore=shutil.ignore_patterns("fifo"))
     clone.node_name = original
     clone.start()
     for node in three.nodes:
