@@ -5,3 +5,7 @@
 bugfixes:
   - heartbeat daemon - ``rc.d/status`` of the C package is no longer run, nor is a script that calls ``mach_down`` or ``ResourceManager``.
     It took the VIP of a healthy peer.
+  - heartbeat daemon - a VIP that goes back to a C node is announced for that node. After a partition it stays here while the C daemon restarts.
+  - heartbeat daemon - with ``dialect classic`` or a C peer, fast restarts, lost messages and one-way links no longer end with two holders or none.
+  - heartbeat daemon - a node that starts with a wrong key leaves the VIP with its holder.
+  - heartbeat daemon - when the peer of a node and its clone dies, only one of the two takes the VIP.

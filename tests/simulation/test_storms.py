@@ -4,9 +4,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 import pytest
 
-from heartbeat.settings.model import Failback
+from heartbeat.settings.model import DialectChoice, Failback
 from heartbeat.simulator.campaign import Outcome, drill, play, shrink, storm, timeline
 from heartbeat.simulator.samples import sample
 
@@ -68,3 +70,17 @@ def test_the_same_seed_plays_the_same_run() -> None:
     plan = storm(sample(), 7, wire=True)
     assert play(plan).lines == play(plan).lines
     assert play(plan).lines != play(storm(sample(), 8, wire=True)).lines
+
+
+@pytest.mark.fault(
+    "Random faults on two nodes that speak the protocol of the C daemon",
+    "One holder for each VIP as soon as messages get through",
+)
+@pytest.mark.parametrize(
+    "seeds", [(2, 4, 5, 27, 40, 41, 43, 55, 77, 155, 332, 352), pytest.param(range(1000), marks=pytest.mark.slow)]
+)
+def test_two_classic_nodes_survive_everything(seeds: Iterable[int]) -> None:
+    for seed in seeds:
+        pings = ("gateway",) if seed % 3 == 0 else ()
+        configuration = sample(2, failback=BOTH[seed % 2], pings=pings, dialect=DialectChoice.CLASSIC)
+        judge(play(storm(configuration, seed, wire=seed % 4 < 2)))

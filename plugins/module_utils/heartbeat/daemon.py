@@ -217,6 +217,8 @@ class Daemon:
             self._transmit(datagram)
         if reception.rejected is not None:
             self._refuse(reception.rejected, link, source)
+        if reception.outsider is not None:
+            self._feed(reception.outsider)
         for entry in reception.logs:
             self._log.emit(entry.level, entry.code, entry.facts)
         if reception.event is not None:
@@ -261,6 +263,8 @@ class Daemon:
                 reply = self._requests.pop(effect.request, None)
                 if reply is not None:
                     reply(verdict(effect.ok, effect.text))
+            elif isinstance(effect, fx.Redirect):
+                self._host.redirect(effect.key)
             elif isinstance(effect, fx.AskAgain):
                 self._host.ask_again(effect.macs)
             elif isinstance(effect, fx.Fence):

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import shutil
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -67,3 +68,23 @@ def test_a_second_daemon_with_other_directories_is_refused(cluster: Cluster, tmp
     assert "already running here as n1" in cluster.n1.log()
     assert cluster.holders() == ["n1"]
     assert cluster.n1.active()
+
+
+@pytest.mark.fault("The common peer of a node and its clone dies", "Only one of the two has the VIP")
+@pytest.mark.parametrize("original", ["n1", "n2"])
+def test_a_clone_takes_nothing_when_the_peer_dies(three: Cluster, original: str) -> None:
+    three.configure(media="bcast eth0")
+    clone = three.nodes.pop()
+    three.start()
+    first, peer = three.node(original), three.other(original)
+    shutil.copytree(first.state, clone.state, dirs_exist_ok=True, ignore=shutil.ignore_patterns("fifo"))
+    clone.node_name = original
+    clone.start()
+    wait_for(clone.active, "the clone is active", logs=clone.log)
+    three.cable(peer, "down")
+    for node in (first, clone):
+        wait_for(partial(node.sees, peer.node_name, "dead"), "the peer is dead", logs=node.log)
+    wait_for(lambda: first.has(VIP), "the original holds", logs=three.logs)
+    assert not clone.has(VIP)
+    first.stop()
+    wait_for(lambda: clone.has(VIP), "the last one that runs holds", logs=clone.log)

@@ -37,6 +37,8 @@ def test_planned_moves_leave_no_hole(tape: Callable[..., Any]) -> None:
     world.boot("n5")
     world.run(6)
     assert world.where() == [("n5",), ("n6",)]
+    shut_down(world, "n6")  # it has seen n5 leave before, and waits for it all the same
+    world.run(6)
     assert watcher.holes == {}
     assert watcher.troubles(world) == []
     assert world.machines["n5"].services == {KEY}

@@ -66,7 +66,7 @@ def test_reqnodes_is_always_answered(kit: Any) -> None:
 
 
 @pytest.mark.usefixtures("classic_stub")
-def test_a_classic_peer_is_asked_each_second_but_not_for_ever(kit: Any) -> None:
+def test_a_classic_peer_is_asked_each_keepalive_but_not_for_ever(kit: Any) -> None:
     node = kit.started()
     plain = kit.status("up", ("protocol", "1"))
     effects = node.handle(kit.heard("n2", plain), MS)
@@ -75,7 +75,7 @@ def test_a_classic_peer_is_asked_each_second_but_not_for_ever(kit: Any) -> None:
     for ms in range(100, 2101, 100):
         assert kit.peer_state(node, "n1") == "up"
         effects += (*node.handle(kit.heard("n2", plain), ms * MS), *node.handle(Tick(), ms * MS))
-    assert len(kit.sent(effects, "reqnodes")) == 1
+    assert len(kit.sent(effects, "reqnodes")) == 9
     assert "nodelist-unanswered" in kit.codes(effects)
     assert kit.peer_state(node, "n1") == "active"
 

@@ -47,7 +47,7 @@ def test_a_proxy_is_no_machine_and_answers_grow_old(virtual: Any) -> None:
     told: list[frozenset[tuple[str, str]]] = []
     watch = Duplicates(virtual, lambda: told.append(watch.answers))
     watch.prepare([("10.0.0.9", "eth0")], [(OWN, "eth0")], {"eth0": Device(2, "eth0", MAC, 1, True)})
-    watch._ask = lambda ip, name: asked.append(ip)  # type: ignore[method-assign]
+    watch.ask = lambda ip, name: asked.append(ip)  # type: ignore[method-assign]
     asked: list[str] = []
     watch._heard = {(ip, mac, "eth0"): 0 for ip, mac in ((OWN, "proxy"), ("10.0.0.9", "proxy"), ("10.0.0.9", TEXT))}
     watch.start()
@@ -64,7 +64,7 @@ def test_a_peer_is_known_by_its_answers_on_every_network(virtual: Any) -> None:
     devices = {name: Device(index, name, MAC, 1, True) for index, name in enumerate(("eth0", "eth1"), 2)}
     watch.prepare([("10.0.0.9", "eth0"), ("10.1.0.9", "eth1")], [], devices)
     asked: list[tuple[str, str]] = []
-    watch._ask = lambda ip, name: asked.append((ip, name))  # type: ignore[method-assign]
+    watch.ask = lambda ip, name: asked.append((ip, name))  # type: ignore[method-assign]
     watch.spoke("n2", PEER)
     watch.spoke("n2", PEER)
     watch.spoke("n2", "10.0.0.9")  # a group's address tells nothing: whoever has the group answers

@@ -67,10 +67,6 @@ class Departure:
         if self._goodbye_ns is not None and message.kind == "resource" and message.get("info") == "mach_down":
             self._taken = True
 
-    def peer_is_gone(self) -> None:
-        """Nobody will take it: do not wait."""
-        self._taken = True
-
     def settle(self, busy: Callable[[], bool]) -> None:
         """Take the next step, if it is due. ``busy``: something is in progress that should end first."""
         if self._asked_ns is None or self._gone:

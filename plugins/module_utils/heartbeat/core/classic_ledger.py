@@ -12,7 +12,7 @@ import enum
 from collections.abc import Collection
 from typing import Callable
 
-from ..protocol.effects import Level
+from ..protocol.effects import Level, Redirect
 from .classic_messages import Holding
 from .desk import Desk
 from .ownership import State
@@ -84,12 +84,17 @@ class Ledger:
         self.other_stable = False
         self.takeover_running = False
         self.need_failback = False
+        #: the other node has begun its shutdown
+        self.peer_stops = False
+        #: groups that are being released without a hand-over: the other node has them, and does not announce them
+        self.returned: set[str] = set()
         #: groups of a class of ours that wait all the same: the other node has not said yet that it has let them go
         self.withheld: Collection[str] = ()
         #: (code, other node) for the log when a class is taken or let go
         self.why_take = ("nobody-holds", "")
         self.why_release = ("conflict-lost", "")
         self._waiting: list[tuple[Callable[[], bool], Callable[[], None]]] = []
+        self._in_use = False  # a group was not taken, because another machine has it
         self._terms: tuple[object, ...] = ()  # what the last reconciliation of all groups was made with
 
     # --- questions ----------------------------------------------------------------------------------------
@@ -109,6 +114,14 @@ class Ledger:
     def stable(self) -> bool:
         """Are our own groups decided?"""
         return self.phase is Phase.STABLE
+
+    def shared(self) -> Holding:
+        """The classes that both nodes hold."""
+        return self.mine & (self.theirs or Holding.NONE).mirrored()
+
+    def orphaned(self) -> Holding:
+        """The classes that neither node holds, by what the other one has said."""
+        return Holding.NONE if self.theirs is None else ~(self.mine | self.theirs.mirrored())
 
     def quiet(self) -> bool:
         """Is no job waiting for the host?"""
@@ -153,6 +166,14 @@ class Ledger:
         self.mine &= ~holding
         self.why_release = (code, to or "")
 
+    def announce(self, holding: Holding) -> list[str]:
+        """Announce again the groups of these classes that are up and stay here; returns their keys."""
+        holds = (self.desk.hold(key) for key in self.keys(holding))
+        keys = [hold.key for hold in holds if hold.address and hold.state in (State.TAKING, State.HELD)]
+        for key in keys:
+            self.desk.announce(key)
+        return keys
+
     def later(self, ready: Callable[[], bool], job: Callable[[], None]) -> None:
         """Do ``job`` after the event in which ``ready()`` is true for the first time, at the earliest this one."""
         self._waiting.append((ready, job))
@@ -175,6 +196,24 @@ class Ledger:
             if progress:
                 self._reconcile()
 
+    def forget_untaken(self) -> None:
+        """The other node is back: a class of which nothing could be taken meanwhile is not ours."""
+        if self.desk.configuration.settings.fences or self._in_use:
+            self.mine &= self.actually_held()
+        self._in_use = False
+        self.look_again()
+
+    def retry(self) -> None:
+        """Try again what would not start or stop a while ago."""
+        for key in self.desk.table.configured() if self.phase is not Phase.SHUTDOWN else ():
+            state, ours = self.desk.hold(key).state, self.of(key) & self.mine
+            if state is State.FAILED and ours:
+                self.desk.forgive(key, "retry")
+            elif state is State.STUCK and ours:
+                self.desk.keep(key, "stop-failed-kept")
+            elif state is State.STUCK:
+                self.desk.release(key, "stop-again", peer=self.peer() or "?")
+
     def look_again(self) -> None:
         """Reconcile every group with the event in hand."""
         self._terms = ()
@@ -182,7 +221,8 @@ class Ledger:
     def _reconcile(self) -> None:
         """Every group, if something is different that concerns all of them; else those to which something happened."""
         table = self.desk.table
-        terms = (self.phase, self.mine, frozenset(self.withheld), self.desk.hushed(), self.desk.configuration)
+        told = (self.phase, self.mine, self.theirs, self.peer_stops)
+        terms = (*told, frozenset(self.withheld), self.desk.hushed(), self.desk.configuration)
         keys = table.configured() if terms != self._terms else [key for key in table.changed if key in table.groups]
         self._terms = terms
         table.changed.clear()
@@ -191,7 +231,9 @@ class Ledger:
         for key in keys:
             if self.of(key) & self.mine:
                 self._take_group(key)
-            else:
+            elif self.peer_stops and not table.groups[key].services():
+                self._take_group(key)  # before the C daemon removes the addresses, so that clients lose nothing
+            elif self.stable() or self.of(key) & (self.theirs or Holding.NONE).mirrored():
                 self._release_group(key)
 
     def _take_group(self, key: str) -> None:
@@ -199,6 +241,10 @@ class Ledger:
         code, origin = self.why_take
         if state is State.FOUND:
             code = "adopted"
+        served = any(peer.last_status_ns is not None for peer in desk.membership.peers.values())
+        if state is State.IDLE and (desk.stands_back() or desk.in_use(key, served=served)):
+            self._in_use = True
+            return
         suspect = desk.suspect() if state is State.IDLE else None
         if suspect is not None and key not in self.withheld and not desk.hushed():
             desk.fence(suspect)
@@ -212,5 +258,9 @@ class Ledger:
         code, peer = self.why_release
         if state in (State.HELD, State.TAKING):
             desk.release(key, code, to=peer or None, peer=peer or "?")
-        elif state is State.FOUND and self.stable():
+        elif state is State.FOUND:
             desk.release(key, "swept", peer=self.peer() or "?")
+        else:
+            return
+        self.returned.add(key)
+        desk.effect(Redirect(key))

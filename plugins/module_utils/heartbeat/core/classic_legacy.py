@@ -63,6 +63,14 @@ class Legacy:
         if self._ledger.mine is not Holding.ALL:
             self._ledger.take(Holding.ALL, code, peer)
 
+    def peer_is_back(self, peer: str) -> None:
+        """An active node that we held dead: it has its own groups, and may have ours."""
+        ledger = self._ledger
+        if ledger.stable():
+            ledger.release(Holding.FOREIGN, "conflict-lost", peer)
+            self._asked.update(dict.fromkeys(ledger.keys(Holding.LOCAL), 0))
+            self._request()
+
     def requested(self, peer: str, message: Message) -> None:
         """``ip-request``: the other node wants one of its groups, which we may have taken."""
         desk, ledger, key = self._desk, self._ledger, message.get("ipaddr")
@@ -79,6 +87,8 @@ class Legacy:
         if key not in self._asked:
             return
         del self._asked[key]
+        if not self._asked:
+            self._ledger.announce(Holding.LOCAL)  # what both nodes had
         origin = peer if message.get("weown") == "yes" else None
         self._ledger.take(Holding.LOCAL, "handed" if origin else "nobody-holds", origin)
 

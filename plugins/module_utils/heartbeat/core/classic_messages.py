@@ -77,6 +77,11 @@ def ask_resources(what: Holding, info: str) -> Pairs:
     return (("t", "ask_resources"), ("rsc_hold", what.word()), ("info", info))
 
 
+def reqnodes(dest: str) -> Pairs:
+    """Ask for the list of nodes; every daemon that hears it answers ``repnodes``."""
+    return (("t", "reqnodes"), ("dest", dest))
+
+
 def hb_takeover(what: Holding) -> Pairs:
     """Ask the other node to stand by."""
     return (("t", "hb_takeover"), ("rsc_hold", what.word()))

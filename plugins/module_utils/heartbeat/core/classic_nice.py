@@ -17,9 +17,10 @@ from ..protocol.effects import Level
 from ..protocol.message import Message
 from ..settings.model import Failback
 from . import classic_messages as messages
+from .classic_conflicts import Conflicts
 from .classic_ledger import SETTLED, Ledger, Phase, Turn
 from .classic_messages import Holding, parse_holding
-from .classic_standby import Standby
+from .classic_standby import Side, Standby
 from .membership import ACTIVE
 
 #: how long the C daemon waits for the other node to become stable before it takes its own groups
@@ -37,7 +38,7 @@ class Nice:
         self._desk = ledger.desk
         self.standby = Standby(ledger, self.report, finished)
         self._latest = 0  # sequence number of the newest report of the other node
-        self._contested = False
+        self.conflicts = Conflicts(ledger, self.report)
 
     def resume(self) -> None:
         """We are active already and another dialect has steered so far: begin with what the table says."""
@@ -51,7 +52,7 @@ class Nice:
     def busy(self) -> bool:
         """Is something in progress that a shutdown should wait for?"""
         ledger = self._ledger
-        moving = self.standby.side.value != "not" or ledger.takeover_running or not ledger.quiet()
+        moving = self.standby.side is not Side.NOT or ledger.takeover_running or not ledger.quiet()
         return moving or not ledger.settled(ledger.mine)
 
     # --- life ---------------------------------------------------------------------------------------------
@@ -67,15 +68,17 @@ class Nice:
         """A new life, or the end of a partition: what the peer held before may be wrong now."""
         ledger = self._ledger
         ledger.theirs = None
-        ledger.other_stable = False
+        ledger.other_stable = ledger.peer_stops = False
+        self.conflicts.reset()
         if not after_partition:
+            self.conflicts.expect_restart(False)
             self._latest = 0
         if restarted:
             self.standby.cancel(f"{peer} has started anew")
         if after_partition:
-            ledger.need_failback = False  # the conflict is settled first, by the same rule on both sides
             self._desk.send(*messages.stonith(peer, needed=False))
         if self._desk.membership.peers[peer].status == ACTIVE:
+            self._desk.send_status()  # a C daemon then tells that it restarts before it tells what it holds
             self.ask_around()
 
     def peer_died(self, peer: str) -> None:
@@ -97,6 +100,8 @@ class Nice:
         ledger.theirs = Holding.NONE
         if ledger.phase is Phase.SHUTDOWN:
             return
+        if not self._desk.hushed():
+            ledger.announce(Holding.ALL)  # until now it may have answered for what is here already
         if ledger.mine is not Holding.ALL:  # the C daemon's go_standby child
             self._desk.send(*messages.ask_resources(Holding.ALL, "done"))
             ledger.take(Holding.ALL, "peer-gave-up", peer)
@@ -105,8 +110,28 @@ class Nice:
 
     # --- messages -----------------------------------------------------------------------------------------
 
-    def peer_starting(self) -> None:
-        """The other node is active and asks what we hold."""
+    def peer_is_active(self, peer: str) -> None:
+        """Its ``status`` says so, once a keepalive."""
+        if self.standby.side is not Side.NOT or peer != self._ledger.peer():
+            self.conflicts.reset()
+        elif self.conflicts.status_heard(peer) and not self._ledger.stable():
+            self._become_stable()
+
+    def declared_dead(self, peer: str, message: Message) -> None:
+        """``stonith`` about this node: the other one has not heard us for a dead time."""
+        news = not self._overtaken(message)
+        if news or self.standby.side is Side.OFFERED:
+            self.standby.cancel(f"{peer} does not hear this node")
+        if news:
+            self.conflicts.expect_restart(message.get("result") == "unneeded")
+            if not self._desk.hushed():  # after a pause it is asked in any case
+                self._ledger.other_stable = False
+
+    def peer_starting(self, peer: str, message: Message) -> None:
+        """The other node is active and asks what we hold. It never does that during a hand-over."""
+        self.conflicts.expect_restart(False)
+        if not self._overtaken(message):
+            self.standby.cancel(f"{peer} has given the hand-over up")
         if self._ledger.step(Turn.PEER_STARTING):
             self._ledger.other_stable = False
             self.report(self._ledger.stable())
@@ -114,6 +139,8 @@ class Nice:
     def peer_reports(self, peer: str, message: Message) -> None:
         """A ``resource`` message of the other node."""
         ledger, held = self._ledger, parse_holding(message.get("rsc_hold"))
+        if not self._desk.membership.peers[peer].alive():
+            return  # it is asked as soon as its status is heard
         if held is None or self._overtaken(message) or not ledger.step(Turn.RESOURCE):
             return
         if message.get("rtype") == "full" or held is Holding.NONE:
@@ -121,13 +148,17 @@ class Nice:
         else:
             ledger.theirs = (ledger.theirs or Holding.NONE) | held
         stable = message.get("isstable")
-        yielded = stable == "1" and ledger.stable() and self._settle_conflict(peer)
+        if message.get("info") == "shutdown" and len(self._desk.membership.peers) == 1:
+            ledger.peer_stops, ledger.why_take = True, ("peer-gave-up", peer)
+            self.conflicts.peer_stops(peer)
+        moving = self.standby.side is not Side.NOT
+        changed = stable == "1" and ledger.stable() and self.conflicts.settle(peer, moving=moving)
         if stable == "1" and not ledger.other_stable:
             ledger.other_stable = True
             self._desk.log(Level.INFO, "classic-remote-complete", peer=peer)
             self.report(ledger.stable())
             self.fail_back()
-        elif yielded:
+        elif changed:
             self.report(True)
         elif stable == "0":
             ledger.other_stable = False
@@ -188,6 +219,7 @@ class Nice:
         ledger = self._ledger
         self._desk.disarm(TRANSITION)
         self._take_own()
+        self._adopt_foreign()
         ledger.step(Turn.SETTLED)
         self._desk.log(Level.INFO, "classic-local-complete", holding=ledger.mine.word())
         self.report(True)
@@ -196,11 +228,20 @@ class Nice:
     def _take_own(self) -> None:
         """Take our own groups, unless the other node has them or we do."""
         ledger = self._ledger
-        taken = ledger.theirs is not None and Holding.FOREIGN in ledger.theirs
+        active = any(peer.status == ACTIVE for peer in self._desk.membership.alive())
+        taken = active if ledger.theirs is None else Holding.FOREIGN in ledger.theirs
         if taken or Holding.LOCAL in ledger.mine:
             return
         ledger.take(Holding.LOCAL, "nobody-holds", None)
         self._announce_own()
+
+    def _adopt_foreign(self) -> None:
+        """We have started anew faster than the other node could miss us: its groups that were here stay here."""
+        ledger = self._ledger
+        here = any(self._desk.hold(key).address for key in ledger.keys(Holding.FOREIGN))
+        if here and ledger.other_stable and Holding.FOREIGN in ledger.orphaned():
+            ledger.take(Holding.FOREIGN, "nobody-holds", None)
+            ledger.need_failback = True
 
     def _announce_own(self) -> None:
         def active() -> bool:
@@ -231,10 +272,9 @@ class Nice:
             return  # a conflict has taken it away again meanwhile
         self._desk.send(*messages.MACH_DOWN)
         ledger.need_failback = True
-        ledger.other_stable = True
         self._heard_ourselves()
 
-    # --- failback and conflicts ---------------------------------------------------------------------------
+    # --- failback -----------------------------------------------------------------------------------------
 
     def fail_back(self) -> None:
         """Give the foreign groups home, where that is wanted and possible; else look again in a second."""
@@ -244,7 +284,7 @@ class Nice:
             return
         if ledger.peer() is None:
             return  # tried again when it reports
-        if self.standby.offer(Holding.FOREIGN, "failback"):
+        if ledger.shared() or self.standby.offer(Holding.FOREIGN, "failback"):
             desk.arm(FAILBACK, desk.now + RETRY_NS)
         else:
             ledger.need_failback = False
@@ -255,23 +295,3 @@ class Nice:
         if self._ledger.phase not in (Phase.INIT, Phase.SHUTDOWN) and self._ledger.peer() is not None:
             self._ledger.other_stable = False
             self._desk.send(*messages.STARTING)
-
-    def _settle_conflict(self, peer: str) -> bool:
-        """Both hold a class: it stays with the node whose own it is, which tells the network so, now and in the end.
-
-        True: we have let a class go."""
-        ledger = self._ledger
-        both = ledger.mine & (ledger.theirs or Holding.NONE).mirrored()
-        if Holding.FOREIGN in both:
-            ledger.release(Holding.FOREIGN, "conflict-lost", peer)
-        contested = Holding.LOCAL in both
-        if contested or self._contested:
-            self._insist(peer, "conflict-won" if contested else "conflict-over")
-        self._contested = contested
-        return Holding.FOREIGN in both
-
-    def _insist(self, peer: str, code: str) -> None:
-        for key in self._ledger.keys(Holding.LOCAL):
-            if self._desk.hold(key).holding():
-                self._desk.announce(key)
-                self._desk.log(Level.WARNING, code, group=key, peer=peer)

@@ -120,6 +120,8 @@ class Standby:
         known = word is not None and (self.side, word) in TABLE
         if not known or (word is Word.PEER_OFFERS and self.refusal()):
             self._desk.log(Level.INFO, "classic-standby-ignored", peer=peer, info=info, why=self.refusal())
+            if self.side is Side.NOT and word is Word.PEER_ACCEPTS:
+                self._ledger.other_stable = False  # it waits in vain: our next question ends that
         elif word is Word.PEER_OFFERS:
             self._accept(peer, what)
         elif word is Word.PEER_ACCEPTS:
@@ -143,7 +145,6 @@ class Standby:
         if self.side is Side.GIVEN and ledger.theirs is not None and self._what.mirrored() in ledger.theirs:
             self._given()  # it does hold what we gave, only its last word is missing
             return
-        ledger.other_stable = True
         self._desk.log(Level.WARNING, "classic-no-answer", peer=self._peer, side=self.side.value)
         self.cancel(f"{self._peer} does not answer")
 

@@ -27,11 +27,13 @@ from ..protocol.effects import (
     Silence,
     TakeGroup,
 )
+from ..protocol.events import Outsider
 from ..protocol.message import Message, Value
 from ..protocol.reasons import CATALOGUE
 from ..settings.model import Configuration
 from .fencing import Fencing
 from .membership import INIT, Membership
+from .outsiders import Outsiders
 from .ownership import Ask, Hold, Order, Ownership, ensure
 from .sightings import Sightings
 
@@ -65,7 +67,8 @@ class Desk:
         self.table = Ownership(configuration.groups, now)
         self.carrier_lost: frozenset[str] = frozenset()
         self.mute = False  # this machine has no address of its own to send heartbeats from
-        self.sightings = Sightings(name)
+        self.outsiders = Outsiders()
+        self.sightings = Sightings(name, self.outsiders)
         self.fencing = Fencing()
         self.still = False  # the event in hand told nothing new: no need to reconcile
         self.last_move: Move | None = None
@@ -91,6 +94,19 @@ class Desk:
     def local(self, key: str) -> bool:
         """Is this node the group's preferred one?"""
         return self.preferred(key) == self.name
+
+    def in_use(self, key: str, *, served: bool) -> bool:
+        """Does a machine outside of the cluster have an address of the group, so that it must not be taken?
+
+        ``served``: the cluster has held it before. Then it is taken over in any case, unless this node has a clone."""
+        if (served or self.configuration.settings.take_used_addresses) and not self.outsiders.has_namesake():
+            return False
+        return any(self.sightings.strangers(item.ip, self.membership) for item in self.table.groups[key].addresses())
+
+    def stands_back(self) -> bool:
+        """Is a peer gone, whose groups another machine with our name is going to take?"""
+        peers = self.membership.peers.values()
+        return Outsider.OLDER_NAMESAKE in self.outsiders and any(peer.goodbye or not peer.alive() for peer in peers)
 
     def claim(self, key: str, code: str, **facts: str) -> bool:
         """Tell the peers that this node is going to take a group; nothing is touched yet."""

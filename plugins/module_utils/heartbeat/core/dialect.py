@@ -71,8 +71,7 @@ class Dialect(Protocol):
         Comes before ``peer_changed`` and ``heard`` of the same message."""
 
     def heard(self, peer: str, message: Message) -> None:
-        """Any message for us, ``status`` included, after membership took note of it. reqnodes and repnodes are the
-        node's."""
+        """Any message for us, ``status`` included, after membership took note of it. reqnodes is the node's."""
 
     def link_changed(self, peer: str, link: str, up: bool) -> None:
         """A (peer, link) pair came up or went dead."""

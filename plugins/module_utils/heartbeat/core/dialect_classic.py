@@ -4,17 +4,18 @@
 
 The protocol knows two nodes and two classes of groups; what it can't express (a single group out of a class)
 is refused with words. Its parts are the files ``classic_*``: ``messages`` (fields in wire order), ``ledger`` (who holds
-what, and how far we are), ``nice`` (auto_failback on and off), ``legacy``, ``standby``, ``departure`` (clean shutdown)
-and ``ipfail``.
+what, and how far we are), ``nice`` (auto_failback on and off), ``conflicts``, ``legacy``, ``standby``, ``departure``
+(clean shutdown) and ``ipfail``.
 """
 
 from __future__ import annotations
 
 from ..protocol.clock import MS, SECOND
-from ..protocol.effects import Level
+from ..protocol.effects import Level, Redirect
 from ..protocol.events import Command, GroupReport, Stage, Verb
 from ..protocol.message import Message
 from ..settings.model import Configuration, Failback
+from . import classic_conflicts as conflicts
 from . import classic_departure as departure
 from . import classic_ipfail as ipfail
 from . import classic_legacy as legacy
@@ -27,11 +28,12 @@ from .commands import unknown
 from .desk import Desk
 from .dialect import Pairs
 from .membership import ACTIVE
+from .native_clues import FORGIVE_NS, STUCK_NS
 from .ownership import State
 
 #: an operator's request is answered after this long at the latest
 ANSWER_NS = 30 * SECOND
-ANSWER, FAILED_START, LISTEN = "classic-answer", "classic-failed-start", "classic-listen"
+ANSWER, FAILED_START, LISTEN, RETRY = "classic-answer", "classic-failed-start", "classic-listen", "classic-retry"
 #: a group that would not start here is offered to the other node this soon, and not again within a minute
 FAILED_START_NS = SECOND
 FAILED_START_PAUSE_NS = 60 * SECOND
@@ -81,7 +83,6 @@ class ClassicDialect:
 
     def peer_died(self, peer: str) -> None:
         """Silence."""
-        self._departure.peer_is_gone()
         if self._nice:
             self._nice.peer_died(peer)
         else:
@@ -89,12 +90,11 @@ class ClassicDialect:
 
     def peer_returned(self, peer: str, *, restarted: bool, after_partition: bool) -> None:
         """A new life of a peer, or the end of a partition. What waited for its death was never ours."""
-        if self._desk.configuration.settings.fences:
-            self._ledger.mine = self._ledger.actually_held()
+        self._ledger.forget_untaken()
         if self._nice:
             self._nice.peer_returned(peer, restarted=restarted, after_partition=after_partition)
-        else:
-            self._ledger.theirs = None
+        elif self._desk.membership.peers[peer].status == ACTIVE:
+            self._legacy_manner().peer_is_back(peer)
 
     def heard(self, peer: str, message: Message) -> None:
         """Every message that is for us."""
@@ -126,7 +126,8 @@ class ClassicDialect:
             self._announce_all()
 
     def addresses_seen(self) -> None:
-        """It is told to the operator; the protocol has no word for it."""
+        """A machine outside of the cluster may have let an address go."""
+        self._ledger.look_again()
 
     def fencing_changed(self) -> None:
         """What is ours may be taken now, or its former holder has to be fenced again."""
@@ -136,6 +137,12 @@ class ClassicDialect:
 
     def reported(self, report: GroupReport) -> None:
         """A group that would not start is offered to the other node with the rest of its class."""
+        returned = report.stage is Stage.STOPPED and report.key in self._ledger.returned
+        if returned or report.stage is Stage.START_FAILED:
+            self._ledger.returned.discard(report.key)
+            self._desk.effect(Redirect(report.key))
+        if report.stage in (Stage.START_FAILED, Stage.STOP_FAILED) and self._desk.armed(RETRY) is None:
+            self._desk.arm(RETRY, self._desk.now + (STUCK_NS if report.stage is Stage.STOP_FAILED else FORGIVE_NS))
         if report.stage is Stage.START_FAILED and self._nice and report.key in self._desk.table.groups:
             at = max(self._desk.now + FAILED_START_NS, self._next_failed_start)
             self._desk.arm(FAILED_START, at)
@@ -163,6 +170,8 @@ class ClassicDialect:
         after = self._desk.configuration.settings.auto_failback
         if (before.settings.auto_failback is Failback.LEGACY) is not (after is Failback.LEGACY):
             self._desk.log(Level.WARNING, "classic-manner", manner=after.value)
+        if before.settings.nodes != self._desk.configuration.settings.nodes:
+            self._ledger.theirs = None
         old = {group.key: group for group in before.groups}
         for key, group in self._desk.table.groups.items():
             changed = key in old and old[key].resources != group.resources
@@ -187,6 +196,8 @@ class ClassicDialect:
             self._legacy_manner().timer()
         elif name == ipfail.TIMER:
             self._ipfail.timer()
+        elif name == RETRY:
+            self._ledger.retry()
         elif name == LISTEN:
             if self._nice and self._ledger.phase in SETTLED:
                 self._nice.ask_around()
@@ -195,6 +206,8 @@ class ClassicDialect:
             return
         elif name == standby.TIMER:
             self._nice.standby.deadline()
+        elif name == conflicts.TIMER:
+            self._nice.conflicts.timer()
         elif name == FAILED_START:
             self._offer_failed(self._nice)
         else:
@@ -212,7 +225,7 @@ class ClassicDialect:
                 self._desk.release(key, "shutdown-alone")
         for timer in (nice.TRANSITION, nice.FAILBACK, standby.TIMER, legacy.TIMER, ipfail.TIMER, departure.TIMER):
             self._desk.disarm(timer)
-        for timer in (ANSWER, FAILED_START, LISTEN):
+        for timer in (ANSWER, FAILED_START, LISTEN, RETRY, conflicts.TIMER):
             self._desk.disarm(timer)
         self._answer(False, "interrupted: a peer changed its dialect")
 
@@ -265,10 +278,7 @@ class ClassicDialect:
 
     def _announce_all(self) -> None:
         """Tell the network where everything is that stays here."""
-        for key in self._desk.table.held():
-            hold = self._desk.hold(key)
-            if hold.address and hold.state in (State.TAKING, State.HELD):
-                self._desk.announce(key)
+        self._ledger.announce(Holding.ALL)
 
     def _legacy_manner(self) -> legacy.Legacy:
         if self._legacy is None:  # a stray timer after a change of manner: harmless
@@ -278,7 +288,13 @@ class ClassicDialect:
     def _heard_nice(self, manner: nice.Nice, peer: str, message: Message) -> None:
         kind = message.kind
         if kind == "starting":
-            manner.peer_starting()
+            manner.peer_starting(peer, message)
+        elif kind == "status" and message.get("st") == ACTIVE:
+            manner.peer_is_active(peer)
+        elif kind == "repnodes":
+            manner.conflicts.answered()
+        elif kind == "stonith" and message.get("node") == self._desk.name:
+            manner.declared_dead(peer, message)
         elif kind == "resource":
             manner.peer_reports(peer, message)
             self._departure.heard(message)
@@ -290,7 +306,6 @@ class ClassicDialect:
             self._ipfail.heard(peer, message)
 
     def _peer_left(self, peer: str) -> None:
-        self._departure.peer_is_gone()
         if self._nice:
             self._nice.peer_left(peer)
         else:

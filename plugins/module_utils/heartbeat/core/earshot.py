@@ -75,6 +75,8 @@ class Earshot:
     def cut_off(self, group: Group) -> bool:
         """Is a peer silent that this node may only be unable to hear?"""
         desk = self._desk
+        if desk.stands_back():
+            return True
         silent = (peer.name for peer in desk.membership.peers.values() if not peer.alive())
         missing = {name for name in silent if not desk.fencing.is_confirmed(name)}
         if not missing:

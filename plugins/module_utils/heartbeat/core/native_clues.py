@@ -172,7 +172,7 @@ class ClueKeeper:
             ping_due=self._passed(fewer, PING_KEEPALIVES * keepalive),
             forgive_due=hold.state is State.FAILED and self._due(hold.since_ns + FORGIVE_NS),
             interface_back=hold.state is State.FAILED and self._interface_back(key, hold.since_ns),
-            in_use=letter in (Letter.IDLE, Letter.CLAIMING) and not me.entry.asked and self._in_use(key),
+            in_use=letter in _MAY_TAKE and not me.entry.asked and self._desk.in_use(key, served=key in self._served),
             battered=letter is Letter.HELD and self.battered(key),
             stuck_due=hold.state is State.STUCK and self._stuck_due(key, hold.since_ns),
             wait_cold=waiting is not None and not self._due(waiting + COLD_NS),
@@ -209,13 +209,6 @@ class ClueKeeper:
         if self._leaving_since is None or letter not in (Letter.OFFERED, Letter.TAKING):
             return False
         return self._due(max(offered or self._leaving_since, self._went_on) + LEAVE_NS)
-
-    def _in_use(self, key: str) -> bool:
-        """Only before the cluster has ever held it: what serves clients is taken over without asking anybody."""
-        if key in self._served or self._desk.configuration.settings.take_used_addresses:
-            return False
-        sightings, membership = self._desk.sightings, self._desk.membership
-        return any(sightings.strangers(a.ip, membership) for a in self._desk.table.groups[key].addresses())
 
     def _interface_back(self, key: str, since_ns: int) -> bool:
         interface = self._lacking.get(key, "")

@@ -29,6 +29,7 @@ from ..protocol.events import (
     GroupReport,
     Heard,
     LinkAlive,
+    Outsider,
     PingAnswered,
     Stage,
     Verb,
@@ -39,24 +40,13 @@ from ..settings.model import Configuration
 from .commands import by_key
 from .desk import FENCING, Desk
 from .membership import ACTIVE, ANNOUNCED, DEAD, INIT, PING, UP
-from .ownership import State, ensure
+from .ownership import LOGGED, State, ensure
 from .sightings import OVER
 from .snapshot import snapshot
 from .startup import StartUp
 from .steering import choose_dialect, learn_speech, steer, steering
 
 _DT = re.compile("[0-9a-fA-F]{1,10}")
-
-_STAGES: dict[Stage, tuple[Level, str]] = {
-    Stage.FOUND: (Level.NOTICE, "group-found"),
-    Stage.ADDRESSES_UP: (Level.NOTICE, "group-up"),
-    Stage.STARTED: (Level.INFO, "group-started"),
-    Stage.START_FAILED: (Level.ERROR, "group-start-failed"),
-    Stage.SERVICES_STOPPED: (Level.INFO, "group-services-stopped"),
-    Stage.STOPPED: (Level.NOTICE, "group-stopped"),
-    Stage.STOP_FAILED: (Level.CRITICAL, "group-stop-failed"),
-    Stage.ADDRESS_LOST: (Level.WARNING, "group-address-lost"),
-}
 
 
 @dataclass(frozen=True)
@@ -132,6 +122,7 @@ class Node:
                 self._next_status,
                 self._startup.next_deadline(),
                 self._desk.membership.next_deadline(),
+                self._desk.outsiders.next_deadline(),
                 self._desk.next_timer(),
             )
         )
@@ -177,6 +168,7 @@ class Node:
             CarrierChanged: self._carrier,
             GroupReport: self._report,
             AddressesSeen: self._seen,
+            Outsider: self._outsider,
             Fenced: self._fenced,
             Command: self._command,
             Reloaded: self._reloaded,
@@ -221,10 +213,10 @@ class Node:
         elif message.kind == "reqnodes":
             names = "".join(f"{name} " for name in desk.configuration.settings.nodes)
             desk.send(("dest", event.peer), ("t", "repnodes"), ("nodelist", names), ("delnodelist", " "))
-        elif message.kind == "repnodes":
-            self._startup.answered()
         else:
-            if message.kind == "shutdone":
+            if message.kind == "repnodes":
+                self._startup.answered()
+            elif message.kind == "shutdone":
                 peer.goodbye = True
                 desk.log(Level.NOTICE, "peer-left", peer=event.peer)
             self._dialect.heard(event.peer, message)
@@ -291,7 +283,7 @@ class Node:
             return
         state = desk.hold(event.key).state
         orders = desk.table.apply(event.key, event.stage, desk.now)
-        level, code = _STAGES[event.stage]
+        level, code = LOGGED[event.stage]
         if orders is None:
             level, code = Level.DEBUG, "report-ignored"
         else:
@@ -308,6 +300,12 @@ class Node:
             desk.log(Level.WARNING if event.mute else Level.NOTICE, "mute" if event.mute else "mute-over")
         self._dialect.addresses_seen()
         self._next_status = desk.now  # peers hear of it at once
+
+    def _outsider(self, kind: Outsider) -> None:
+        desk = self._desk
+        desk.still = not desk.outsiders.heard(kind, desk.now + desk.configuration.settings.deadtime_ms * MS)
+        if not desk.still:
+            self._dialect.addresses_seen()
 
     def _tell_findings(self) -> None:
         desk = self._desk
@@ -387,6 +385,8 @@ class Node:
 
     def _judge(self) -> None:
         desk = self._desk
+        if desk.outsiders.expire(desk.now):
+            self._dialect.addresses_seen()
         judged = desk.membership.judge(desk.now)
         for owner, link in judged.links:
             desk.log(Level.WARNING, "link-dead", peer=owner, link=link)
@@ -398,7 +398,8 @@ class Node:
             silent_ms = str(to_ms(desk.now - peer.base_ns))
             self._peer_changed(name, "", DEAD, code, dead_ms=str(to_ms(peer.dt_ns)), silent_ms=silent_ms)
             self._dialect.peer_died(name)
-            macs = desk.sightings.fell_silent(name)
+            # a peer with another key has not lost its power: what its machine has answered is still true
+            macs = None if never and Outsider.OTHER_KEY in desk.outsiders else desk.sightings.fell_silent(name)
             if macs:
                 desk.effect(AskAgain(macs))
         for name in judged.pings:

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Union
 
-from ..protocol.effects import ReleaseGroup, Silence, StopServices, TakeGroup
+from ..protocol.effects import Level, ReleaseGroup, Silence, StopServices, TakeGroup
 from ..protocol.events import Stage
 from ..settings.model import Group
 
@@ -118,6 +118,18 @@ TABLE: dict[tuple[State, Input], Row] = {
     (_S.STUCK, _A.RELEASE): Row(_S.RELEASING, "try to stop it once more", ReleaseGroup),
     (_S.STUCK, _A.TAKE): Row(_S.TAKING, "the operator wants it up here", TakeGroup),
     (_S.STUCK, _G.STOPPED): Row(_S.IDLE, "it stopped after all", address=False),
+}
+
+#: How each report of the host is logged.
+LOGGED: dict[Stage, tuple[Level, str]] = {
+    Stage.FOUND: (Level.NOTICE, "group-found"),
+    Stage.ADDRESSES_UP: (Level.NOTICE, "group-up"),
+    Stage.STARTED: (Level.INFO, "group-started"),
+    Stage.START_FAILED: (Level.ERROR, "group-start-failed"),
+    Stage.SERVICES_STOPPED: (Level.INFO, "group-services-stopped"),
+    Stage.STOPPED: (Level.NOTICE, "group-stopped"),
+    Stage.STOP_FAILED: (Level.CRITICAL, "group-stop-failed"),
+    Stage.ADDRESS_LOST: (Level.WARNING, "group-address-lost"),
 }
 
 #: States in which this node counts as the group's holder.

@@ -15,11 +15,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from ..protocol.events import AddressesSeen
+from ..protocol.events import AddressesSeen, Outsider
 from ..protocol.message import Message
 from ..settings.model import Group
 from .dialect import Dialect, Pairs
 from .membership import Membership
+from .outsiders import Outsiders
 
 #: The code that tells of the end of a finding.
 OVER = "address-over"
@@ -54,8 +55,8 @@ class Finding:
 class Sightings:
     """What this machine and its peers have seen."""
 
-    def __init__(self, name: str) -> None:
-        self._name = name
+    def __init__(self, name: str, outsiders: Outsiders) -> None:
+        self._name, self._outsiders = name, outsiders
         self._here = AddressesSeen()
         self._peers: dict[str, _Told] = {}
         self._found: dict[str, frozenset[str]] = {}  # peer -> hardware addresses; kept like what it told
@@ -111,12 +112,16 @@ class Sightings:
 
     def strangers(self, ip: str, membership: Membership) -> tuple[str, ...]:
         """Hardware addresses outside of the cluster that answer for an address. Nobody is called a stranger while a
-        peer may have it of which no hardware address is known: one that is awaited, or that cannot be asked."""
-        if ip not in self._suspects or any(peer.pending() for peer in membership.peers.values()):
+        peer may have it of which no hardware address is known: one that is awaited, or that cannot be asked. A peer
+        that was never heard is outside of the cluster while heartbeats with another key come."""
+        unheard = [peer for peer in membership.peers.values() if peer.last_status_ns is None]
+        outside = unheard if Outsider.OTHER_KEY in self._outsiders else []
+        if not (outside or ip in self._suspects) or any(peer.pending() for peer in unheard):
             return ()
         if not all(self._macs(peer.name) for peer in membership.alive()):
             return ()
-        return tuple(sorted(mac for address, mac in self._here.answers if address == ip and mac not in self._members))
+        members = self._members.difference(*(self._macs(peer.name) for peer in outside))
+        return tuple(sorted(mac for address, mac in self._here.answers if address == ip and mac not in members))
 
     def news(
         self, groups: Iterable[Group], dialect: Dialect, membership: Membership

@@ -11,11 +11,12 @@ from __future__ import annotations
 
 from ..protocol.clock import MS, SECOND
 from ..protocol.effects import Level
+from .classic_messages import reqnodes
 from .desk import Desk
 from .dialect import Speech
 from .membership import UP
 
-#: reqnodes is repeated each second while it is not answered.
+#: reqnodes is repeated each keepalive, at least each second, while it is not answered.
 REQNODES_NS = SECOND
 
 
@@ -56,6 +57,6 @@ class StartUp:
             desk.log(Level.WARNING, "nodelist-unanswered", peer=peer)
             return True
         if self._next_request is None or desk.now >= self._next_request:
-            desk.send(("t", "reqnodes"), ("dest", peer))
-            self._next_request = desk.now + REQNODES_NS
+            desk.send(*reqnodes(peer))
+            self._next_request = desk.now + min(REQNODES_NS, desk.configuration.settings.keepalive_ms * MS)
         return False

@@ -133,6 +133,15 @@ class Announcer:
         self._send(campaign)
         self._arm(key, campaign)
 
+    def announce_for(self, key: str, ip: str, name: str, holder: bytes) -> None:
+        """Announce once that another machine has an address, unless its group is announced as ours.
+
+        The frames come from our own hardware address: switches must not learn the holder's on our port."""
+        campaign, device = self._campaigns.get(key), self._devices.get(name)
+        if campaign is not None and campaign.timer is None and device is not None:
+            for frame in frames(ip, holder):
+                self._send_one(name, frame[:6] + device.mac + frame[12:])
+
     def announced(self, key: str) -> bool:
         """Has everything left that had to go out for this group?"""
         return key not in self._campaigns or self._campaigns[key].rest() == 0
@@ -214,7 +223,8 @@ class Announcer:
             campaign.sent += len(batch)
             slots -= len(batch)
             for device, frame in batch:
-                self._send_one(device, frame)
+                if device not in self._quiet:
+                    self._send_one(device, frame)
             if campaign.rest() == 0:
                 campaign.queued = False
                 self._queue.popleft()
@@ -223,8 +233,6 @@ class Announcer:
 
     def _send_one(self, device: str, frame: bytes) -> None:
         packet = self._sockets.get(device)
-        if device in self._quiet:
-            return
         if packet is None:
             self.failed += 1
             return

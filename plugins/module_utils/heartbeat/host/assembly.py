@@ -24,6 +24,7 @@ from .netlink import Monitor, Netlink
 from .orders import Orders
 from .ping import Pings
 from .places import Plan, located, plan
+from .redirect import Redirects
 from .rtnl import ARPHRD_ETHER, Device, KernelAddress, Spot
 from .serial_lines import SerialLines
 from .sources import Own
@@ -90,6 +91,8 @@ class Host:
         )
         self.announcer = Announcer(loop, lambda device, why: self._complain("announce-error", "device", device, why))
         self._duplicates = Duplicates(loop, self._tell)
+        self._redirects = Redirects(loop, self.announcer, self._duplicates.ask)
+        self._duplicates.on_answer = self._redirects.answered
         self._told: tuple[object, ...] = ()
         self._foreign: dict[Spot, KernelAddress] = {}  # what the daemon did not add
         self._speaking: frozenset[str] = frozenset()  # the interfaces of the heartbeat links
@@ -166,6 +169,10 @@ class Host:
     def ask_again(self, macs: frozenset[str]) -> None:
         """Do these machines still answer for addresses of groups?"""
         self._duplicates.ask_again(macs)
+
+    def redirect(self, key: str) -> None:
+        """Send the clients of a group to the other machine that has its addresses."""
+        self._redirects.begin(key, [(place.ip, place.device) for place in self._plan.places.get(key, ())])
 
     def avoid(self, addresses: frozenset[str]) -> None:
         """These belong to other machines."""

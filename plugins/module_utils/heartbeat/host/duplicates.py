@@ -54,6 +54,9 @@ class Duplicates:
         self._sockets: dict[tuple[str, bool], socket.socket] = {}
         self._heard: dict[Answer, int] = {}
         self._speakers: dict[str, tuple[str, int]] = {}  # address -> the peer that speaks from it, and when it last did
+        self._proxies: set[str] = set()
+        #: Hears each answer that is not from a proxy: address, hardware address, interface.
+        self.on_answer: Callable[[str, str, str], None] = lambda _ip, _mac, _name: None
         self._next = 0
         self._timer: Timer | None = None
         self.answers: frozenset[tuple[str, str]] = frozenset()
@@ -102,9 +105,9 @@ class Duplicates:
         self._next = (self._next + len(batch)) % max(1, count)
         for name, six in dict.fromkeys((name, ":" in ip) for ip, name in batch):
             if (name, six) in self._own:
-                self._ask(self._own[name, six], name)
+                self.ask(self._own[name, six], name)
         for ip, name in batch:
-            self._ask(ip, name)
+            self.ask(ip, name)
         patience = PAUSE_NS * (2 * (count // BATCH + 1) + 1)
         now = self._loop.now()
         self._speakers = {ip: spoke for ip, spoke in self._speakers.items() if now - spoke[1] < SPEAKER_NS}
@@ -118,12 +121,15 @@ class Duplicates:
         """Linux answers for an address on all interfaces, unless told not to."""
         if ip not in (target for target, _name in self._targets):
             for name in self._networks():
-                self._ask(ip, name)
+                self.ask(ip, name)
 
     def _networks(self) -> frozenset[str]:
         return frozenset(name for _ip, name in self._targets)
 
-    def _ask(self, ip: str, name: str) -> None:
+    def ask(self, ip: str, name: str) -> None:
+        """Ask on an interface who has an address."""
+        if name not in self._devices:
+            return
         six = ":" in ip
         try:
             if (name, six) not in self._sockets:
@@ -151,12 +157,14 @@ class Duplicates:
             answer = advertised(data) if six else answered(data) if sender[2] == socket.PACKET_HOST else None
             if answer is not None:
                 self._heard[(*answer, name)] = self._loop.now()
+                if answer[1] not in self._proxies:
+                    self.on_answer(*answer, name)
         self._judge()
 
     def _judge(self) -> None:
         own, wanted = set(self._own.values()), {ip for ip, _name in self._targets}
-        proxies = {mac for ip, mac, _name in self._heard if ip in own}
-        heard = [answer for answer in self._heard if answer[1] not in proxies]
+        self._proxies = {mac for ip, mac, _name in self._heard if ip in own}
+        heard = [answer for answer in self._heard if answer[1] not in self._proxies]
         answers = frozenset((ip, mac) for ip, mac, _name in heard if ip in wanted)
         peers = self._known([answer for answer in heard if answer[0] not in wanted])
         if (answers, peers) != (self.answers, self.peers):

@@ -58,6 +58,13 @@ class Silence:
 
 
 @dataclass(frozen=True)
+class Redirect:
+    """Announce a group's addresses for the other machine that has them, if there is one: it will not do so itself."""
+
+    key: str
+
+
+@dataclass(frozen=True)
 class AskAgain:
     """Forget that these hardware addresses have answered for addresses of groups, and ask the network again."""
 
@@ -133,6 +140,7 @@ Effect = Union[
     ReleaseGroup,
     Announce,
     Silence,
+    Redirect,
     AskAgain,
     Avoid,
     Fence,

@@ -141,6 +141,17 @@ class AddressesSeen:
     mute: bool = False
 
 
-Event = Union[Heard, LinkAlive, PingAnswered, CarrierChanged, GroupReport, AddressesSeen, Fenced, Command, Tick, Woke]
+class Outsider(enum.Enum):
+    """Heartbeats that are refused, but show that a daemon runs. A namesake is another machine with our name; the older
+    of two has the smaller generation."""
+
+    OTHER_KEY = "other-key"
+    OLDER_NAMESAKE = "older-namesake"
+    YOUNGER_NAMESAKE = "younger-namesake"
+
+
+Event = Union[
+    Outsider, Heard, LinkAlive, PingAnswered, CarrierChanged, GroupReport, AddressesSeen, Fenced, Command, Tick, Woke
+]
 
 Keys = tuple[str, ...]

@@ -8,6 +8,9 @@ for the moment in which a taker has announced and the giver has not heard of it,
 not hear each other or do not run.) When only one of the two hears the other, that one has to let go, once the deaf
 one has had time to declare it dead.
 
+In the classic dialect a status says nothing about groups: nodes have to ask, and they name classes, not addresses. So
+there these bounds count from the last status that was lost, and only while both nodes have the same files.
+
 Announcements come only from a node that is taking or holding.
 
 Liveness. When everything works again, every group has exactly one holder within a bound that is computed from the
@@ -23,7 +26,7 @@ from ..core.native_clues import ADOPT_NS, COLD_NS, DEAF_KEEPALIVES, FORGIVE_NS, 
 from ..core.native_errands import ANSWER_NS
 from ..core.ownership import State
 from ..protocol.clock import MS, SECOND
-from ..settings.model import Settings
+from ..settings.model import DialectChoice, Settings
 from .machine import Machine
 from .switch import BOOT_NS
 from .world import Watcher, World
@@ -71,6 +74,8 @@ class Oracle(Watcher):
 
     def __init__(self, settings: Settings, *, lossless_from: int | None = None) -> None:
         self._settings = settings
+        self._classic = settings.dialect is DialectChoice.CLASSIC
+        self._break_ns = 3 * settings.keepalive_ms * MS // 2 if self._classic else settings.deadtime_ms * MS
         self._overlaps: dict[tuple[str, str, str], _Overlap] = {}
         self.lossless_from = lossless_from
         self.holes: dict[str, int] = {}  # key -> longest time without any address (ns), from lossless_from on
@@ -92,8 +97,8 @@ class Oracle(Watcher):
         for (_key, left, right), overlap in self._overlaps.items():
             if {left, right} == {receiver, sender} and sent_ns >= overlap.since_ns:
                 silence = world.now - overlap.last_heard.get(receiver, world.now)
-                if receiver not in overlap.first_heard or silence >= self._settings.deadtime_ms * MS:
-                    overlap.first_heard[receiver] = world.now  # after a dead time it has to find out anew
+                if receiver not in overlap.first_heard or silence >= self._break_ns:
+                    overlap.first_heard[receiver] = world.now  # after a break it has to find out anew
                 overlap.last_heard[receiver] = world.now
 
     def announced(self, world: World, machine: Machine, key: str) -> None:
@@ -126,7 +131,8 @@ class Oracle(Watcher):
             del self._overlaps[place]
         for place in pairs:
             machines = [world.machines[name] for name in place[1:]]
-            if not all(machine.running() and _state(machine, key) in _KEEPING for machine in machines):
+            keeping = all(machine.running() and _state(machine, key) in _KEEPING for machine in machines)
+            if not keeping or (self._classic and not _can_ask(world, machines)):
                 self._overlaps.pop(place, None)
                 continue
             overlap = self._overlaps.setdefault(place, _Overlap(world.now))
@@ -175,6 +181,11 @@ class Oracle(Watcher):
             holes[key] = max(holes.get(key, 0), world.now - since)
         found += [f"{key} was without an address for {hole} ns in planned moves" for key, hole in holes.items()]
         return found
+
+
+def _can_ask(world: World, machines: list[Machine]) -> bool:
+    connected = not world.network.loss and not any(machine.name in world.network.unplugged for machine in machines)
+    return connected and machines[0].configuration == machines[1].configuration
 
 
 def _state(machine: Machine, key: str) -> State | None:

@@ -47,6 +47,10 @@ class Reason(enum.Enum):
     NOT_FOR_THIS_LINK = "not-for-this-link"
 
 
+#: The sender has another authkeys file.
+OTHER_KEY = frozenset({Reason.BAD_DIGEST, Reason.UNKNOWN_KEY, Reason.CRC_NOT_ACTIVE})
+
+
 class WireError(Exception):
     """The only exception that the wire package raises for bytes or messages that are not acceptable."""
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from ..protocol.clock import SECOND
-from .errors import Reason
+from .errors import OTHER_KEY, Reason
 
 if TYPE_CHECKING:
     from .station import Reject
@@ -20,7 +20,6 @@ _LASTING_NS = 2 * SECOND
 #: Sources remembered. A flood may come from any number of them.
 _SOURCES = 16
 
-_OTHER_KEY = frozenset({Reason.BAD_DIGEST, Reason.UNKNOWN_KEY, Reason.CRC_NOT_ACTIVE})
 _SPEAKS_FOR_ITSELF = frozenset(
     {Reason.REPLAY, Reason.UNANSWERED, Reason.UNKNOWN_NODE, Reason.NAME_IN_USE, Reason.DIGEST_UNAVAILABLE}
 )
@@ -28,7 +27,7 @@ _SPEAKS_FOR_ITSELF = frozenset(
 
 def explain(rejected: Reject, source: str) -> str:
     """One refusal as a sentence. ``source``: the address that it came from."""
-    if rejected.reason in _OTHER_KEY:
+    if rejected.reason in OTHER_KEY:
         return (
             f"{source} signs its heartbeats with another key ({rejected.text}). If it is a node of this cluster: "
             "authkeys must be the same on all nodes; copy the file from a node that works and run 'hbctl reload'"

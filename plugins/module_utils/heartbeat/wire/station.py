@@ -16,13 +16,13 @@ from typing import Callable
 
 from ..protocol.clock import MS
 from ..protocol.effects import Level, Log
-from ..protocol.events import Event, Heard, LinkAlive, PingAnswered
+from ..protocol.events import Event, Heard, LinkAlive, Outsider, PingAnswered
 from ..protocol.message import Message
 from ..settings.model import Configuration
 from .codec import Framing, encode
 from .compression import Compression
 from .envelope import Envelope, Identity, Sealing, decimal_number, hex_number, open_envelope, ping_message, seal
-from .errors import Reason, WireError, two_machines
+from .errors import OTHER_KEY, Reason, WireError, two_machines
 from .hearing import NATIVE, OLD_S, Hearing, Life
 from .inbox import Inbox, Taken
 from .keys import FIELD as NEW_KEY
@@ -68,6 +68,8 @@ class Reception:
     logs: tuple[Log, ...] = ()
     #: the peer whose newest message this was, whichever link brought it
     speaker: str | None = None
+    #: what a refused datagram shows all the same
+    outsider: Outsider | None = None
 
 
 @dataclass
@@ -76,6 +78,7 @@ class _Outcome:
     datagrams: list[bytes] = field(default_factory=list)
     logs: list[Log] = field(default_factory=list)
     speaker: str | None = None
+    outsider: Outsider | None = None
 
     def log(self, level: Level, code: str, **facts: object) -> None:
         self.logs.append(Log(level, code, {name: str(value) for name, value in facts.items()}))
@@ -96,7 +99,7 @@ class Station:
         self._statuses: dict[str, str] = {}
         self._tokens: dict[str, tuple[bytes, int]] = {}  # peer -> token and number of its newest status
         self._wall_s = 0
-        self._warned_at = 0
+        self._warned_at = self._next_other_key = 0
         self._shared_until = 0  # another machine has our name: peers may answer that one, and live all the same
         self._opened: deque[tuple[bytes, Message, Envelope]] = deque(maxlen=_REMEMBERED)
         self.reconfigure(configuration)
@@ -219,7 +222,10 @@ class Station:
             self.traffic.count(known, link, RESULTS[error.reason])
             if error.reason in _QUIET:
                 return Reception()
-            return Reception(rejected=Reject(error.reason, error.text, link, peer))
+            if error.reason in OTHER_KEY and now_ns >= self._next_other_key:  # a flood must not keep the core busy
+                self._next_other_key = now_ns + self._settings.keepalive_ms * MS // 2
+                outcome.outsider = Outsider.OTHER_KEY
+            return Reception(rejected=Reject(error.reason, error.text, link, peer), outsider=outcome.outsider)
         return Reception(outcome.event, tuple(outcome.datagrams), None, tuple(outcome.logs), outcome.speaker)
 
     def foretell(self, peer: str) -> tuple[bytes, ...]:
@@ -259,6 +265,8 @@ class Station:
     def _admit(self, message: Message, envelope: Envelope, link: str, now_ns: int, outcome: _Outcome) -> None:
         if self._roster.is_namesake(envelope) and abs(self._wall_s - envelope.ts) <= OLD_S:
             self._shared_until = now_ns + self._long_ns()
+            older = (envelope.generation, envelope.srcuuid) < (self.identity.generation, self.identity.uuid)
+            outcome.outsider = Outsider.OLDER_NAMESAKE if older else Outsider.YOUNGER_NAMESAKE
         inbox = self._roster.sender(envelope)
         peer = envelope.src
         life = self._hearing.life(envelope, self._outbox.highest, now_ns)
