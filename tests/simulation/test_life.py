@@ -191,3 +191,10 @@ def test_kill_9_of_a_lone_node_adopts_within_a_second(cluster: Build, vip: str) 
     c.run(1001)
     assert c.snapshot("n1")["state"] == "up"
     assert c.snapshot("n1")["groups"][0]["state"] == "held"
+
+
+def test_legacy_is_like_on_between_our_own_nodes(cluster: Build) -> None:
+    pair = cluster(failback=Failback.LEGACY).up("n2")
+    assert pair.holders() == ("n2",)
+    assert pair.watch_for_holes().up("n1").holders() == ("n1",)
+    assert pair.holes() == 0

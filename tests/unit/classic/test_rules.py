@@ -121,6 +121,27 @@ def test_old_news_does_not_override_new(two: Any) -> None:
     assert (ledger.theirs, ledger.other_stable) == (Holding.NONE, False)
 
 
+def test_messages_of_a_partition_are_not_asked_for(two: Any) -> None:
+    two.cut()
+    two.run(5)
+    two.network.cut.clear()
+    two.run(3)
+    assert "NS_rexmit" not in {message.kind for _at, _name, message in two.messages}
+
+
+def test_nothing_is_sent_to_oneself_and_the_dead_time_is_the_configured_one(two: Any) -> None:
+    assert all(message.get("dest") != name for _at, name, message in two.messages)
+    told = {int(message.get("dt"), 16) for _at, _name, message in two.messages if message.kind == "status"}
+    assert told == {two.configuration.settings.deadtime_ms}
+
+
+def test_each_start_begins_with_another_message_number(two: Any) -> None:
+    two.kill("n5")
+    two.boot("n5")
+    first, second = (int(m.get("seq"), 16) for _at, name, m in two.messages if name == "n5" and m.get("st") == "init")
+    assert 1000 < abs(first - second) < 2**30
+
+
 # --- ipfail -----------------------------------------------------------------------------------------------
 
 

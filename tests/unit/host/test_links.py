@@ -120,6 +120,16 @@ def test_the_options_that_peers_and_switches_see(bench: Bench, port: int) -> Non
     assert ancillary[0][2][0] == 0x10  # low delay
 
 
+def test_broadcasts_go_to_everybody(bench: Bench, port: int) -> None:
+    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as listener:
+        listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        listener.bind(("255.255.255.255", port))
+        listener.settimeout(30)
+        assert bench.links.open([Bcast("lo", port)], LO, {}, OWN) == []
+        bench.links.send(b"x")
+        assert listener.recv(100) == b"x"
+
+
 def test_multicast_is_sent_and_joined(bench: Bench, port: int) -> None:
     assert bench.links.open([Mcast("lo", "239.255.77.1", port, 0, True)], LO, {}, OWN) == []
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as client:

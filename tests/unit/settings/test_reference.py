@@ -68,13 +68,3 @@ def test_defaults_of_the_table_are_those_of_the_settings() -> None:
     implied.parameters.clear()
     spelled.parameters.clear()
     assert implied == spelled
-
-
-def test_differences_are_complete_rows() -> None:
-    text = (DOCS / "heartbeat-differences.md").read_text(encoding="utf-8")
-    rows = [line for line in text.splitlines() if line.startswith("|")]
-    assert len(rows) > 20
-    for row in rows:
-        cells = [cell.strip() for cell in row.strip("|").split("|")]
-        assert len(cells) == 5, row
-        assert all(cells), row

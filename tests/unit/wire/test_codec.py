@@ -149,6 +149,11 @@ def test_text_form_needs_its_auth_line() -> None:
     assert reason_of(datagram.replace(b"st=up", b"st=in")) is Reason.BAD_DIGEST
 
 
+def test_text_form_with_two_auth_lines_is_refused() -> None:
+    lines = encode(STATUS, RING, framing=Framing.TEXT).splitlines(keepends=True)
+    assert reason_of(b"".join(line * 2 if line.startswith(b"auth=") else line for line in lines)) is not None
+
+
 # --- damage -----------------------------------------------------------------------------------------------
 
 
