@@ -1,8 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The health rules of heartbeat. Plan, gates, verify and drills all use them.
+"""The health rules of heartbeat. The plan prints what they find; verify and drills fail on it.
 
-Add a rule about one node to ``problems``, and a rule that compares nodes to ``complaints``.
+``problems`` has the rules that one node has to meet at all times: also after its turn in a rolling change, and while
+a drill has taken another node out. ``complaints`` has the rules for the whole cluster at rest, and sees all states.
 """
 
 from __future__ import annotations
@@ -42,6 +43,8 @@ def problems(
             found.append(f"{me} knows no holder of group {group['key']}")
         elif group["state"] not in ("held", "idle"):
             found.append(f"{me} is still {group['state']} group {group['key']}")
+    if groups is None:  # not halfway through a change, which may be the one that ends the conflict
+        found += [one["why"] for one in status.get("duplicates", ()) if one["at"] not in absent]
     return found
 
 
@@ -51,7 +54,11 @@ def complaints(states: Mapping[str, Mapping[str, Any]], members: Sequence[str]) 
     Beside each node's own problems: every group has exactly one holder by the holders' own word, all nodes name that
     one, and all run the same configuration. ``members``: those that have to be well.
     """
-    found = [f"{member}: {sentence}" for member in members for sentence in states[member]["problems"]]
+    found = [
+        sentence if sentence.startswith(f"{member} ") else f"{member}: {sentence}"
+        for member in members
+        for sentence in states[member]["problems"]
+    ]
     statuses = [states[member]["status"] for member in members if states[member]["running"]]
     for key in dict.fromkeys(key for status in statuses for key in holders(status)):
         found += _disagreements(key, statuses)

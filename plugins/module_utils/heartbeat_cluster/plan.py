@@ -87,7 +87,13 @@ def _unsafe(cluster: Cluster, actions: dict[str, str]) -> list[str]:
             f"same address: {'; '.join(hazards)}. To change all nodes at once, with a short interruption, set "
             "heartbeat_allow_unsafe_change=true"
         ]
-    ready = [node for node, state in cluster.states.items() if state.get("state") == "active"]
+    # A node on which a group has failed cannot take it, unless this run changes that node first.
+    ready = [
+        node
+        for node, state in cluster.states.items()
+        if state.get("state") == "active"
+        and (actions[node] != "none" or all(group["state"] != "failed" for group in state["status"]["groups"]))
+    ]
     return unserved(cluster, actions, ready, "heartbeat_allow_unsafe_change")
 
 

@@ -1,8 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The health rules of keepalived. Plan, gates, verify and drills all use them.
+"""The health rules of keepalived. The plan prints what they find; verify and drills fail on it.
 
-Add a rule about one node to ``problems``, and a rule that compares nodes to ``complaints``.
+``problems`` has the rules that one node has to meet at all times: also after its turn in a rolling change, and while
+a drill has taken another node out. ``complaints`` has the rules for the whole cluster at rest, and sees all states.
 """
 
 from __future__ import annotations

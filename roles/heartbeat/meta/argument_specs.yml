@@ -370,12 +370,12 @@ argument_specs:
       heartbeat_authkeys_content:
         type: str
         default: ""
-        description: Complete authkeys, likewise.
+        description: Complete authkeys, instead of the one that is put together from variables.
         no_log: true
       heartbeat_haresources_content:
         type: str
         default: ""
-        description: Complete haresources, likewise.
+        description: Complete haresources, instead of the one that is put together from variables.
       heartbeat_config_dir:
         type: path
         default: /etc/ha.d

@@ -523,7 +523,7 @@ argument_specs:
       keepalived_global_options:
         type: dict
         default: {}
-        description: More keywords of C(global_defs), likewise.
+        description: More keywords of C(global_defs), as keyword and value.
       keepalived_global_extra:
         type: str
         default: ''

@@ -5,21 +5,16 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 from module_utils.common.cluster import Cluster, Plan
 from module_utils.common.refusal import Refused
 from module_utils.common.revision import REVISION
 from module_utils.heartbeat_cluster import draft, health, plan, request, state, units
+from role_defaults import defaults_of
 
-ROOT = Path(__file__).resolve().parents[3]
-DEFAULTS = {
-    name[len("heartbeat_") :]: value
-    for name, value in yaml.safe_load((ROOT / "roles/heartbeat/defaults/main.yml").read_text(encoding="utf-8")).items()
-}
+DEFAULTS = defaults_of("heartbeat")
 VIP, KEY = "192.0.2.100", "IPaddr::192.0.2.100"
 GROUP = {"node": "n1", "addresses": [{"ip": VIP}]}
 UNITS = [{"path": [path], "content": f"Environment={REVISION}=\n"} for path in (units.UNIT, units.METRICS)]
@@ -112,6 +107,21 @@ def test_a_cluster_that_is_as_wanted_and_unwell_is_looked_at_again() -> None:
     pair = Pair()
     pair.states["n2"] = pair.running("n2", holder="n2")
     assert pair.plan().tasks == ["health"]
+
+
+def test_a_vip_that_another_machine_has_too_is_not_healthy() -> None:
+    status = {**Pair().states["n1"]["status"], "duplicates": [{"at": "n2", "why": f"{VIP} is also on n2"}]}
+    assert health.problems(status) == [f"{VIP} is also on n2"]
+    assert health.problems(status, absent=["n2"]) == health.problems(status, groups=[KEY]) == []
+
+
+def test_the_holder_is_not_restarted_when_its_group_has_failed_on_the_other_node() -> None:
+    pair = Pair()
+    pair.states["n2"]["status"]["groups"][0]["state"] = "failed"
+    pair.trial["n1"] = {"action": "restart", "reasons": ["x"]}
+    assert "no other node is ready to take over" in refused(pair)
+    pair.trial["n2"] = pair.trial["n1"]  # this may be the change that repairs it
+    assert [step[0] for step in pair.steps()] == ["n2", "n1"]
 
 
 def test_new_nodes_start_together() -> None:

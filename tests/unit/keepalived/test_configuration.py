@@ -11,8 +11,10 @@ import pytest
 import yaml
 from module_utils.common.refusal import Refused
 from module_utils.keepalived import config, header, syntax
+from role_defaults import defaults_of
 
 ROOT = Path(__file__).resolve().parents[3]
+DEFAULTS = defaults_of("keepalived")
 
 
 def node(number: int, network: str = "192.0.2", device: str = "eth0") -> dict[str, Any]:
@@ -34,7 +36,7 @@ MEMBERS = list(NODES)
 
 def wanted_with(**changes: Any) -> dict[str, Any]:
     instance = {"name": "web", "virtual_router_id": 51, "addresses": [{"ip": "192.0.2.100", "prefix": 24}]}
-    return {"router_id": "n", "instances": [{**instance, **changes}], "script_dir": "/x"}
+    return {**DEFAULTS, "router_id": "n", "instances": [{**instance, **changes}], "script_dir": "/x"}
 
 
 def block(text: str, header: str) -> syntax.Tree:

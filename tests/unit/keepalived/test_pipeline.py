@@ -14,12 +14,10 @@ from module_utils.common.cluster import Cluster, Plan
 from module_utils.common.refusal import Refused
 from module_utils.keepalived import draft, health, plan, request, state, syntax
 from module_utils.keepalived.trial import Found, outcome
+from role_defaults import defaults_of
 
 ROOT = Path(__file__).resolve().parents[3]
-DEFAULTS = {
-    name[len("keepalived_") :]: value
-    for name, value in yaml.safe_load((ROOT / "roles/keepalived/defaults/main.yml").read_text(encoding="utf-8")).items()
-}
+DEFAULTS = defaults_of("keepalived")
 WEB = {"name": "web", "virtual_router_id": 51, "addresses": [{"ip": "192.0.2.100", "prefix": 24}]}
 DB = {"name": "db", "virtual_router_id": 51, "network": "192.0.2.0/24"}
 
