@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Load it on all nodes at the same moment
-  ansible.builtin.include_tasks: in_step.yml
+  ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/in_step.yml"
   when: __keepalived_trial.action == 'reload'
 
 - name: Start it with the new configuration

@@ -293,3 +293,18 @@ def test_a_play_without_the_role_whose_defaults_it_uses_is_found(project: Path) 
     node = {"role": "steadfast.ha.node", "vars": {"node_members": "{{ pacemaker_members }}"}}
     assert borrowed(project, {"roles": [node]}) == {"pacemaker_members"}
     assert borrowed(project, {"roles": [node, "steadfast.ha.pacemaker"]}) == set()
+
+
+def test_steps_of_a_plan_include_files_by_their_whole_path(project: Path) -> None:
+    """They run in the role cluster. Ansible looks for a bare name there, and then beside the operator's playbook."""
+    mains = [path for path in project.glob("roles/*/tasks/main.yml") if "cluster_system:" in path.read_text("utf-8")]
+    assert mains
+    found = [
+        f"{path.relative_to(project)}: {task['name']}"
+        for main in mains
+        for path in sorted(main.parent.glob("*.yml"))
+        for task in each(load(path))
+        if path != main and "include_tasks" in modules(task)
+        if "{{ __cluster_" not in str(task["ansible.builtin.include_tasks"])
+    ]
+    assert found == []
