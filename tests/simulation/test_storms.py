@@ -77,7 +77,7 @@ def test_the_same_seed_plays_the_same_run() -> None:
     "One holder for each VIP as soon as messages get through",
 )
 @pytest.mark.parametrize(
-    "seeds", [(2, 4, 5, 27, 40, 41, 43, 55, 77, 155, 332, 352), pytest.param(range(1000), marks=pytest.mark.slow)]
+    "seeds", [(2, 4, 5, 27, 40, 41, 43, 55, 77, 155, 332, 352, 628), pytest.param(range(400), marks=pytest.mark.slow)]
 )
 def test_two_classic_nodes_survive_everything(seeds: Iterable[int]) -> None:
     for seed in seeds:

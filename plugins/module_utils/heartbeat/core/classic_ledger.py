@@ -205,8 +205,8 @@ class Ledger:
 
     def retry(self) -> None:
         """Try again what would not start or stop a while ago."""
-        for key in self.desk.table.configured() if self.phase is not Phase.SHUTDOWN else ():
-            state, ours = self.desk.hold(key).state, self.of(key) & self.mine
+        for key in tuple(self.desk.table.holds) if self.phase is not Phase.SHUTDOWN else ():
+            state, ours = self.desk.hold(key).state, key in self.desk.table.groups and self.of(key) & self.mine
             if state is State.FAILED and ours:
                 self.desk.forgive(key, "retry")
             elif state is State.STUCK and ours:
@@ -221,7 +221,7 @@ class Ledger:
     def _reconcile(self) -> None:
         """Every group, if something is different that concerns all of them; else those to which something happened."""
         table = self.desk.table
-        told = (self.phase, self.mine, self.theirs, self.peer_stops)
+        told = (self.phase, self.mine, self.theirs, self.peer_stops, len(table.holds))
         terms = (*told, frozenset(self.withheld), self.desk.hushed(), self.desk.configuration)
         keys = table.configured() if terms != self._terms else [key for key in table.changed if key in table.groups]
         self._terms = terms
@@ -241,6 +241,8 @@ class Ledger:
         code, origin = self.why_take
         if state is State.FOUND:
             code = "adopted"
+        if desk.table.awaits(key):
+            return  # its stop under its former name would remove the addresses again
         served = any(peer.last_status_ns is not None for peer in desk.membership.peers.values())
         if state is State.IDLE and (desk.stands_back() or desk.in_use(key, served=served)):
             self._in_use = True
