@@ -61,11 +61,13 @@ class ActionModule(ActionBase):
                 Display().display("".join(entry["prepared"] for entry in trial["diff"]).rstrip())
         health = door(given["system"], "health")
         complaints = health.complaints(known.states, list(known.requests))
-        if complaints and any(state["running"] for state in known.states.values()):
+        if plan.report:
+            Display().display(plan.report)
+        elif complaints and any(state["running"] for state in known.states.values()):
             Display().display(listed(f"Before this run, the {given['system']} cluster is not healthy.", complaints))
         if plan.steps:
             Display().display(table(plan.steps))
-        elif not plan.tasks:
+        elif not plan.tasks and not plan.report:
             Display().display(f"Nothing to do. {health.summary(known.states)}")
         return {
             "steps": [dataclasses.asdict(step) for step in plan.steps],

@@ -113,6 +113,17 @@ ends:
   elements: str
   returned: always
   sample: []
+foreign:
+  description: Files that would be replaced, and that the role did not write.
+  type: list
+  elements: str
+  returned: always
+  sample: [/etc/ha.d/ha.cf]
+migration:
+  description: Which daemon runs, what it holds, and what becomes of each line of the files.
+  type: dict
+  returned: in a migration
+  sample: {daemon: Linux-HA, is_done: false}
 is_running:
   description: Whether a heartbeat daemon runs on the node, even if it does not answer.
   type: bool

@@ -21,12 +21,12 @@ ANSWER_S = 2.0
 
 
 def socket_in(namespace: str, *arguments: int) -> socket.socket:
-    """A socket that lives in a namespace, made in a thread of its own (setns(2) is per thread)."""
+    """A socket that lives in a namespace (name or path), made in a thread of its own (setns(2) is per thread)."""
     made: list[socket.socket | BaseException] = []
 
     def make() -> None:
         try:
-            with open(f"/run/netns/{namespace}", "rb") as handle:
+            with open(os.path.join("/run/netns", namespace), "rb") as handle:
                 if ctypes.CDLL(None, use_errno=True).setns(handle.fileno(), CLONE_NEWNET) != 0:
                     raise OSError(ctypes.get_errno(), "setns")
             made.append(socket.socket(*arguments))

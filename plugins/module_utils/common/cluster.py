@@ -57,14 +57,20 @@ class Plan:
     tasks: Sequence[str] = ()
     warnings: Sequence[str] = ()
     details: Mapping[str, Any] = field(default_factory=dict)
+    #: shown before the steps, in place of the health of the cluster
+    report: str = ""
 
 
 def table(steps: Sequence[Step]) -> str:
     """Return the steps as a table with aligned columns."""
     rows = [("node", "step", "clients will notice", "reason")]
-    rows += [(step.node, step.does, step.clients, step.why) for step in steps]
-    widths = [max(len(row[place]) for row in rows) for place in range(3)]
-    return "\n".join("  ".join([cell.ljust(width) for cell, width in zip(row, widths)] + [row[3]]) for row in rows)
+    return aligned(rows + [(step.node, step.does, step.clients, step.why) for step in steps])
+
+
+def aligned(rows: Sequence[Sequence[str]]) -> str:
+    """Return rows of equal length as lines with aligned columns."""
+    widths = [max(len(row[place]) for row in rows) for place in range(len(rows[0]) - 1)]
+    return "\n".join("  ".join([cell.ljust(width) for cell, width in zip(row, widths)] + [row[-1]]) for row in rows)
 
 
 def absentees(members: Sequence[str], absent: Sequence[str], here: Sequence[str], variable: str) -> list[str]:

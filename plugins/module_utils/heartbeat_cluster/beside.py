@@ -62,9 +62,9 @@ def metrics(run: Run, draft: Mapping[str, Any]) -> dict[str, list[str]]:
         reasons.append("it was started from an earlier version of its files")
     elif wanted and draft["is_enabled"] != (unit.get("UnitFileState") == "enabled"):
         reasons.append("its start at boot differs")
-    return {"metrics": reasons, "left": sorted(_folders(present) - _folders(wanted))}
+    return {"metrics": reasons, "left": sorted(metrics_files(present) - metrics_files(wanted))}
 
 
-def _folders(unit: str) -> set[str]:
-    """The files that a unit writes metrics to."""
+def metrics_files(unit: str) -> set[str]:
+    """Return the files that a unit writes metrics to."""
     return {f"{folder}/heartbeat.prom" for folder in re.findall(r"--textfile (\S+)", unit)}

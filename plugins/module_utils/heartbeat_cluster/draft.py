@@ -13,10 +13,9 @@ from ..common.cluster import Cluster
 from ..common.refusal import Refused
 from ..common.revision import revised
 from . import artefact, lines, links
-from .units import METRICS, UNIT
+from .state import LINUX_HA_RUNS
+from .units import MARK, METRICS, UNIT, opened
 
-#: first line of each file
-_OURS = "# Ansible managed: role steadfast.ha.heartbeat\n"
 #: directives that are written as their variables are, before and behind those that need more than one
 _FIRST = "logfile debugfile logfacility debug log_badpack keepalive deadtime warntime initdead deadping udpport".split()
 _LAST = (
@@ -27,6 +26,9 @@ _LAST = (
 
 def draft(cluster: Cluster) -> dict[str, dict[str, Any]]:
     """Return node -> what the module heartbeat_trial takes. Raises Refused with everything that can't work."""
+    old = [host for host, state in cluster.states.items() if LINUX_HA_RUNS in state.get("problems", ())]
+    if old and not cluster.requests[old[0]]["migration"]:
+        raise Refused(f"{', '.join(old)}: {LINUX_HA_RUNS}")
     nodes = {member: _node(cluster, member) for member in cluster.members}
     names = [str(node["node_name"]).lower() for node in nodes.values()]
     daemon = artefact.checksum(artefact.build(artefact.sources())[0])
@@ -38,10 +40,12 @@ def draft(cluster: Cluster) -> dict[str, dict[str, Any]]:
     refusals: list[str] = []
     for host, request in cluster.requests.items():
         try:
-            configuration = {
-                "ha.cf": _ha_cf(request, host, nodes, names),
-                "haresources": request["haresources_content"] or lines.haresources(request["vip_groups"]),
-            }
+            configuration = {}
+            if not request["keep_config"]:
+                configuration = {
+                    "ha.cf": _ha_cf(request, host, nodes, names),
+                    "haresources": request["haresources_content"] or lines.haresources(request["vip_groups"]),
+                }
             drafts[host] = {"hosts": hosts, **_draft(request, configuration, daemon, made)}
         except Refused as error:
             refusals += error.args
@@ -62,7 +66,7 @@ def _made_key(cluster: Cluster) -> str:
     keys: dict[str, list[str]] = {}
     for host, request in cluster.requests.items():
         found = lines.signing_key("".join(request["found"].values()))
-        if found and not request["key"] and not request["authkeys_content"]:
+        if found and not (request["keep_config"] or request["key"] or request["authkeys_content"]):
             keys.setdefault(found[2], []).append(host)
     if len(keys) > 1:
         raise Refused(
@@ -77,17 +81,21 @@ def _draft(request: Mapping[str, Any], configuration: Mapping[str, str], daemon:
     key = {"id": request["key_id"], "method": request["key_method"], "secret": request["key"] or made}
     authkeys = lines.authkeys([key, *request["extra_keys"]], request["key_id"])
     texts = {path: entry["content"] for entry in request["files"] for path in entry["path"] if "content" in entry}
+    keeps = request["keep_config"]
+    texts[UNIT] = opened(texts[UNIT], request["found"][f"{folder}/ha.cf"] if keeps else configuration["ha.cf"])
     units = {path: revised(texts[path], daemon) for path in (UNIT, METRICS)}
     python = request["python"] or "/usr/bin/python3"
     hooks = {hook["name"]: hook for hook in request["notify_hooks"]}
     written = {
         UNIT: units[UNIT],
-        **{f"{folder}/{name}": f"{_OURS}{text}\n" for name, text in configuration.items()},
+        **{f"{folder}/{name}": f"{MARK}\n{text}\n" for name, text in configuration.items()},
         # so that the host may have any name
-        f"{folder}/nodeinfo": f"{request['node_name']}\n",
+        **({} if keeps else {f"{folder}/nodeinfo": f"{request['node_name']}\n"}),
     }
+    # the operator's folders keep their permissions
+    left_out = {*units, *([folder] if keeps else [])}
     return {
-        "authkeys": f"{_OURS}{request['authkeys_content'] or authkeys}\n",
+        "authkeys": "" if keeps else f"{MARK}\n{request['authkeys_content'] or authkeys}\n",
         "secrets": {
             f"{folder}/notify/{file['name']}": hashlib.sha256(str(file["content"]).encode()).hexdigest()
             for file in request["notify_files"]
@@ -95,11 +103,14 @@ def _draft(request: Mapping[str, Any], configuration: Mapping[str, str], daemon:
         "draft": {
             "config_dir": folder,
             "node": request["node_name"],
+            "keeps_config": keeps,
+            "migration": request["migration"],
             "config": [{"path": [path], "content": text} for path, text in written.items()],
-            "files": [entry for entry in request["files"] if not set(entry["path"]) & set(units)]
+            "files": [entry for entry in request["files"] if not set(entry["path"]) & left_out]
             + [_hook(f"{folder}/notify.d/{name}", hook, request["programs"]) for name, hook in hooks.items()],
             "hooks": {name: hook.get("state") != "absent" for name, hook in hooks.items()},
             "artefact_path": request["artefact_path"],
+            "hbctl_path": request["hbctl_path"],
             "artefact_sha256": daemon,
             "python": python,
             "tools": {

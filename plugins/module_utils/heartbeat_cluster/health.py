@@ -94,7 +94,7 @@ def _sorted_by(pairs: Any) -> dict[Any, list[str]]:
 
 def served(group: Mapping[str, Any]) -> list[str]:
     """Return what clients know of a group: its addresses, or its key if it has none."""
-    return [str(address).split("/")[0] for address in group["addresses"]] or [str(group["key"])]
+    return [str(address).partition("/")[0] for address in group["addresses"]] or [str(group["key"])]
 
 
 def addresses_held(state: Mapping[str, Any]) -> list[str]:

@@ -9,11 +9,14 @@ from typing import Any
 from ..common.change import brief, collected, order, unserved
 from ..common.cluster import Cluster, Plan, Step
 from ..common.refusal import Refused
-from . import health
+from . import health, migration
 
 
 def plan(cluster: Cluster) -> Plan:
     """Return what the run does. Raises Refused with every reason against it."""
+    if migration.is_due(cluster):
+        return migration.plan(cluster)
+    _refuse_foreign(cluster)
     is_unsafe = bool(next(iter(cluster.requests.values()))["allow_unsafe_change"])
     actions = {node: str(trial["action"]) for node, trial in cluster.trials.items()}
     refusals = [f"{node}: {said}" for node, trial in cluster.trials.items() for said in trial["objections"]]
@@ -55,6 +58,19 @@ def plan(cluster: Cluster) -> Plan:
     return Plan(
         steps, [name for name, is_needed in tasks.items() if is_needed], collected(cluster, "warnings_found"), details
     )
+
+
+def _refuse_foreign(cluster: Cluster) -> None:
+    """Raise Refused for files that the role did not write."""
+    found = [
+        f"{node}: this role did not write {', '.join(trial['foreign'])}. To go on using these files, set "
+        "heartbeat_keep_config=true. To write them from your variables, set heartbeat_replace_config=true; a dated "
+        "copy is kept"
+        for node, trial in cluster.trials.items()
+        if trial["foreign"] and not cluster.requests[node]["replace_config"]
+    ]
+    if found:
+        raise Refused(*found)
 
 
 def _gate(cluster: Cluster, node: str) -> dict[str, Any]:

@@ -28,7 +28,10 @@ def request(variables: Mapping[str, Any]) -> dict[str, Any]:
     """
     wanted = dict(variables)
     wanted["node_name"] = str(variables["node_name"]).lower()
+    wanted["keep_config"] = bool(wanted["keep_config"] or wanted["migration"])
     refusals = [*membership("heartbeat", wanted), *_observers(wanted), *_exposed(wanted)]
+    if variables["keep_config"] and wanted["replace_config"]:
+        refusals.append("heartbeat_keep_config and heartbeat_replace_config are both true. Remove one of them")
     if not wanted["authkeys_content"]:
         refusals += lines.key_complaints(int(wanted["key_id"]), str(wanted["key"]), wanted["extra_keys"])
     try:

@@ -4,12 +4,19 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
 from typing import Any, Callable
 
 from ..common import network
+from ..common.files import text_of
 from ..common.waiting import until_healthy
 from . import answers, health
+
+LINUX_HA_RUNS = (
+    "the distribution's Linux-HA heartbeat is running. To replace it and keep its files, run the playbook "
+    "steadfast.ha.heartbeat_migrate"
+)
 
 #: asks the daemon for its status; see ``heartbeat.control.client.ask``
 Ask = Callable[[], Mapping[str, Any]]
@@ -28,6 +35,16 @@ def read(run: network.Run, ask: Ask, wait_s: float = 0.0, **expected: Any) -> di
     }
 
 
+def linux_ha_process() -> int:
+    """Return the process id of the C daemon, also if systemd has not started it; 0 when it does not run."""
+    try:
+        pid = int(text_of("/run/heartbeat.pid"))
+        program = os.readlink(f"/proc/{pid}/exe")
+    except (OSError, ValueError):
+        return 0
+    return pid if os.path.basename(program) in ("heartbeat", "heartbeat (deleted)") else 0
+
+
 def _answer(ask: Ask, expected: Mapping[str, Any]) -> dict[str, Any]:
     """What the daemon says, or why it says nothing."""
     try:
@@ -35,7 +52,7 @@ def _answer(ask: Ask, expected: Mapping[str, Any]) -> dict[str, Any]:
     except PermissionError:
         raise
     except (OSError, ValueError, answers.BadAnswer) as error:
-        return {"running": False, "held_here": [], "problems": [str(error)]}
+        return {"running": False, "held_here": [], "problems": [LINUX_HA_RUNS if linux_ha_process() else str(error)]}
     return {
         "running": True,
         "node": status["node"],

@@ -8,9 +8,8 @@ import os
 import shlex
 from collections.abc import Sequence
 
-from .units import UNIT
+from .units import MARK, UNIT
 
-MARK = "# Ansible managed: role steadfast.ha.heartbeat"
 #: The package's own files, under their own names: the C programs log by them.
 ORIGINALS = "/usr/lib/heartbeat.distrib"
 SHARE, LIBEXEC = "/usr/share/heartbeat", "/usr/libexec/heartbeat"

@@ -17,7 +17,8 @@ from typing import Any
 from ..common.files import text_of
 from ..common.network import Run
 from . import tool_files
-from .tool_files import CL_STATUS, DIVERTED, FILLED_IN, INIT_SCRIPT, LIBEXEC, MARK, ORIGINALS, SHARE, original
+from .tool_files import CL_STATUS, DIVERTED, FILLED_IN, INIT_SCRIPT, LIBEXEC, ORIGINALS, SHARE, original
+from .units import MARK
 
 
 class Tools:

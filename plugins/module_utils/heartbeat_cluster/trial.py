@@ -24,10 +24,11 @@ from ..heartbeat.settings.fingerprint import configuration_hash
 from ..heartbeat.settings.load import load_directory, local_node_name
 from ..heartbeat.settings.model import Configuration
 from ..heartbeat.settings.this_machine import ThisMachine
-from . import answers, beside, changes
-from .state import Ask
-from .units import UNIT
+from . import answers, beside, changes, migration_trial
+from .state import Ask, linux_ha_process
+from .units import UNIT, is_foreign
 
+_FILES = ("ha.cf", "authkeys", "haresources")
 _IS_PYTHON = "import sys; sys.exit(sys.version_info < (3, 9))"
 
 
@@ -91,34 +92,37 @@ def compare(run: Run, ask: Ask, draft: Mapping[str, Any], is_installed: bool) ->
     ``is_installed``: whether services and programs have to be on this machine already.
     """
     keys = {"path": [f"{draft['config_dir']}/authkeys"], "content": draft["authkeys"], "mode": "0600"}
-    configuration, objections, warnings = _checked(draft, [*draft["config"], keys], is_installed)
-    told = systemd.units(run(systemd.show([os.path.basename(UNIT)], *beside.ASKED))[1])
+    files = [*draft["config"], *([] if draft["keeps_config"] else [keys])]
+    if draft["keeps_config"]:
+        draft = {**draft, "node": local_node_name(draft["config_dir"])}
+    configuration, objections, warnings = _checked(draft, files, is_installed or bool(draft["migration"]))
+    told = systemd.units(run(systemd.show([os.path.basename(UNIT)], "DropInPaths", *beside.ASKED))[1])
     unit = told.get(os.path.basename(UNIT), {})
     process = int(unit.get("MainPID") or 0)
-    status = _status(ask, warnings) if process else None
+    is_linux_ha = bool(linux_ha_process())
+    if systemd.runs(unit) and unit.get("FragmentPath") != UNIT and not is_linux_ha:
+        objections.append(f"heartbeat.service ({unit.get('FragmentPath')}) is running and is not ours. Stop it first")
+    status = _status(ask, warnings) if process and not is_linux_ha else None
     running = status is not None or systemd.runs(unit)
     revision = next(revision_of(entry["content"]) for entry in draft["config"] if UNIT in entry["path"])
     wanted_hash = configuration_hash(configuration) if configuration is not None else ""
     found = Found(
         # one that keeps crashing has a process now and then, and is no member of anything
         is_running=running,
-        differing=_differing(draft, keys),
+        differing=_differing(draft, files),
         revision=revision_in(process),
         configuration_hash=status["configuration_hash"] if status else None,
         reload_for=_reloads(draft, unit, status or {}),
     )
     action, reasons = outcome(found, revision, wanted_hash)
-    if systemd.runs(unit) and unit.get("FragmentPath") != UNIT:
-        objections.append(
-            f"heartbeat.service ({unit.get('FragmentPath')}) is running and is not ours: this looks like the "
-            "distribution's Linux-HA heartbeat. Stop and disable it first; its files in /etc/ha.d can stay"
-        )
     if action in (Action.START, Action.RESTART) and run(["env", draft["python"], "-c", _IS_PYTHON])[0]:
         objections.append(
             f"{draft['python']} is missing or older than Python 3.9, which the daemon needs. Set heartbeat_python"
         )
     missing, unknown = beside.missing(run, draft)
-    return {
+    three = [] if draft["keeps_config"] else [f"{draft['config_dir']}/{name}" for name in _FILES]
+    foreign = [path for path in three if is_foreign(path)]
+    trial = {
         "objections": objections + (unknown if is_installed else []),
         "warnings_found": warnings,
         "action": action.value,
@@ -128,8 +132,10 @@ def compare(run: Run, ask: Ask, draft: Mapping[str, Any], is_installed: bool) ->
         **beside.metrics(run, draft),
         "is_running": running,
         "configuration_hash": wanted_hash,
+        "foreign": foreign,
         "diff": diffs(contents([*draft["config"], *draft["files"], draft["metrics"]]), secret=("stonith_host",)),
     }
+    return migration_trial.amended(trial, run, ask, draft, unit) if draft["migration"] else trial
 
 
 def _checked(
@@ -145,7 +151,7 @@ def _checked(
         # scripts are looked for where they will be
         os.symlink(os.path.join(wanted, "resource.d"), os.path.join(stage, "resource.d"))
         machine = SoonThisMachine(wanted, [draft["user"]], is_installed)
-        result = check(stage, draft["node"], live=True, machine=machine)
+        result = check(wanted if draft["keeps_config"] else stage, draft["node"], live=True, machine=machine)
         errors = [str(item).replace(stage, wanted) for item in result.errors()]
         warnings = [str(item).replace(stage, wanted) for item in result.warnings()]
     return result.configuration, errors, warnings
@@ -160,9 +166,9 @@ def _status(ask: Ask, warnings: list[str]) -> Optional[answers.Status]:
         return None
 
 
-def _differing(draft: Mapping[str, Any], keys: Mapping[str, Any]) -> dict[str, Action]:
+def _differing(draft: Mapping[str, Any], files: Sequence[Mapping[str, Any]]) -> dict[str, Action]:
     """What Found.differing has."""
-    found = {path: Action.RESTART if path == UNIT else Action.RELOAD for path in differing([*draft["config"], keys])}
+    found = {path: Action.RESTART if path == UNIT else Action.RELOAD for path in differing(files)}
     if local_node_name(draft["config_dir"]) != draft["node"]:
         found[f"{draft['config_dir']}/nodeinfo"] = Action.RESTART
     if sum_of(draft["artefact_path"]) != draft["artefact_sha256"]:

@@ -69,6 +69,11 @@ heartbeat_ha_cf_content: ""
 heartbeat_authkeys_content: ""
 heartbeat_haresources_content: ""
 
+# Files that this role did not write
+heartbeat_keep_config: false
+heartbeat_replace_config: false
+heartbeat_migration: ""
+
 # Where it lives
 heartbeat_config_dir: /etc/ha.d
 heartbeat_artefact_path: /usr/local/lib/steadfast/heartbeat.pyz

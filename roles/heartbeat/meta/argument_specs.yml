@@ -376,6 +376,21 @@ argument_specs:
         type: str
         default: ""
         description: Complete haresources, instead of the one that is put together from variables.
+      heartbeat_keep_config:
+        type: bool
+        default: false
+        description: Use ha.cf, authkeys and haresources as they are on the nodes, for example after a migration. The role checks and loads them,
+          and never writes them. Variables for their contents have no effect.
+      heartbeat_replace_config:
+        type: bool
+        default: false
+        description: Replace ha.cf, authkeys and haresources even if this role did not write them. A copy with the date in its name is kept.
+      heartbeat_migration:
+        type: str
+        default: ""
+        choices: ["", forward, back]
+        description: Set by the playbook C(heartbeat_migrate). V(forward) replaces a running Linux-HA heartbeat, V(back) returns to it. Both keep
+          the files.
       heartbeat_config_dir:
         type: path
         default: /etc/ha.d

@@ -13,7 +13,7 @@
     system: heartbeat
     files: "{{ __heartbeat_files }}"
     programs: "{{ heartbeat_notify_hooks | selectattr('src', 'defined') | map(attribute='src') | list }}"
-    reads: ["{{ heartbeat_config_dir }}/authkeys"]
+    reads: ["{{ heartbeat_config_dir }}/{{ 'ha.cf' if heartbeat_keep_config | bool or heartbeat_migration else 'authkeys' }}"]
   register: __heartbeat_request
 
 - name: Draft the configuration of every node

@@ -19,6 +19,8 @@
         create_home: false
         home: /var/lib/heartbeat
         shell: /usr/sbin/nologin
+      # a user that exists belongs to a package, and may have running processes
+      when: ('user ' ~ heartbeat_user) in __heartbeat_trial.prepare
 
     - name: Write hbctl, notification hooks and the folders of the daemon
       steadfast.ha.node_files:

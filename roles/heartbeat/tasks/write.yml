@@ -7,6 +7,12 @@
   steadfast.ha.heartbeat_artefact:
     dest: "{{ heartbeat_artefact_path }}"
 
+- name: Keep a dated copy of files that this role did not write
+  ansible.builtin.command:
+    argv: [cp, --preserve, "{{ item }}", "{{ item }}.{{ now(fmt='%Y-%m-%d@%H:%M:%S') }}~"]
+  loop: "{{ __heartbeat_trial.foreign }}"
+  changed_when: true
+
 - name: Write ha.cf, haresources and the unit
   steadfast.ha.node_files:
     files: "{{ __heartbeat_mine.draft.config }}"
@@ -22,3 +28,4 @@
     group: root
     mode: "0600"
   diff: false
+  when: not __heartbeat_mine.draft.keeps_config

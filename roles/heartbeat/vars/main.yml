@@ -6,12 +6,8 @@ __heartbeat_python: "{{ heartbeat_python | default('/usr/bin/python3', true) }}"
 
 # What stands beside the three files of heartbeat, and its units.
 __heartbeat_files:
-  - path:
-      - "{{ heartbeat_config_dir }}"
-      - "{{ heartbeat_config_dir }}/resource.d"
-      - "{{ heartbeat_config_dir }}/notify.d"
-      - "{{ heartbeat_artefact_path | dirname }}"
-    state: directory
+  - {path: ["{{ heartbeat_config_dir }}", "{{ heartbeat_config_dir }}/resource.d"], state: directory}
+  - {path: ["{{ heartbeat_config_dir }}/notify.d", "{{ heartbeat_artefact_path | dirname }}"], state: directory}
   # what the notification hooks read may be secret
   - {path: ["{{ heartbeat_config_dir }}/notify"], state: directory, mode: "0700"}
   - path: ["{{ heartbeat_hbctl_path }}"]

@@ -78,8 +78,12 @@ class Pair:
     def plan(self) -> Plan:
         """What the next run would do."""
         known = self.cluster()
-        kinds = ("objections", "warnings_found", "reasons", "prepare", "metrics", "hazards", "ends")
-        nothing: dict[str, Any] = {**{kind: [] for kind in kinds}, "departed": {}, "configuration_hash": "2"}
+        kinds = ("objections", "warnings_found", "reasons", "prepare", "metrics", "hazards", "ends", "foreign")
+        nothing: dict[str, Any] = {
+            **{kind: [] for kind in kinds},
+            "departed": {},
+            "configuration_hash": "2",
+        }
         trials = {
             name: {**nothing, "action": "none", "is_running": known.states[name]["running"], **self.trial[name]}
             for name in known.requests
@@ -287,3 +291,19 @@ def test_a_state_is_read_until_it_is_well() -> None:
     found = state.read(nothing, ask, wait_s=60, configuration_hash="2")
     assert (found["running"], found["problems"]) == (True, [])
     assert state.read(nothing, ask, configuration_hash="3")["problems"]
+
+
+def test_a_running_linux_ha_is_left_to_the_migration() -> None:
+    pair = Pair(replace_config=True)
+    pair.states["n2"] = {**pair.idle("n2"), "problems": [state.LINUX_HA_RUNS]}
+    assert "steadfast.ha.heartbeat_migrate" in refused(pair)
+
+
+def test_files_of_the_operator_are_replaced_only_when_a_variable_says_so() -> None:
+    pair = Pair()
+    pair.trial["n2"] = {"foreign": ["/etc/ha.d/ha.cf"], "action": "reload"}
+    assert "heartbeat_keep_config" in refused(pair)
+    pair.wants(replace_config=True)
+    assert pair.plan().steps
+    pair.wants(keep_config=True, found={"/etc/ha.d/ha.cf": ""})
+    assert [entry["path"] for entry in pair.drafts()["n1"]["draft"]["config"]] == [[units.UNIT]]

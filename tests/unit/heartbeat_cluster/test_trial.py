@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from module_utils.common.revision import REVISION, revised, revision_of
-from module_utils.heartbeat_cluster import beside, trial
+from module_utils.heartbeat_cluster import beside, trial, units
 
 HA_CF = "node n1 n2\nbcast lo\nkeepalive 1\ndeadtime 5\n"
 METRICS = f"ExecStart=hbctl metrics --textfile /m\nEnvironment={REVISION}=\n"
@@ -37,6 +37,7 @@ class Node:
             "authkeys": "auth 1\n1 sha256 secretx\n", "artefact_path": str(folder / "pyz"), "artefact_sha256": "",
             "python": "python3", "user": "root", "group": "root", "is_enabled": True,
             "tools": {"state": "absent"},
+            "keeps_config": False, "migration": "",
             "metrics": {"path": [places["METRICS"]], "state": "absent"},
         }  # fmt: skip
 
@@ -154,3 +155,13 @@ def test_metrics_come_and_go(node: Node, monkeypatch: pytest.MonkeyPatch) -> Non
     assert (node.compare()["metrics"], node.compare()["left"]) == ([], [])
     node.draft["metrics"] = none
     assert (node.compare()["metrics"], node.compare()["left"]) == (["no metrics are wanted"], ["/m/heartbeat.prom"])
+
+
+def test_files_of_the_operator_are_named_or_checked_where_they_are(node: Node) -> None:
+    node.write()
+    (node.folder / "haresources").write_text(units.MARK)
+    assert node.compare()["foreign"] == [f"{node.folder}/ha.cf", f"{node.folder}/authkeys"]
+    node.draft.update(keeps_config=True, config=node.draft["config"][:1], authkeys="", node="name-in-the-inventory")
+    assert (node.compare()["foreign"], node.compare()["objections"]) == ([], [])
+    (node.folder / "ha.cf").write_text(HA_CF + "crm on\n")
+    assert "ha.cf:5" in node.compare()["objections"][0]

@@ -1,0 +1,15 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# Replaces Linux-HA heartbeat on a running pair with the daemon of this collection, one node at a time. /etc/ha.d stays as it is.
+# See the plan first: --check. Return to Linux-HA: -e direction=back. After an interruption, run it again.
+- name: Migrate the heartbeat pair
+  hosts: "{{ target | default('heartbeat') }}"
+  become: true
+  gather_facts: false
+  roles:
+    - role: steadfast.ha.heartbeat
+      vars:
+        heartbeat_migration: "{{ direction | default('forward', true) }}"
+        heartbeat_members: "{{ ansible_play_hosts_all }}"

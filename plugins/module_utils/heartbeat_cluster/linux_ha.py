@@ -1,0 +1,73 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads the C daemon of Linux-HA heartbeat on the node where it runs. Changes nothing."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Container, Mapping, Sequence
+from typing import Optional
+
+from ..common import network
+from ..common.files import text_of
+from ..heartbeat.settings.model import Configuration, Failback, Group
+from .units import UNIT, is_foreign
+
+#: made anew at each start, also by ``heartbeat -r``, which keeps the process id
+_SOCKET = "/run/heartbeat/register"
+_UNITS = ("/usr/lib/systemd/system/heartbeat.service", "/lib/systemd/system/heartbeat.service")
+#: lines of a unit that are right for one of the two daemons only
+_HOW_TO_RUN = re.compile(r"(?m)^\s*(ExecStart|ExecStop|ExecReload|Type|PIDFile)\s*=")
+
+
+def is_installed() -> bool:
+    """Tell whether its package is there. The programs do not tell: ours have the same names."""
+    return any(os.path.exists(path) for path in _UNITS)
+
+
+def edited(folder: str) -> list[str]:
+    """Return the files that were written after the running daemon has read them."""
+    if not os.path.exists(_SOCKET):
+        return []
+    paths = [f"{folder}/{name}" for name in ("ha.cf", "authkeys")]
+    return [path for path in paths if os.path.getmtime(path) > os.path.getmtime(_SOCKET)]
+
+
+def unit_objections(drop_ins: Sequence[str]) -> list[str]:
+    """Return what the operator has changed in heartbeat.service that cannot work for both daemons."""
+    found = [
+        f"{path} sets {line[1]}, which would apply to the other daemon too. Remove that line"
+        for path in drop_ins
+        for line in _HOW_TO_RUN.finditer(text_of(path))
+    ]
+    if is_foreign(UNIT):
+        found.append(f"{UNIT} was not written by this role. Move your settings into {UNIT}.d/, and remove the file")
+    return found
+
+
+def ask(run: network.Run, *words: str) -> str:
+    """Return the answer of cl_status; empty when there is none."""
+    return run(["timeout", "10", "cl_status", *words])[1].strip()
+
+
+def holdings(run: network.Run, configuration: Configuration, node: str) -> Mapping[str, Optional[bool]]:
+    """Return group key -> whether this node holds it; None while that is not clear."""
+    word = ask(run, "rscstatus")
+    present = {entry["address"] for entries in network.interfaces(network.links(run)).values() for entry in entries}
+    is_legacy = configuration.settings.auto_failback is Failback.LEGACY
+    return {group.key: holds(group, node, word, present, is_legacy) for group in configuration.groups}
+
+
+def holds(group: Group, node: str, word: str, present: Container[str], is_legacy: bool) -> Optional[bool]:
+    """Tell from the ``word`` of rscstatus and the addresses that are ``present`` whether a group is held here.
+
+    Both have to agree: the daemon says "all" before its scripts have run. With ``auto_failback legacy`` its word is
+    always "none", so only the addresses count.
+    """
+    if word not in ("all", "local", "foreign", "none"):
+        return None
+    signs = {address.ip in present for address in group.addresses()}
+    if not is_legacy:
+        signs.add(word in ("all", "local" if group.preferred == node else "foreign"))
+    return signs.pop() if len(signs) == 1 else None

@@ -1,0 +1,126 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Module heartbeat_migration: one step of a node's migration from Linux-HA heartbeat, or back to it."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: heartbeat_migration
+short_description: Do one step of the migration of a heartbeat node
+version_added: 0.2.0
+description:
+  - Hands over, stops or waits on a node that runs either Linux-HA heartbeat or the daemon of this collection.
+  - Used by the playbook C(steadfast.ha.heartbeat_migrate).
+author: the steadfast.ha authors (@steadfast-ha)
+attributes:
+  check_mode:
+    description: The task is skipped.
+    support: none
+  diff_mode:
+    description: Changes no files.
+    support: none
+options:
+  step:
+    description:
+      - V(hand_over) gives all groups to the peer. With C(auto_failback legacy) that stops the daemon.
+      - V(stop) stops the daemon.
+      - V(join) waits until a daemon that has just started sees its peer, and a failback has ended.
+      - V(wait) waits until nothing moves, and O(holds) and O(lacks) are true.
+    type: str
+    choices: [hand_over, stop, join, wait]
+    required: true
+  holds:
+    description: Keys of groups that this node has to hold.
+    type: list
+    elements: str
+    default: []
+  lacks:
+    description: Keys of groups that this node must not hold.
+    type: list
+    elements: str
+    default: []
+  config_dir:
+    description: Folder of ha.cf, authkeys and haresources.
+    type: path
+    default: /etc/ha.d
+  timeout:
+    description: Seconds that each wait may take.
+    type: float
+    default: 120.0
+notes:
+  - Needs root.
+"""
+
+EXAMPLES = r"""
+- name: Hand all groups to the peer
+  steadfast.ha.heartbeat_migration:
+    step: hand_over
+"""
+
+RETURN = r"""
+groups:
+  description: Keys of the groups that were handed over (V(hand_over)), or that this node holds now.
+  type: list
+  elements: str
+  returned: success
+  sample: [IPaddr::192.0.2.10/24/eth0]
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat.control.client import ask
+from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat.settings.load import (
+    load_directory,
+    local_node_name,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat_cluster.migrant import Migrant
+from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat_cluster.switching import NotInTime
+
+
+def carry_out(node: Migrant, step: str, holds: list[str], lacks: list[str]) -> tuple[bool, list[str]]:
+    """Do the step; return whether it changed the node, and the groups to report."""
+    if step == "hand_over":
+        given = node.hand_over()
+        return bool(given), given
+    if step == "stop":
+        ran = bool(node.view().daemon)
+        node.stop()
+        return ran, []
+    return False, (node.join() if step == "join" else node.wait(holds, lacks)).held()
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        argument_spec={
+            "step": {"type": "str", "choices": ["hand_over", "stop", "join", "wait"], "required": True},
+            "holds": {"type": "list", "elements": "str", "default": []},
+            "lacks": {"type": "list", "elements": "str", "default": []},
+            "config_dir": {"type": "path", "default": "/etc/ha.d"},
+            "timeout": {"type": "float", "default": 120.0},
+        }
+    )
+    given = module.params
+    name = local_node_name(given["config_dir"])
+    loaded = load_directory(given["config_dir"], name)
+    if loaded.configuration is None:
+        module.fail_json(msg="; ".join(map(str, loaded.errors())))
+        return
+    node = Migrant(
+        lambda command: module.run_command(list(command)),
+        lambda request: ask(dict(request), "/run/heartbeat", given["timeout"]),
+        loaded.configuration,
+        name,
+        given["timeout"],
+    )
+    try:
+        changed, groups = carry_out(node, given["step"], given["holds"], given["lacks"])
+    except (OSError, NotInTime) as error:
+        module.fail_json(msg=f"{name}: {error}. See 'journalctl -u heartbeat' and the log files on both nodes.")
+    else:
+        module.exit_json(changed=changed, groups=groups)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,13 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# The end of the way back, on both nodes: a migration that was interrupted has also prepared the node that it did not reach.
+- name: Restore the tools of Linux-HA heartbeat
+  steadfast.ha.heartbeat_tools:
+    state: absent
+
+- name: Remove the daemon and hbctl
+  steadfast.ha.node_files:
+    files:
+      - {path: "{{ __heartbeat_trial.migration.leftovers }}", state: absent}

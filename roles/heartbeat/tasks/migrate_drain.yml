@@ -1,0 +1,25 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# Runs in the role rolling, in both directions of a migration.
+- name: Empty this node and stop its daemon
+  module_defaults:
+    steadfast.ha.heartbeat_migration:
+      config_dir: "{{ heartbeat_config_dir }}"
+      timeout: "{{ heartbeat_settle_timeout }}"
+  block:
+    - name: Hand all groups to the peer
+      steadfast.ha.heartbeat_migration:
+        step: hand_over
+      register: __heartbeat_given
+
+    - name: Wait until the peer has started them
+      steadfast.ha.heartbeat_migration:
+        step: wait
+        holds: "{{ __heartbeat_given.groups }}"
+      delegate_to: "{{ __heartbeat_plan.peer[inventory_hostname] }}"
+
+    - name: Stop heartbeat
+      steadfast.ha.heartbeat_migration:
+        step: stop

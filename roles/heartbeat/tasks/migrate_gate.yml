@@ -1,0 +1,22 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# Runs in the role rolling, in both directions of a migration.
+- name: Wait until each group has one holder
+  module_defaults:
+    steadfast.ha.heartbeat_migration:
+      config_dir: "{{ heartbeat_config_dir }}"
+      timeout: "{{ heartbeat_settle_timeout }}"
+  block:
+    - name: Wait until this node has joined its peer
+      steadfast.ha.heartbeat_migration:
+        step: join
+      register: __heartbeat_joined
+
+    - name: Wait until the peer holds all other groups
+      steadfast.ha.heartbeat_migration:
+        step: wait
+        holds: "{{ __heartbeat_plan.held | reject('in', __heartbeat_joined.groups) | list }}"
+        lacks: "{{ __heartbeat_joined.groups }}"
+      delegate_to: "{{ __heartbeat_plan.peer[inventory_hostname] }}"

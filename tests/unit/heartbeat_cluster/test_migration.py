@@ -1,0 +1,256 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A migration from Linux-HA heartbeat and back: real files in a folder, and daemons that say what the test wants."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+import pytest
+from module_utils.common.cluster import Cluster, Plan
+from module_utils.common.refusal import Refused
+from module_utils.heartbeat.settings.fingerprint import configuration_hash
+from module_utils.heartbeat.settings.load import load_directory
+from module_utils.heartbeat.settings.model import Configuration
+from module_utils.heartbeat_cluster import compatibility, linux_ha, migrant, migration, migration_trial, units
+from module_utils.heartbeat_cluster.migrant import LINUX_HA, OURS, Migrant, View
+from module_utils.heartbeat_cluster.switching import NotInTime
+
+VIP = "192.0.2.100"
+HA_CF = "node n1 n2\nbcast lo\nauto_failback on\n"
+FILES = {"ha.cf": HA_CF, "authkeys": "auth 1\n1 sha1 thekey\n", "haresources": f"n1 {VIP} shop::thesecret\n"}
+
+
+def view(daemon: str, holds: bool | None = False, *, sees: bool = True) -> View:
+    return View(daemon, sees, {VIP: holds})
+
+
+class Pair:
+    """n1 and n2 run Linux-HA, n1 holds the VIP."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        self.views = {"n1": view(LINUX_HA, True), "n2": view(LINUX_HA)}
+        self.unit: dict[str, str] = {}
+        self.objections: list[str] = []
+        for name, text in FILES.items():
+            self.write(name, text)
+
+    def write(self, name: str, text: str, nodes: Sequence[str] = ("n1", "n2")) -> None:
+        for node in nodes:
+            (self.folder / node).mkdir(exist_ok=True)
+            (self.folder / node / name).write_text(text)
+            (self.folder / node / name).chmod(0o600)
+
+    def configuration(self) -> Configuration:
+        loaded = load_directory(str(self.folder / "n1"), "n1")
+        assert loaded.configuration, loaded.errors()
+        return loaded.configuration
+
+    def cluster(self, direction: str, *, is_unsafe: bool = False) -> Cluster:
+        trial = {"objections": self.objections, "metrics": [], "warnings_found": []}
+        status = {"configuration_hash": configuration_hash(self.configuration())}
+        trials = {}
+        for node in self.views:
+            folder = self.folder / node
+            draft = {
+                "config_dir": str(folder), "node": node, "migration": direction, "is_enabled": True,
+                "artefact_path": f"{folder}/pyz", "hbctl_path": f"{folder}/hbctl",
+            }  # fmt: skip
+            trials[node] = migration_trial.amended(
+                trial, lambda _command: (0, "", ""), lambda: status, draft, self.unit
+            )
+        request = {"migration": direction, "allow_unsafe_change": is_unsafe}
+        return Cluster(list(trials), dict.fromkeys(trials, request), trials=trials)
+
+    def plan(self, direction: str = "forward") -> Plan:
+        return migration.plan(self.cluster(direction))
+
+
+@pytest.fixture
+def pair(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Pair:
+    made = Pair(tmp_path)
+    monkeypatch.setattr(Migrant, "view", lambda self: made.views[self.node])
+    monkeypatch.setattr(linux_ha, "_SOCKET", str(tmp_path / "register"))
+    monkeypatch.setattr(linux_ha, "UNIT", str(tmp_path / "unit"))
+    monkeypatch.setattr(linux_ha, "_UNITS", [str(tmp_path)])
+    monkeypatch.setattr(compatibility, "against_going_back", lambda *_files: [])
+    return made
+
+
+def test_the_standby_comes_first_and_the_plan_names_each_move(pair: Pair) -> None:
+    moves = [("n1", f"{VIP} handed over to {node}; restart of shop") for node in ("n2", "n1")]
+    assert [(step.node, step.clients) for step in pair.plan().steps] == [("n2", "nothing")] * 2 + moves
+    pair.write("ha.cf", HA_CF.replace(" on", " off"))
+    assert pair.plan().steps[-1].clients == "nothing"
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "forward", "back"),
+    [
+        (view(LINUX_HA, True, sees=False), View(), ["n2", "n1"], ["n2"]),
+        (view(LINUX_HA, True), view(OURS), ["n1"], ["n2"]),
+        (View(), view(OURS, True, sees=False), ["n1"], ["n1", "n2"]),
+    ],
+)
+def test_an_interrupted_run_goes_on(pair: Pair, first: View, second: View, forward: Any, back: Any) -> None:
+    pair.views = {"n1": first, "n2": second}
+    assert [pair.plan(direction).details["order"] for direction in ("forward", "back")] == [forward, back]
+
+
+def test_a_second_run_has_nothing_to_migrate(pair: Pair) -> None:
+    assert not pair.plan("back").tasks
+    pair.write("hbctl", "", ["n2"])
+    assert [step.node for step in pair.plan("back").steps] == ["n2"]
+    pair.views = {"n1": view(OURS, True), "n2": view(OURS)}
+    assert not migration.is_due(pair.cluster("forward"))
+
+
+def test_each_line_is_reported_without_secrets(pair: Pair) -> None:
+    more = "use_logd on\nping 192.0.2.1\nrespawn hacluster /x/ipfail\nstonith_host * apc thesecret\nenv A=thesecret\n"
+    pair.write("ha.cf", HA_CF + more)
+    report = " ".join(pair.plan().report.split())
+    for row in ("both ha.cf:2 bcast lo kept", "on dropped there is no", "ipfail mapped", "apc ... kept", "shop kept"):
+        assert row in report
+    assert "thesecret" not in str(pair.cluster("forward").trials)
+    assert "thekey" not in report
+
+
+@pytest.mark.parametrize(
+    ("views", "reason"),
+    [
+        ({"n1": View(), "n2": View()}, "runs on neither node"),
+        ({"n2": view(LINUX_HA, sees=False)}, "n2 does not see its peer"),
+        ({"n2": view(LINUX_HA, True)}, "both nodes hold"),
+        ({"n1": view(LINUX_HA, None)}, "starting or stopping"),
+    ],
+)
+def test_a_pair_that_is_not_well_is_refused(pair: Pair, views: dict[str, View], reason: str) -> None:
+    pair.views.update(views)
+    with pytest.raises(Refused, match=reason):
+        pair.plan()
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "reason"),
+    [
+        ("ha.cf", HA_CF + "deadtime 9\n", "differ between the nodes"),
+        ("ha.cf", HA_CF + "node n3\n", "cluster of two nodes"),
+        ("../unit", "[Service]\n", "not written by this role"),
+        ("drop-in", "ExecStart=/x\n", "sets ExecStart"),
+    ],
+)
+def test_files_that_cannot_be_kept_are_refused(pair: Pair, name: str, text: str, reason: str) -> None:
+    pair.unit["DropInPaths"] = f"{pair.folder}/n2/drop-in"
+    pair.write(name, text, ["n2"])
+    with pytest.raises(Refused, match=reason):
+        pair.plan()
+
+
+def test_a_daemon_that_stays_down_at_boot_is_not_enabled_unasked(pair: Pair) -> None:
+    pair.unit["UnitFileState"] = "disabled"
+    with pytest.raises(Refused, match="heartbeat_is_enabled=false"):
+        pair.plan()
+
+
+def test_files_that_the_daemon_has_not_read_are_refused(pair: Pair) -> None:
+    (pair.folder / "register").touch()
+    assert pair.plan().steps
+    os.utime(pair.folder / "register", (1, 1))
+    with pytest.raises(Refused, match="changed after"):
+        pair.plan()
+    assert migration.plan(pair.cluster("forward", is_unsafe=True)).steps
+
+
+def test_a_new_daemon_that_does_not_work_can_be_taken_back(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:
+    pair.views["n2"], pair.objections = view(OURS, sees=False), ["dopd cannot work"]
+    with pytest.raises(Refused, match="dopd"):
+        pair.plan()
+    assert pair.plan("back").details["order"] == ["n2"]
+    monkeypatch.setattr(linux_ha, "_UNITS", [])
+    with pytest.raises(Refused, match="not installed"):
+        pair.plan("back")
+
+
+@pytest.mark.parametrize(
+    ("name", "line", "reason"),
+    [
+        ("ha.cf", "dialect auto", "does not know 'dialect'"),
+        ("ha.cf", "deadtime 9 //seconds", "Write '#'"),
+        ("ha.cf", "respawn root /x/y", "needs the program /x/y"),
+        ("ha.cf", "stonith_host * fence_x a=b", "fence agent"),
+        ("authkeys", "2 sha256 other", "sha256"),
+        ("haresources", "n2 systemd:x", "needs a script"),
+        ("haresources", "n2 2001:db8::1/64", "IPv6addr"),
+    ],
+)
+def test_what_linux_ha_cannot_run_blocks_the_way_back(tmp_path: Path, name: str, line: str, reason: str) -> None:
+    pair = Pair(tmp_path)
+    pair.write(name, f"{FILES[name]}{line}\n")
+    machine: Any = type("Machine", (), {"is_executable": staticmethod(lambda path: path == "/etc/init.d/shop")})
+    ha_cf = (tmp_path / "n1/ha.cf").read_text()
+    (said,) = compatibility.against_going_back(ha_cf, pair.configuration(), machine, "/etc/ha.d")
+    assert reason in said
+
+
+@pytest.mark.parametrize(
+    ("word", "present", "is_legacy", "is_held"),
+    [
+        ("local", [VIP], False, True),
+        ("foreign", [], False, False),
+        ("all", [], False, None),
+        ("none", [VIP], False, None),
+        ("transition", [VIP], False, None),
+        ("none", [VIP], True, True),
+    ],
+)
+def test_word_and_addresses_of_linux_ha_have_to_agree(
+    pair: Pair, word: str, present: list[str], is_legacy: bool, is_held: bool | None
+) -> None:
+    assert linux_ha.holds(pair.configuration().groups[0], "n1", word, present, is_legacy) is is_held
+
+
+def holder(pair: Pair, commands: list[str], after: list[View]) -> Migrant:
+    """n1 on a virtual clock. After each command it has the next of these views."""
+    slept: list[float] = []
+
+    def run(command: Sequence[str]) -> tuple[int, str, str]:
+        commands.append(os.path.basename(command[-2]))
+        pair.views["n1"] = after.pop(0)
+        return 0, "", ""
+
+    return Migrant(run, dict, pair.configuration(), "n1", 60, lambda: sum(slept), slept.append)
+
+
+def test_a_lost_order_is_repeated_but_not_for_ever(pair: Pair) -> None:
+    commands: list[str] = []
+    with pytest.raises(NotInTime, match="still serves"):
+        holder(pair, commands, [view(LINUX_HA, True)] * 3).hand_over()
+    assert holder(pair, commands, [view(LINUX_HA, True), view(LINUX_HA)]).hand_over() == [VIP]
+    assert commands == ["hb_standby"] * 5
+
+
+def test_a_legacy_daemon_hands_over_by_its_stop(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(migrant, "linux_ha_process", lambda: 0)
+    pair.write("ha.cf", HA_CF.replace(" on", " legacy"))
+    commands: list[str] = []
+    assert holder(pair, commands, [View()]).hand_over() == [VIP]
+    assert commands == ["stop"]
+
+
+def test_the_unit_opens_what_ha_cf_names() -> None:
+    unit = (Path(__file__).resolve().parents[3] / "roles/heartbeat/templates/heartbeat.service.j2").read_text()
+
+    def added(more: str) -> list[str]:
+        return [line for line in units.opened(unit, HA_CF + more).splitlines() if line not in unit.splitlines()]
+
+    assert added("") == ["PrivateDevices=true"]
+    assert added("logfile /l/a\ndebugfile /l/b\nserial /dev/ttyS0\nwatchdog /dev/watchdog\n") == [
+        "ReadWritePaths=-/l",
+        "DevicePolicy=closed",
+        "DeviceAllow=/dev/ttyS0 rw",
+        "DeviceAllow=/dev/watchdog w",
+    ]
