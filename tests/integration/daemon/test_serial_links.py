@@ -4,39 +4,14 @@
 
 from __future__ import annotations
 
-import os
-import select
-import threading
 from typing import TYPE_CHECKING
 
 import pytest
+from devices import Cable
 from netns import VIP, Cluster, wait_for
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
-
-
-class Cable:
-    """Carries what comes from one end to the other."""
-
-    def __init__(self) -> None:
-        self._pairs = [os.openpty(), os.openpty()]  # the far ends stay open here, or the near ones would hang up
-        self.ends = [os.ttyname(far) for _near, far in self._pairs]
-        self._stopped = threading.Event()
-        self._thread = threading.Thread(target=self._carry)
-        self._thread.start()
-
-    def _carry(self) -> None:
-        left, right = (near for near, _far in self._pairs)
-        while not self._stopped.is_set():
-            for readable in select.select([left, right], [], [], 0.05)[0]:
-                os.write(right if readable == left else left, os.read(readable, 4096))
-
-    def close(self) -> None:
-        self._stopped.set()
-        self._thread.join()
-        for descriptor in (descriptor for pair in self._pairs for descriptor in pair):
-            os.close(descriptor)
 
 
 @pytest.fixture

@@ -4,37 +4,15 @@
 
 from __future__ import annotations
 
-import os
 import signal
 from typing import TYPE_CHECKING
 
 import pytest
+from devices import Device
 from netns import Cluster, wait_for
 
 if TYPE_CHECKING:
     from pathlib import Path
-
-
-class Device:
-    """Reads what a daemon writes to the device."""
-
-    def __init__(self, path: Path) -> None:
-        os.mkfifo(path)
-        self.path = path
-        self._pipe = os.open(path, os.O_RDONLY | os.O_NONBLOCK)
-        self.told = b""
-
-    def fed(self) -> bool:
-        """Has it been fed since the last question?"""
-        before = len(self.told)
-        try:
-            self.told += os.read(self._pipe, 65536)
-        except BlockingIOError:
-            pass
-        return len(self.told) > before
-
-    def close(self) -> None:
-        os.close(self._pipe)
 
 
 def begin(cluster: Cluster, tmp_path: Path, haresources: str = "n1 IPaddr::10.77.0.100/24/eth0\n") -> Device:

@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 import yaml
 
+from heartbeat.settings.ha_cf import parse_ha_cf
 from heartbeat.settings.load import LoadResult, load_directory
 
 HERE = Path(__file__).resolve().parent
@@ -151,6 +152,13 @@ def test_tutorial_with_multicast_and_full_names(host: str, rendered: Path) -> No
     assert result.errors() == ()
     assert result.configuration is not None
     assert result.configuration.settings.initdead_ms == 16000
+
+
+@pytest.mark.parametrize(("host", "typed"), [("master", "master"), ("node1.hoo.com", "fqdn")])
+def test_an_inventory_has_every_setting_of_its_tutorial(host: str, typed: str, rendered: Path) -> None:
+    expected = parse_ha_cf((ROOT / "tests/unit/settings/fixtures" / typed / "ha.cf").read_text()).settings
+    assert expected is not None
+    assert checked(rendered / host, host).settings == expected
 
 
 def test_a_hook_may_be_a_program_of_the_controller(rendered: Path) -> None:

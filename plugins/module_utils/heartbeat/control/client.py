@@ -103,4 +103,6 @@ def _open(client: socket.socket, runtime_directory: str, name: str, timeout_s: f
         hint = "" if os.path.isdir(runtime_directory) else gone
         raise NotRunning(f"heartbeat is not running here (nobody listens on {path}){hint}") from error
     except PermissionError as error:
+        if name == PUBLIC_SOCKET_NAME:  # 'systemd-tmpfiles --create' does that while the C package is installed
+            raise Refused(f"no access to {path}. As root, run 'chmod 755 {runtime_directory}'") from error
         raise Refused(f"{path} may be used by root and the group haclient only: use sudo") from error

@@ -39,9 +39,8 @@ class Fifo:
     def __init__(self, loop: Loop, path: str, deliver: Callable[[dict[str, str]], None]) -> None:
         self._loop, self._path, self._deliver = loop, path, deliver
         self._buffer = bytearray()
-        with contextlib.suppress(FileNotFoundError):
-            # Writers that wait at an old FIFO go on. What they write is old, too, and is not carried out.
-            os.close(os.open(path, os.O_RDONLY | os.O_NONBLOCK))
+        # Writers that wait at an old FIFO go on. What they write is old, too, and is not carried out.
+        with contextlib.suppress(FileNotFoundError), open(os.open(path, os.O_RDONLY | os.O_NONBLOCK), "rb"):
             os.unlink(path)
         os.mkfifo(path, 0o600)
         self._descriptor = os.open(path, os.O_RDWR | os.O_NONBLOCK)  # as a writer, too: else each writer's end is EOF
