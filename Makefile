@@ -54,11 +54,13 @@ QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:he
 REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch pacemaker pacemaker_pair redis_cluster \
 	tomcat_single_host keepalived redis_single_host)
 EVERYTHING := $(QUICK:integration=~sanity integration soak+fuzz plays) $(REST)
+# Only in test-all.
+SELDOM := =scenario:heartbeat_devices
 test: ## What a change must pass, cheap to dear; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 
 test-all: ## The same with the slow tests, all drills of every scenario, and on every Debian release
-	@MINUTES=10 MARKS= STEADFAST_RELEASE=all STEADFAST_FULL=1 python3 $(TOOLS)/stages.py $(EVERYTHING)
+	@MINUTES=10 MARKS= STEADFAST_RELEASE=all STEADFAST_FULL=1 python3 $(TOOLS)/stages.py $(EVERYTHING) $(SELDOM)
 
 lint: setup ## Style, types, YAML, shell, changelog
 	@$(TOOLS)/lint

@@ -4,4 +4,3 @@
 
 bugfixes:
   - each playbook ``*_verify`` fails when the inventory has no hosts to check. Those of four systems ended as if all were well.
-  - heartbeat - the role refuses ``stonith_host`` in ``ha.cf``, because its password would be in logs and differences. Use ``heartbeat_fence_devices``.

@@ -4,7 +4,7 @@
 
 # The fence agent of the lab, and the token that it shows to the power service.
 - name: Bring the lab's fence agent
-  hosts: pacemaker
+  hosts: "{{ lab_fenced_group | default('pacemaker') }}"
   gather_facts: false
   tasks:
     - name: Bring the agent

@@ -30,6 +30,10 @@ options:
     description: The new authkeys.
     type: str
     required: true
+  secret_ha_cf:
+    description: The new ha.cf, if it has passwords of fence devices. Otherwise it is part of O(draft).
+    type: str
+    default: ""
   secrets:
     description: Other files with secrets, each path to the SHA-256 of what is to be in it.
     type: dict
@@ -149,6 +153,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "authkeys": {"type": "str", "required": True, "no_log": True},
+            "secret_ha_cf": {"type": "str", "default": "", "no_log": True},
             "secrets": {"type": "dict", "default": {}, "no_log": True},
             "draft": {"type": "dict", "required": True},
             "runtime_dir": {"type": "path", "default": "/run/heartbeat"},
@@ -161,7 +166,7 @@ def main() -> None:
     found = compare(
         lambda command: module.run_command(list(command), expand_user_and_vars=False),
         lambda: ask({"command": "status"}, given["runtime_dir"]),
-        {**given["draft"], "authkeys": given["authkeys"], "secrets": given["secrets"]},
+        {**given["draft"], **{name: given[name] for name in ("authkeys", "secret_ha_cf", "secrets")}},
         is_installed=not module.check_mode,
     )
     differs = bool(found["prepare"] or found["metrics"] or found["action"] != "none")

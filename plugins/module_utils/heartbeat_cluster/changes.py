@@ -46,7 +46,7 @@ def _key_hazards(old: Any, new: Any) -> list[str]:
 def _link_hazards(old: Configuration, new: Configuration) -> list[str]:
     before = {_place(medium) for medium in old.settings.media}
     after = {_place(medium) for medium in new.settings.media}
-    if before & after:
+    if before & after or set(old.settings.serials) & set(new.settings.serials):
         return []
     return [
         "no link stays as it is (kind, device, port or group): add the new link beside the old one in a first run "
@@ -66,5 +66,6 @@ def _name_hazards(old: Configuration, new: Configuration) -> list[str]:
 
 
 def _place(medium: Any) -> tuple[str, ...]:
-    """What must be equal at both ends of a link: its kind, device, port, and the multicast group."""
-    return (type(medium).__name__, medium.device, str(medium.port), getattr(medium, "group", ""))
+    """What must be equal at both ends of a link: its kind, device, port, IP version and the multicast group."""
+    version = "6" if ":" in getattr(medium, "address", "") else "4"
+    return (type(medium).__name__, version, medium.device, str(medium.port), getattr(medium, "group", ""))

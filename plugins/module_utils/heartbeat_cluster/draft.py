@@ -94,7 +94,10 @@ def _draft(request: Mapping[str, Any], configuration: Mapping[str, str], daemon:
     }
     # the operator's folders keep their permissions
     left_out = {*units, *([folder] if keeps else [])}
+    # nodes log the arguments of modules, so a ha.cf with passwords travels as authkeys does
+    secret_ha_cf = written.pop(f"{folder}/ha.cf") if lines.SECRET in configuration.get("ha.cf", "") else ""
     return {
+        "secret_ha_cf": secret_ha_cf,
         "authkeys": "" if keeps else f"{MARK}\n{request['authkeys_content'] or authkeys}\n",
         "secrets": {
             f"{folder}/notify/{file['name']}": hashlib.sha256(str(file["content"]).encode()).hexdigest()
@@ -138,21 +141,30 @@ def _hook(path: str, hook: Mapping[str, Any], programs: Mapping[str, str]) -> di
     return {"path": [path], "content": programs[hook["src"]], "is_base64": True, "mode": "0755"}
 
 
+def _fence(device: Mapping[str, str]) -> tuple[str, str]:
+    if "file" in device:
+        return "stonith", f"{device['type']} {device['file']}"
+    return "stonith_host", f"{device.get('node', '*')} {device['type']} {device['parameters']}"
+
+
 def _ha_cf(request: Mapping[str, Any], host: str, nodes: Mapping[str, links.Node], names: Sequence[str]) -> str:
     if request["ha_cf_content"]:
         return str(request["ha_cf_content"])
     moving = [str(entry["ip"]) for group in request["vip_groups"] for entry in group.get("addresses") or ()]
     respawns = [f"{request['user']} /usr/lib/heartbeat/ipfail"] if request["use_ipfail"] else []
+    clients = [(one.get("failfast"), f"{one['user']} {one['command']}") for one in request["respawns"]]
     pairs = [
         # udpport stands before the links, which take it from there
         *((name, request[name]) for name in _FIRST),
         *links.media(request["links"], host, nodes, moving),
         ("auto_failback", request["auto_failback"]),
         ("node", names),
-        ("ping", request["pings"]),
+        ("ping", [address for address in request["pings"] if ":" not in address]),
+        ("ping6", [address for address in request["pings"] if ":" in address]),
         ("ping_group", [" ".join([group["name"], *map(str, group["members"])]) for group in request["ping_groups"]]),
-        ("respawn", respawns + [f"{entry['user']} {entry['command']}" for entry in request["respawns"]]),
-        ("stonith", [f"{entry['type']} {entry['file']}" for entry in request["fence_devices"]]),
+        ("respawn", respawns),
+        *(("failfast" if is_vital else "respawn", client) for is_vital, client in clients),
+        *map(_fence, request["fence_devices"]),
         ("watchdog", request["watchdog"]),
         *((name, request[name]) for name in _LAST),
         ("env", [f"{name}={value}" for name, value in sorted(request["env"].items())]),

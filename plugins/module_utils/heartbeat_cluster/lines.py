@@ -17,6 +17,8 @@ from ..common.refusal import Refused
 
 #: of a key that names none
 DIGEST = "sha256"
+#: the directive of ha.cf that may have a password
+SECRET = "stonith_host"
 _CONTROL = re.compile(r"[\x00-\x08\x0a-\x1f\x7f]")
 _WORD = re.compile(r"[!-\"$-~]+")  # printable ASCII without blank and '#'
 
@@ -24,12 +26,13 @@ _WORD = re.compile(r"[!-\"$-~]+")  # printable ASCII without blank and '#'
 def line(name: str, value: Any) -> str:
     """Return one line of ha.cf. Booleans become on and off. Raises Refused."""
     text = ("on" if value else "off") if isinstance(value, bool) else str(value)
+    shown = "(hidden)" if name == SECRET else repr(text)
     if _CONTROL.search(text) or "\n" in text:
-        raise Refused(f"{name}: a value can't contain line breaks or control characters: {text!r}")
+        raise Refused(f"{name}: a value can't contain line breaks or control characters: {shown}")
     if "#" in text:
-        raise Refused(f"{name}: '#' starts a comment anywhere in ha.cf, so a value can't contain it: {text!r}")
+        raise Refused(f"{name}: '#' starts a comment anywhere in ha.cf, so a value can't contain it: {shown}")
     if name != "env" and text != text.strip():
-        raise Refused(f"{name}: blanks around a value are lost: {text!r}")
+        raise Refused(f"{name}: blanks around a value are lost: {shown}")
     return f"{name} {text}"
 
 

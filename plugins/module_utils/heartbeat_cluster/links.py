@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Works out the ucast, bcast and mcast lines of one node: which peer has which address where."""
+"""Works out the link lines of one node: which peer has which address where."""
 
 from __future__ import annotations
 
@@ -25,13 +25,15 @@ def media(
     """
     left_out = {ipaddress.ip_address(address) for address in moving}
     places = {name: _places(node, left_out) for name, node in nodes.items()}
-    lines: list[tuple[str, str]] = []
+    lines = _baud(links)
     for number, link in enumerate(links, 1):
         where = f"heartbeat_links entry {number}"
         kind = link.get("type", "ucast")
+        if kind == "serial" and not link.get("device"):
+            raise Refused(f"{where}: a serial link needs device, for example /dev/ttyS0")
         device = _device(link, where, me, nodes[me], places[me])
-        if kind == "bcast":
-            lines.append(("bcast", device))
+        if kind in ("bcast", "serial"):
+            lines.append((kind, device))
         elif kind == "mcast":
             values = [
                 link.get("group", "225.0.0.1"),
@@ -39,14 +41,27 @@ def media(
                 link.get("ttl", 1),
                 int(link.get("loop", 0)),
             ]
-            lines.append(("mcast", " ".join([device, *map(str, values)])))
+            lines.append(_line("mcast", device, *values))
         elif link.get("peer_addresses"):
-            lines += [("ucast", f"{device} {address}") for address in link["peer_addresses"]]
+            lines += [_line("ucast", device, address) for address in link["peer_addresses"]]
         else:
             for peer, node in nodes.items():
                 if peer != me:
-                    lines.append(("ucast", f"{device} {_address(link, where, peer, node, places[peer])}"))
+                    lines.append(_line("ucast", device, _address(link, where, peer, node, places[peer])))
     return lines
+
+
+def _line(kind: str, device: str, *values: Any) -> tuple[str, str]:
+    """The first value is an address; IPv6 has directives of its own."""
+    return f"{kind}6" if ":" in str(values[0]) else kind, " ".join([device, *map(str, values)])
+
+
+def _baud(links: Sequence[Mapping[str, Any]]) -> list[tuple[str, str]]:
+    """The speed of all serial lines. The C daemon wants it once, before every link."""
+    speeds = {str(link.get("baud", 19200)) for link in links if link.get("type") == "serial"}
+    if len(speeds) > 1:
+        raise Refused(f"heartbeat_links: serial links have baud {' and '.join(sorted(speeds))}. Give all the same")
+    return [("baud", speed) for speed in speeds]
 
 
 #: (device, address) of each address that stays on a node, the primary ones of a device first

@@ -17,7 +17,6 @@ REFUSES_MISSPELT = True
 _HOOK = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]*([.](sh|py))?")
 _FILE = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
 _FOLDER = re.compile(r"(/[A-Za-z0-9_.@:+-]+)*")
-_STONITH_HOST = re.compile(r"(?m)^\s*stonith_host\s")
 
 
 def request(variables: Mapping[str, Any]) -> dict[str, Any]:
@@ -29,7 +28,7 @@ def request(variables: Mapping[str, Any]) -> dict[str, Any]:
     wanted = dict(variables)
     wanted["node_name"] = str(variables["node_name"]).lower()
     wanted["keep_config"] = bool(wanted["keep_config"] or wanted["migration"])
-    refusals = [*membership("heartbeat", wanted), *_observers(wanted), *_exposed(wanted)]
+    refusals = [*membership("heartbeat", wanted), *_observers(wanted), *_fence_devices(wanted)]
     if variables["keep_config"] and wanted["replace_config"]:
         refusals.append("heartbeat_keep_config and heartbeat_replace_config are both true. Remove one of them")
     if not wanted["authkeys_content"]:
@@ -43,14 +42,12 @@ def request(variables: Mapping[str, Any]) -> dict[str, Any]:
     return wanted
 
 
-def _exposed(wanted: Mapping[str, Any]) -> list[str]:
-    """Variables with passwords for ha.cf, which is no secret: nodes log it, and the plan shows its differences."""
-    found = [name for name in ("ha_cf_content", "ha_cf_extra") if _STONITH_HOST.search(f"{wanted[name]}\n")]
-    found += ["directives"] if "stonith_host" in wanted["directives"] else []
+def _fence_devices(wanted: Mapping[str, Any]) -> list[str]:
+    """What is wrong with the fence devices."""
     return [
-        f"heartbeat_{name}: stonith_host has the password of a device, which everybody could read in ha.cf. Write the "
-        "parameters into a file on the nodes (mode 0600), and name that in heartbeat_fence_devices"
-        for name in found
+        f"heartbeat_fence_devices entry {number}: needs either file, or parameters (and perhaps node)"
+        for number, device in enumerate(wanted["fence_devices"], 1)
+        if set(device) - {"type"} not in ({"file"}, {"parameters"}, {"parameters", "node"})
     ]
 
 

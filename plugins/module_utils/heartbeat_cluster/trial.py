@@ -92,6 +92,9 @@ def compare(run: Run, ask: Ask, draft: Mapping[str, Any], is_installed: bool) ->
     ``is_installed``: whether services and programs have to be on this machine already.
     """
     keys = {"path": [f"{draft['config_dir']}/authkeys"], "content": draft["authkeys"], "mode": "0600"}
+    if draft.get("secret_ha_cf"):
+        ha_cf = {"path": [f"{draft['config_dir']}/ha.cf"], "content": draft["secret_ha_cf"], "mode": "0600"}
+        draft = {**draft, "config": [*draft["config"], ha_cf]}
     files = [*draft["config"], *([] if draft["keeps_config"] else [keys])]
     if draft["keeps_config"]:
         draft = {**draft, "node": local_node_name(draft["config_dir"])}

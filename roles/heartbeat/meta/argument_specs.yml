@@ -45,14 +45,19 @@ argument_specs:
               - ucast
               - bcast
               - mcast
+              - serial
             default: ucast
-            description: Unicast to each peer, broadcast, or multicast.
+            description: Unicast to each peer, broadcast, multicast, or a serial cable.
           device:
             type: str
-            description: Interface. Without it, the one in O(network), and without that the one of the default route.
+            description: Interface. Without it, the one in O(network), and without that the one of the default route. For C(serial), the port (C(/dev/ttyS0)).
+          baud:
+            type: int
+            default: 19200
+            description: Speed of a serial link; the same for all of them.
           network:
             type: str
-            description: Network in CIDR notation that tells device and addresses, for nodes whose interfaces have different names.
+            description: Network in CIDR notation that tells device and addresses, for nodes whose interfaces have different names. IPv4 or IPv6.
           peer_addresses:
             type: list
             elements: str
@@ -60,7 +65,7 @@ argument_specs:
           group:
             type: str
             default: 225.0.0.1
-            description: Multicast group.
+            description: Multicast group, IPv4 or IPv6 (for example C(ff12::694)).
           port:
             type: int
             default: 694
@@ -157,7 +162,7 @@ argument_specs:
         type: list
         default: []
         elements: str
-        description: Addresses that answer ping as long as the network does, e.g. routers. They help to tell who is cut off.
+        description: IPv4 or IPv6 addresses that answer ping as long as the network does, e.g. routers. They help to tell who is cut off.
       heartbeat_ping_groups:
         type: list
         default: []
@@ -190,6 +195,9 @@ argument_specs:
             type: str
             required: true
             description: Absolute command line.
+          failfast:
+            type: bool
+            description: If true, the node reboots when the program dies after it has run for 30 seconds.
         description: Programs that are kept running while the node is a member.
       heartbeat_logfile:
         type: str
@@ -222,8 +230,13 @@ argument_specs:
             description: A fence agent, for example C(fence_ipmilan), or a plugin of cluster-glue.
           file:
             type: path
-            required: true
             description: File on the node with the device's parameters. Put it there before, with mode 0600.
+          parameters:
+            type: str
+            description: The parameters in one line, instead of a file. They go into ha.cf (C(stonith_host)), which then only root can read.
+          node:
+            type: str
+            description: With parameters, the only node that uses this device. Without it, every node does.
         description: Devices that reset a silent node before its groups are taken. Every node needs one that fences it.
       heartbeat_watchdog:
         type: str

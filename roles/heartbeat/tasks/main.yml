@@ -26,6 +26,7 @@
 - name: Compare the node with its draft
   steadfast.ha.heartbeat_trial:
     authkeys: "{{ __heartbeat_mine.authkeys }}"
+    secret_ha_cf: "{{ __heartbeat_mine.secret_ha_cf }}"
     secrets: "{{ __heartbeat_mine.secrets }}"
     draft: "{{ __heartbeat_mine.draft }}"
   register: __heartbeat_trial

@@ -29,3 +29,13 @@
     mode: "0600"
   diff: false
   when: not __heartbeat_mine.draft.keeps_config
+
+- name: Write a ha.cf that has passwords of fence devices
+  ansible.builtin.copy:
+    content: "{{ __heartbeat_mine.secret_ha_cf }}"
+    dest: "{{ heartbeat_config_dir }}/ha.cf"
+    owner: root
+    group: root
+    mode: "0600"
+  diff: false
+  when: __heartbeat_mine.secret_ha_cf | length > 0

@@ -256,18 +256,46 @@ def test_a_hook_is_a_program_of_any_kind() -> None:
         ({"notify_files": [{"name": "../x", "content": ""}]}, "without a folder"),
         ({"metrics_textfile_directory": "var"}, "an absolute path"),
         ({"metrics_interval": 0}, "at least 1"),
-        (
-            {"ha_cf_extra": "# x\nstonith_host * ipmi n2 secret"},
-            "heartbeat_ha_cf_extra: .* name that in heartbeat_fence_d",
-        ),
-        ({"ha_cf_content": "stonith_host\tn1 x y"}, "heartbeat_ha_cf_content: stonith_host has the password"),
-        ({"directives": {"stonith_host": "* x y"}}, "heartbeat_directives: stonith_host has the password"),
+        ({"fence_devices": [{"type": "x"}]}, "heartbeat_fence_devices entry 1: needs either file, or parameters"),
     ],
 )
 def test_what_is_wrong_with_one_hosts_variables_is_said(variables: dict[str, Any], words: str) -> None:
     given = {**DEFAULTS, "members": ["n1"], "group": "g", "host": "n1", "node_name": "n1", "files": [], **variables}
     with pytest.raises(Refused, match=words):
         request.request(given)
+
+
+@pytest.mark.parametrize(
+    "variables",
+    [
+        {"fence_devices": [{"type": "ipmi", "parameters": "n2 Sesame"}]},
+        {"ha_cf_content": "stonith_host * ipmi n2 Sesame"},
+        {"ha_cf_extra": "# stonith_host * ipmi n2 Sesame"},
+        {"directives": {"stonith_host": "* ipmi n2 Sesame"}},
+    ],
+)
+def test_a_password_in_ha_cf_is_not_in_what_nodes_log(variables: dict[str, Any]) -> None:
+    made = Pair(**variables).drafts()["n1"]
+    assert "stonith_host * ipmi n2 Sesame" in made["secret_ha_cf"]
+    assert "Sesame" not in str(made["draft"])
+
+
+def test_a_password_that_cannot_be_written_is_not_quoted() -> None:
+    assert "Sesame" not in refused(Pair(fence_devices=[{"type": "ipmi", "parameters": "n2 Sesame#"}]))
+
+
+def test_serial_ipv6_and_failfast_have_variables() -> None:
+    links = [
+        {"peer_addresses": ["fd00::2"]},
+        {"type": "mcast", "group": "ff12::1"},
+        {"type": "serial", "device": "/dev/x"},
+    ]
+    pair = Pair(links=links, pings=["fd00::9"], respawns=[{"user": "root", "command": "/x", "failfast": True}])
+    text = pair.text("n1")
+    assert "baud 19200\nucast6 eth0 fd00::2\nmcast6 eth0 ff12::1 694 1 0\nserial /dev/x\n" in text
+    assert "ping6 fd00::9\nfailfast root /x\n" in text
+    assert "a serial link needs device" in refused(Pair(links=[{"type": "serial"}]))
+    assert "Give all the same" in refused(Pair(links=[links[2], {**links[2], "baud": 9600}]))
 
 
 def test_a_run_ends_with_who_holds_what() -> None:

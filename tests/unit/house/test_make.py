@@ -23,8 +23,8 @@ def targets(project: Path) -> dict[str, str]:
 
 
 def everything(project: Path) -> list[str]:
-    """The stages that CI runs, as the Makefile hands them to stages.py."""
-    command = ["make", "--silent", "--eval=everything: ; @echo $(EVERYTHING)", "everything"]
+    """The stages of make test-all, as the Makefile hands them to stages.py."""
+    command = ["make", "--silent", "--eval=everything: ; @echo $(EVERYTHING) $(SELDOM)", "everything"]
     return subprocess.run(command, cwd=project, check=True, capture_output=True, text=True).stdout.split()
 
 

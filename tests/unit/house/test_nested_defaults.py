@@ -28,7 +28,7 @@ SUM = "sha256:" + "0" * 64
 ENTRIES: dict[str, Entries] = {
     "elasticsearch": {"transport_tls": {"cert_file": "/c"}},
     "heartbeat": {
-        "links": [{}, {"type": "mcast"}],
+        "links": [{}, {"type": "mcast"}, {"type": "serial", "device": "/dev/ttyS0"}],
         "vip_groups": [{"node": "a", "services": ["x"]}, {"node": "a", "addresses": [{"ip": "192.0.2.9"}]}],
         "extra_keys": [{"id": 2, "secret": "x"}],
     },

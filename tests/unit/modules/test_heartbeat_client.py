@@ -319,3 +319,17 @@ def test_two_daemons_have_two_versions_and_tell_them(tmp_path: Path, project: Pa
 def test_no_sources_is_said(tmp_path: Path) -> None:
     with pytest.raises(artefact.NoSources, match="installed completely"):
         artefact.sources(str(tmp_path / "module_utils" / "heartbeat_cluster" / "artefact.py"))
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "is_safe"),
+    [
+        ("serial /dev/ttyS0", "serial /dev/ttyS0", True),
+        ("serial /dev/ttyS0", "baud 9600\nserial /dev/ttyS0", False),
+        ("ucast eth0 192.0.2.2", "ucast6 eth0 2001:db8::2", False),
+    ],
+)
+def test_serial_and_ipv6_links_are_compared_too(before: str, after: str, is_safe: bool) -> None:
+    ring = KeyRing(1, (Key(1, Method.SHA256, b"x"),))
+    old, new = (Configuration(parse_ha_cf(f"node a b\n{links}\n").draft, ring, ()) for links in (before, after))
+    assert bool(changes.hazards(old, new)) is not is_safe

@@ -1,0 +1,11 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+lab: heartbeat_devices
+release: bookworm
+# the serial cable goes through it
+shared: /srv/shared
+nodes:
+  node1: {groups: [heartbeat]}
+  node2: {groups: [heartbeat]}
