@@ -35,4 +35,5 @@ all:
               - ip: 192.168.249.188
                 prefix: 24
                 device: eth0
+            # on Debian: apache2
             services: [httpd]
