@@ -4,14 +4,15 @@
 
 # Hands all groups, or one (-e group=KEY), to a node: ansible-playbook steadfast.ha.heartbeat_switch -e node=web2
 - name: Planned move
-  hosts: "{{ node | default('localhost') }}"
+  # With an unknown name, Ansible would skip the play and report success.
+  hosts: "{{ node if node is defined and query('ansible.builtin.inventory_hostnames', node) else 'localhost' }}"
   become: true
   gather_facts: false
   tasks:
     - name: Refuse without a target
       ansible.builtin.assert:
-        that: node is defined
-        fail_msg: Say where everything is to go, -e node=NAME.
+        that: node is defined and query('ansible.builtin.inventory_hostnames', node) | length > 0
+        fail_msg: Say where everything is to go, -e node=NAME. NAME has to be a host of the inventory.
         quiet: true
 
     - name: Ask for the move at the node that is to get it

@@ -7,7 +7,8 @@
 #   ansible-playbook steadfast.ha.keepalived_drain -e node=web2 -e drained=false
 # The switch is a file that the daemon watches, so it holds across reboots and needs no change of the configuration.
 - name: Maintenance of one node
-  hosts: "{{ node | default('localhost') }}"
+  # With an unknown name, Ansible would skip the play and report success.
+  hosts: "{{ node if node is defined and query('ansible.builtin.inventory_hostnames', node) else 'localhost' }}"
   become: true
   gather_facts: false
   vars:
@@ -17,9 +18,9 @@
     - name: Refuse without a target
       ansible.builtin.assert:
         that:
-          - node is defined
+          - node is defined and query('ansible.builtin.inventory_hostnames', node) | length > 0
           - ansible_play_hosts_all | length == 1
-        fail_msg: Say which one node is meant, -e node=NAME.
+        fail_msg: Say which one node is meant, -e node=NAME. NAME has to be a host of the inventory.
         quiet: true
 
     - name: Read the state of the node

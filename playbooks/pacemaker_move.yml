@@ -6,17 +6,18 @@
 #   ansible-playbook steadfast.ha.pacemaker_move -e resource=web -e node=db2
 # The constraint that moves it is taken away again, so that it may go on if that node fails.
 - name: Planned move
-  hosts: "{{ node | default('localhost') }}"
+  # With an unknown name, Ansible would skip the play and report success.
+  hosts: "{{ node if node is defined and query('ansible.builtin.inventory_hostnames', node) else 'localhost' }}"
   become: true
   gather_facts: false
   tasks:
     - name: Refuse without a target
       ansible.builtin.assert:
         that:
-          - node is defined
+          - node is defined and query('ansible.builtin.inventory_hostnames', node) | length > 0
           - resource is defined
           - ansible_play_hosts_all | length == 1
-        fail_msg: Say what is to move and where to, -e resource=NAME -e node=NAME.
+        fail_msg: Say what is to move and where to, -e resource=NAME -e node=NAME. NAME has to be a host of the inventory.
         quiet: true
 
     - name: Ask for the move

@@ -6,16 +6,17 @@
 #   ansible-playbook steadfast.ha.pacemaker_standby -e node=db2
 #   ansible-playbook steadfast.ha.pacemaker_standby -e node=db2 -e standby=false
 - name: Standby of one node
-  hosts: "{{ node | default('localhost') }}"
+  # With an unknown name, Ansible would skip the play and report success.
+  hosts: "{{ node if node is defined and query('ansible.builtin.inventory_hostnames', node) else 'localhost' }}"
   become: true
   gather_facts: false
   tasks:
     - name: Refuse without a target
       ansible.builtin.assert:
         that:
-          - node is defined
+          - node is defined and query('ansible.builtin.inventory_hostnames', node) | length > 0
           - ansible_play_hosts_all | length == 1
-        fail_msg: Say which one node is meant, -e node=NAME.
+        fail_msg: Say which one node is meant, -e node=NAME. NAME has to be a host of the inventory.
         quiet: true
 
     - name: Ask for it

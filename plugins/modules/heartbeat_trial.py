@@ -111,6 +111,14 @@ departed:
   type: dict
   returned: always
   sample: {node3: active}
+new_addresses:
+  description: >-
+    The VIPs that the present configuration does not have. Each has C(address), C(is_local) (in a network of the
+    node), C(is_gateway), and the C(mac) that answers there, if any.
+  type: list
+  elements: dict
+  returned: always
+  sample: [{address: 192.0.2.10, is_local: true, is_gateway: false, mac: ""}]
 ends:
   description: Addresses that this node holds and that nobody will have.
   type: list

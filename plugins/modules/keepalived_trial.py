@@ -52,6 +52,16 @@ options:
         type: list
         elements: str
         default: []
+      services:
+        description: Units that the configuration checks.
+        type: list
+        elements: str
+        default: []
+      addresses:
+        description: The VIPs, without prefix lengths.
+        type: list
+        elements: str
+        default: []
       user:
         description: The user that runs checks.
         type: str
@@ -116,6 +126,26 @@ strangers:
     - >-
       192.0.2.7, which is not in this group, advertises virtual_router_id 51 on eth0 with priority 100: web needs
       another
+new_addresses:
+  description: >-
+    The VIPs that the present configuration does not have. Each has C(address), C(is_local) (in a network of the
+    node), C(is_gateway), and the C(mac) that answers there, if any.
+  type: list
+  elements: dict
+  returned: always
+  sample: [{address: 192.0.2.10, is_local: true, is_gateway: false, mac: ""}]
+unknown_services:
+  description: A sentence per checked service that is not installed. In check mode these are warnings instead.
+  type: list
+  elements: str
+  returned: always
+  sample: []
+warnings_found:
+  description: What may be a mistake, but does not stop the run.
+  type: list
+  elements: str
+  returned: always
+  sample: []
 action:
   description: What the daemon of this node needs, V(none), V(reload), V(restart) or V(start).
   type: str
@@ -176,6 +206,8 @@ def main() -> None:
                     "files": {"type": "list", "elements": "dict", "default": []},
                     "settings": {"type": "dict", "default": {}},
                     "units": {"type": "list", "elements": "str", "default": []},
+                    "services": {"type": "list", "elements": "str", "default": []},
+                    "addresses": {"type": "list", "elements": "str", "default": []},
                     "user": {"type": "str", "default": "keepalived_script"},
                     "is_enabled": {"type": "bool", "default": True},
                     "package": {"type": "str", "default": "keepalived"},
@@ -191,7 +223,9 @@ def main() -> None:
     draft = {**module.params["draft"], "config": module.params["config"]}
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
-    found = compare(lambda command: module.run_command(list(command), expand_user_and_vars=False), draft)
+    found = compare(
+        lambda command: module.run_command(list(command), expand_user_and_vars=False), draft, module.check_mode
+    )
     try:
         strangers = taken(draft["watch"], text_of(draft["config_file"]), draft["group"], draft["seconds"])
     except OSError as error:

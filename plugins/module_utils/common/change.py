@@ -51,3 +51,18 @@ def unserved(cluster: Cluster, actions: Mapping[str, str], ready: Sequence[str],
         for node, action in actions.items()
         if action == "restart" and cluster.states[node]["held_here"] and not set(ready) - {node}
     ]
+
+
+def emptied(cluster: Cluster, system: str, variable: str, *instead: str) -> list[str]:
+    """Return why a cluster that serves cannot lose all its addresses: most likely its variables were not loaded.
+
+    ``variable`` has the addresses, unless one of the variables ``instead`` is set. All are without ``SYSTEM_``.
+    """
+    is_set = any(request[name] for request in cluster.requests.values() for name in (variable, *instead))
+    held = [name for state in cluster.states.values() for name in state["held_here"]]
+    if is_set or not held:
+        return []
+    return [
+        f"{system}_{variable} is empty, so this run would remove {', '.join(held)}. Check that Ansible finds your "
+        f"group_vars. To remove all addresses on purpose, set {system}_allow_unsafe_change=true"
+    ]

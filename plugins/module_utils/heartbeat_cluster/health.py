@@ -62,6 +62,12 @@ def complaints(states: Mapping[str, Mapping[str, Any]], members: Sequence[str]) 
     statuses = [states[member]["status"] for member in members if states[member]["running"]]
     for key in dict.fromkeys(key for status in statuses for key in holders(status)):
         found += _disagreements(key, statuses)
+    asked = [status["node"] for status in statuses]
+    if any(peer_states(status).get(name) == "dead" for status in statuses for name in asked):
+        found.append(
+            "heartbeat runs on nodes that do not hear each other. Check the cables, and that firewalls let its UDP "
+            "port through (694 by default)"
+        )
     hashes = _sorted_by((status.get("cluster_hash"), status["node"]) for status in statuses)
     if len(hashes) > 1:
         found.append("the nodes run different configurations: " + "; ".join(", ".join(who) for who in hashes.values()))

@@ -75,8 +75,11 @@ def _word(where: str, value: Any, forbidden: str = "") -> str:
 
 def address(where: str, wanted: Mapping[str, Any]) -> str:
     """Return the haresources word of one VIP: ``IPaddr::10.0.0.9/24/eth0``, ``IPv6addr::2001:db8::9/64/eth0``."""
+    bare, slash, length = str(wanted["ip"]).partition("/")
+    if slash:
+        raise Refused(f"{where}: write {wanted['ip']} as {{ip: {bare}, prefix: {length}}}")
     try:
-        ip = ipaddress.ip_address(str(wanted["ip"]))
+        ip = ipaddress.ip_address(bare)
     except ValueError as error:
         raise Refused(f"{where}: {error}") from None
     parts = [str(ip)]

@@ -92,7 +92,9 @@ def _device(link: Mapping[str, Any], where: str, name: str, node: Node, places: 
 def _address(link: Mapping[str, Any], where: str, name: str, node: Node, places: _Places) -> str:
     """The address at which this peer is reached over this link."""
     told: Mapping[str, str] = node.get("link_addresses") or {}
-    for key in (link.get("network"), link.get("device")):
+    # a link that names neither is on the device of the default route; of a node that is down, on the only one given
+    default = node.get("default_interface") or (next(iter(told)) if len(told) == 1 else "")
+    for key in [link[word] for word in ("network", "device") if link.get(word)] or [default]:
         if key and key in told:
             return str(told[str(key)])
     if "interfaces" not in node:
@@ -107,6 +109,12 @@ def _address(link: Mapping[str, Any], where: str, name: str, node: Node, places:
     for known, address in places:
         if known == device and ":" not in address:
             return address
+    for entry in node["interfaces"].get(device, ()):
+        if ":" not in entry["address"] + entry["label"]:
+            raise Refused(
+                f"heartbeat_vip_groups: {entry['address']} is the address of {name} itself on {device}. "
+                "Choose a free address"
+            )
     raise Refused(
         f"{where}: {name} has no IPv4 address of its own on {device}. "
         f"Name a network instead of the device, or set heartbeat_link_addresses for {name}"

@@ -6,7 +6,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..common.change import brief, collected, order, unserved
+from ..common import vips
+from ..common.change import brief, collected, emptied, order, unserved
 from ..common.cluster import Cluster, Plan, Step
 from ..common.refusal import Refused
 from . import health, migration
@@ -19,9 +20,10 @@ def plan(cluster: Cluster) -> Plan:
     _refuse_foreign(cluster)
     is_unsafe = bool(next(iter(cluster.requests.values()))["allow_unsafe_change"])
     actions = {node: str(trial["action"]) for node, trial in cluster.trials.items()}
-    refusals = [f"{node}: {said}" for node, trial in cluster.trials.items() for said in trial["objections"]]
+    refusals = _objections(cluster) + vips.refusals(cluster, "heartbeat_vip_groups")
     if not is_unsafe:
         refusals += _unsafe(cluster, actions)
+        refusals += emptied(cluster, "heartbeat", "vip_groups", "haresources_content", "keep_config")
     if refusals:
         raise Refused(*refusals)
     running = [node for node, trial in cluster.trials.items() if trial["is_running"]]
@@ -55,9 +57,23 @@ def plan(cluster: Cluster) -> Plan:
         # a daemon that starts waits for its peers
         "starts_in_order": False,
     }
-    return Plan(
-        steps, [name for name, is_needed in tasks.items() if is_needed], collected(cluster, "warnings_found"), details
-    )
+    warnings = collected(cluster, "warnings_found") + vips.warnings(cluster, "heartbeat_vip_groups")
+    return Plan(steps, [name for name, is_needed in tasks.items() if is_needed], warnings, details)
+
+
+def _objections(cluster: Cluster) -> list[str]:
+    """What the daemon's checker says. It names lines of files, so add the variables that these come from."""
+    found = [f"{node}: {said}" for node, trial in cluster.trials.items() for said in trial["objections"]]
+    request = next(iter(cluster.requests.values()))
+    sources = {
+        "haresources": "heartbeat_haresources_content" if request["haresources_content"] else "heartbeat_vip_groups",
+        "ha.cf": "heartbeat_ha_cf_content" if request["ha_cf_content"] else "your heartbeat_* variables",
+    }
+    return found + [
+        f"The role writes {file} from {source}. Correct it there, not on the nodes"
+        for file, source in sources.items()
+        if not request["keep_config"] and any(f"/{file}:" in said for said in found)
+    ]
 
 
 def _refuse_foreign(cluster: Cluster) -> None:

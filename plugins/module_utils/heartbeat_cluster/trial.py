@@ -14,7 +14,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Optional
 
-from ..common import systemd
+from ..common import systemd, vips
 from ..common.change import Action
 from ..common.files import contents, differing, diffs, sum_of
 from ..common.network import Run
@@ -125,13 +125,15 @@ def compare(run: Run, ask: Ask, draft: Mapping[str, Any], is_installed: bool) ->
     missing, unknown = beside.missing(run, draft)
     three = [] if draft["keeps_config"] else [f"{draft['config_dir']}/{name}" for name in _FILES]
     foreign = [path for path in three if is_foreign(path)]
+    present = load_directory(draft["config_dir"], draft["node"]).configuration
     trial = {
         "objections": objections + (unknown if is_installed else []),
         "warnings_found": warnings,
         "action": action.value,
         "reasons": reasons,
         "prepare": missing,
-        **_compared(draft, configuration if running else None, status),
+        **_compared(present, configuration if running else None, status),
+        "new_addresses": vips.probe(run, _addresses(configuration) - _addresses(present)),
         **beside.metrics(run, draft),
         "is_running": running,
         "configuration_hash": wanted_hash,
@@ -192,15 +194,18 @@ def _reloads(draft: Mapping[str, Any], unit: Mapping[str, str], status: Mapping[
     return found
 
 
+def _addresses(configuration: Optional[Configuration]) -> set[str]:
+    return {address.ip for group in configuration.groups for address in group.addresses()} if configuration else set()
+
+
 def _compared(
-    draft: Mapping[str, Any], wanted: Optional[Configuration], status: Optional[answers.Status]
+    present: Optional[Configuration], wanted: Optional[Configuration], status: Optional[answers.Status]
 ) -> dict[str, Any]:
     """What the change from the present to the wanted configuration means for other nodes and for clients."""
-    present = load_directory(draft["config_dir"], draft["node"]).configuration
     if wanted is None or present is None:
         return {"hazards": [], "departed": {}, "ends": []}
     peers = answers.peer_states(status) if status else {}
-    stays = {address.ip for group in wanted.groups for address in group.addresses()}
+    stays = _addresses(wanted)
     held = [group for group in (status or {"groups": []})["groups"] if group["state"] in answers.HOLDING]
     here = [address.split("/")[0] for group in held for address in group["addresses"]]
     return {

@@ -5,8 +5,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, Optional
+from typing import Any
 
+from .header import header_of
 from .syntax import parse, value_of
 
 #: what both sides have to agree on to hear each other, and no reload changes
@@ -30,17 +31,38 @@ def _blocks(text: str) -> dict[str, Any]:
 
 
 def _instances(text: str) -> dict[str, Any]:
+    """Name -> content. An instance without a version of its own gets that of global_defs."""
+    blocks = _blocks(text)
+    version = value_of(blocks.get("global_defs") or [], "vrrp_version")
     return {
-        header.split(None, 1)[1]: body for header, body in _blocks(text).items() if header.startswith("vrrp_instance ")
+        header.split(None, 1)[1]: [*body, f"version {version}"] if version and not value_of(body, "version") else body
+        for header, body in blocks.items()
+        if header.startswith("vrrp_instance ")
     }
+
+
+def _pairs(old: str, new: str) -> list[tuple[str, Any, Any]]:
+    """(old name, old content, new content) of each instance that stays. A renamed one is known by its addresses."""
+    before, after = _instances(old), _instances(new)
+    return [
+        (name, now, then)
+        for name, now in before.items()
+        for other, then in after.items()
+        if other == name or (name not in after and other not in before and _addresses(now) & _addresses(then))
+    ]
+
+
+def _addresses(body: Sequence[Any]) -> set[str]:
+    """The addresses in the adverts of an instance."""
+    lines = value_of(body, "virtual_ipaddress")
+    return {str(line).split()[0].split("/")[0] for line in (lines if isinstance(lines, list) else ())}
 
 
 def _compared(old: str, new: str, words: Sequence[str]) -> list[str]:
     """One sentence per instance that is in both and differs in one of these words."""
-    before, after = _instances(old), _instances(new)
     found = []
-    for name in before:
-        changed = [word for word in words if name in after and _value(before[name], word) != _value(after[name], word)]
+    for name, now, then in _pairs(old, new):
+        changed = [word for word in words if _value(now, word) != _value(then, word)]
         if changed:
             found.append(f"{name} changes {', '.join(changed)}")
     return found
@@ -76,7 +98,9 @@ def unreloadable(old: str, new: str) -> list[str]:
     found = [
         f"{word} is read only at the start" for word in _STARTUP if value_of(once[0], word) != value_of(once[1], word)
     ]
-    found += [f"{name} is removed" for name in _instances(old) if name not in _instances(new)]
+    stays = [pair[0] for pair in _pairs(old, new)]
+    gone = [name for name in _instances(old) if name not in _instances(new)]
+    found += [f"{name} is {'renamed' if name in stays else 'removed'}" for name in gone]
     return found + _compared(old, new, _BODY)
 
 
@@ -85,23 +109,19 @@ def in_step(old: str, new: str) -> list[str]:
 
     A node drops adverts that do not fit its own configuration in these, and would take the addresses beside the master.
     """
-    before, after = _instances(old), _instances(new)
     found = []
-    for name in before:
-        if name in after:
-            now, then = _advertised(before[name]), _advertised(after[name])
-            changed = [word for word in now if now[word] != then[word]]
-            if changed:
-                found.append(f"{name} changes {', '.join(changed)}")
+    for name, before, after in _pairs(old, new):
+        now, then = _advertised(before), _advertised(after)
+        changed = [word for word in now if now[word] != then[word]]
+        if changed:
+            found.append(f"{name} changes {', '.join(changed)}")
     return found
 
 
 def _advertised(body: Sequence[Any]) -> dict[str, Any]:
     """What a receiver compares with its own: addresses without options, the password, and version 2's interval."""
-    addresses = value_of(body, "virtual_ipaddress")
-    listed = addresses if isinstance(addresses, list) else []
     return {
-        "virtual_ipaddress": sorted(str(line).split()[0].split("/")[0] for line in listed),
+        "virtual_ipaddress": _addresses(body),
         "authentication": value_of(body, "authentication"),
         "advert_int": _value(body, "advert_int") if _value(body, "version") != "3" else None,
     }
@@ -109,12 +129,12 @@ def _advertised(body: Sequence[Any]) -> dict[str, Any]:
 
 def hazards(old: str, new: str) -> list[str]:
     """Return why a node with the old and one with the new configuration would not hear each other; none is good."""
-    before, after = _instances(old), _instances(new)
     found = _compared(old, new, _TALK)
-    for name in before:
-        is_unicast: list[Optional[bool]] = [
-            name in one and value_of(one[name], "unicast_peer") is not None for one in (before, after)
-        ]
-        if name in after and is_unicast[0] != is_unicast[1]:
-            found.append(f"{name} changes between unicast and multicast")
+    found += [
+        f"{name} changes between unicast and multicast"
+        for name, now, then in _pairs(old, new)
+        if (value_of(now, "unicast_peer") is None) != (value_of(then, "unicast_peer") is None)
+    ]
+    if not header_of(old).shared and any(line.strip().startswith("include") for line in old.splitlines()):
+        found.append("the running configuration includes other files, which the role cannot compare")
     return found

@@ -68,6 +68,8 @@ def _draft(request: Mapping[str, Any], me: str, members: Sequence[str], nodes: M
         "files": [{**one, "content": revised(one["content"])} if "content" in one else one for one in request["files"]],
         "settings": {str(name): str(value) for name, value in (request.get("sysctl") or {}).items()},
         "units": sorted({f"steadfast-keepalived-restart@{name.removesuffix('.service')}.path" for name in services}),
+        "services": services,
+        "addresses": config.moving(request),
         "user": str(request["script_user"]).split()[0],
         "is_enabled": request["is_enabled"],
         "package": str(request["packages"][0]),

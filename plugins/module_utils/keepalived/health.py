@@ -36,7 +36,7 @@ def problems(state: State, holds: Iterable[str] = ()) -> list[str]:
     present = {entry["address"] for entries in state["interfaces"].values() for entry in entries}
     for name, entry in state["instances"].items():
         if entry["state"] == "fault" and not state["is_in_maintenance"]:
-            found.append(f"{name} is in state fault: see 'journalctl -u keepalived'")
+            found.append(f"{name} is in state fault: a check fails, or an interface is down")
         elif entry["state"] not in ("master", "backup", "fault"):
             found.append(f"{name} is in state {entry['state']}")
         missing = [address for address in entry["addresses"] if address not in present]
@@ -69,6 +69,8 @@ def complaints(states: Mapping[str, State], members: Sequence[str]) -> list[str]
         masters = [node for node, entry in knowing.items() if entry["state"] == "master"]
         if len(masters) != 1:
             found.append(f"{name} has {len(masters)} masters" + (f": {', '.join(masters)}" if masters else ""))
+        if len(masters) > 1:
+            found[-1] += ". Check the cables, and that firewalls let VRRP through (IP protocol 112)"
         if len({entry["virtual_router_id"] for entry in knowing.values()}) > 1:
             found.append(f"{name} has different virtual router ids on the nodes")
         if len(masters) == 1:

@@ -7,11 +7,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ..common.change import brief, collected, order, unserved
+from ..common import vips
+from ..common.change import brief, collected, emptied, order, unserved
 from ..common.cluster import Cluster, Plan, Step
 from ..common.refusal import Refused
 from . import health
-from .config import families, name_of
+from .config import families, moving, name_of
 from .timing import promises
 
 
@@ -21,9 +22,17 @@ def plan(cluster: Cluster) -> Plan:
     actions = {node: str(trial["action"]) for node, trial in cluster.trials.items()}
     is_unsafe = bool(request["allow_unsafe_change"])
     at_once = collected(cluster, "in_step")
-    refusals = [*_objections(cluster), *_foreign(cluster)]
+    refusals = [*_objections(cluster), *_foreign(cluster), *vips.refusals(cluster, "keepalived_instances")]
     if not is_unsafe:
-        refusals += _unsafe(cluster, actions, at_once)
+        unsafe = _unsafe(cluster, actions, at_once)
+        refusals += unsafe
+        if unsafe and any(state["is_foreign"] for state in cluster.states.values()):
+            refusals.append(
+                "To replace a running configuration one node at a time, write its values into keepalived_instances: "
+                "virtual_router_id, addresses, version, advert_interval, auth, and 'mode: multicast' if it has no "
+                "unicast_peer"
+            )
+        refusals += emptied(cluster, "keepalived", "instances", "extra", "extra_here")
     if refusals:
         raise Refused(*refusals)
     runs = [node for node, state in cluster.states.items() if state["pid"]]
@@ -51,7 +60,8 @@ def plan(cluster: Cluster) -> Plan:
         # so that the first member becomes master, and not the quickest
         "starts_in_order": True,
     }
-    return Plan(steps, needed, request["warnings"], details)
+    warnings = [*request["warnings"], *collected(cluster, "warnings_found")]
+    return Plan(steps, needed, warnings + vips.warnings(cluster, "keepalived_instances"), details)
 
 
 def _kept(cluster: Cluster, node: str) -> list[str]:
@@ -65,6 +75,7 @@ def _objections(cluster: Cluster) -> list[str]:
     found = [
         f"{node}: keepalived does not accept its configuration: {said}" for node, said in objections.items() if said
     ]
+    found += [f"{node}: {said}" for node, trial in cluster.trials.items() for said in trial["unknown_services"]]
     return found + collected(cluster, "strangers")
 
 
@@ -109,7 +120,12 @@ def _preparation(node: str, trial: Mapping[str, Any]) -> Step:
 
 def _step(cluster: Cluster, node: str, action: str, is_together: bool) -> Step:
     state, trial, clients = cluster.states[node], cluster.trials[node], "nothing"
-    gone = [name for name in state["held_here"] if name not in _kept(cluster, node)]
+    wanted = set(moving(cluster.requests[node]))
+    gone = [
+        name
+        for name in state["held_here"]
+        if name not in _kept(cluster, node) and wanted.isdisjoint(state["instances"][name]["addresses"])
+    ]
     if gone:
         clients = f"{', '.join(gone)} ends"
     elif action == "restart" and state["held_here"]:

@@ -4,9 +4,7 @@
 
 from __future__ import annotations
 
-import json
 import os
-import socket
 import time
 from collections.abc import Sequence
 from typing import Any, Optional
@@ -63,7 +61,12 @@ def _read(run: Run, holds: Sequence[str]) -> dict[str, Any]:
         "os_family": "Debian" if os.path.exists("/usr/bin/apt-get") else "RedHat",
     }
     if not pid:
-        return {**found, "held_here": [], "moving": moving(tree), "problems": [f"{UNIT} does not run"]}
+        return {
+            **found,
+            "held_here": [],
+            "moving": moving(tree),
+            "problems": [f"{UNIT} does not run. Start it: systemctl start keepalived"],
+        }
     try:
         # without VRRP, as for virtual servers alone, there is nobody to write a dump
         found["instances"] = _dumped(run, pid) if moving(tree) else {}
@@ -71,7 +74,7 @@ def _read(run: Run, holds: Sequence[str]) -> dict[str, Any]:
         return {**found, "held_here": [], "moving": moving(tree), "problems": [str(error)]}
     every = {address for entry in found["instances"].values() for address in entry["addresses"]}
     present = {entry["address"] for entries in found["interfaces"].values() for entry in entries}
-    found["neighbours"] = _neighbours(run, sorted(every - present))
+    found["neighbours"] = network.neighbours(run, sorted(every - present), _ANSWER_S)
     found.update(running=True, held_here=health.held(found["instances"]), moving=sorted(every.union(moving(tree))))
     return {**found, "problems": health.problems(found, holds)}
 
@@ -135,23 +138,3 @@ def _dumped(run: Run, pid: int) -> dict[str, dict[str, Any]]:
             except dump.BadDump as error_:  # it may still be writing
                 said = error_
     raise said
-
-
-def _neighbours(run: Run, wanted: Sequence[str]) -> dict[str, str]:
-    """Make the kernel look up who has each address, as every host on the segment would; '' for nobody."""
-    for address in wanted:
-        # only who answers now counts, not who has answered some time ago
-        run(["ip", "-6" if ":" in address else "-4", "neighbour", "flush", "to", address])
-        with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, socket.SOCK_DGRAM) as sock:
-            try:
-                sock.sendto(b"", (address, 9))
-            except OSError:
-                pass  # no route: nobody will answer, which is what is returned
-    found = dict.fromkeys(wanted, "")
-    deadline = time.monotonic() + _ANSWER_S
-    while not all(found.values()) and time.monotonic() < deadline:
-        for entry in json.loads(run(["ip", "-json", "neighbour", "show"])[1] or "[]"):
-            if entry.get("dst") in found and entry.get("lladdr"):
-                found[entry["dst"]] = entry["lladdr"].lower()
-        time.sleep(0.05)
-    return found

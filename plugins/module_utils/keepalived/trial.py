@@ -18,14 +18,15 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ..common import packages, systemd
+from ..common import packages, systemd, vips
 from ..common.change import Action
 from ..common.files import contents, diffs, text_of
 from ..common.network import Run
 from ..common.revision import revision_in, revision_of
 from . import changes
 from .header import header_of
-from .state import UNIT, arguments, config_of
+from .state import UNIT, arguments, config_of, moving
+from .syntax import parse
 
 #: lines with one of these are no objections
 _HARMLESS = ("WARNING", "Warning", "NOTICE", "has no preference specified", "Terminated")
@@ -89,7 +90,7 @@ def objections(code: int, said: str) -> list[str]:
     return list(dict.fromkeys(line for line in lines if not any(word in line for word in _HARMLESS)))
 
 
-def compare(run: Run, draft: Mapping[str, Any]) -> dict[str, Any]:
+def compare(run: Run, draft: Mapping[str, Any], is_check_mode: bool) -> dict[str, Any]:
     """Return what a draft takes on this node; see RETURN of the module keepalived_trial."""
     services = [name.replace(".path", ".service") for name in draft["units"]]
     told = systemd.units(run(systemd.show([UNIT, *draft["units"], *services], *_ASKED))[1])
@@ -106,14 +107,35 @@ def compare(run: Run, draft: Mapping[str, Any]) -> dict[str, Any]:
     ours = text_of(draft["config_file"])
     header = header_of(ours)
     is_new = bool(ours) and ours != draft["config"]
+    new = vips.probe(run, set(draft["addresses"]) - set(moving(parse(found.conf))))
+    outside = [
+        f"keepalived_instances: {one['address']} is in no network of the node. Check it: clients need a route to it"
+        for one in new
+        if not one["is_local"]
+    ]
+    unknown = unknown_services(run, draft["services"]) if does["action"] != Action.NONE.value else []
     return {
         **does,
+        "new_addresses": new,
+        # in check mode, an earlier task of the play has not installed its service
+        "unknown_services": [] if is_check_mode else unknown,
+        "warnings_found": outside + (unknown if is_check_mode else []),
         "is_installed": is_installed,
         "objections": _tested(run, draft) if is_installed and does["action"] != Action.NONE.value else [],
         "prepare": _missing(draft, told),
         "keeps_copy": is_new and (not header.shared or header.is_edited),
         "diff": _diffs(draft, ours),
     }
+
+
+def unknown_services(run: Run, names: Sequence[str]) -> list[str]:
+    """Return a sentence for each checked service that this node does not have."""
+    told = systemd.units(run(systemd.show(names, "LoadState"))[1]) if names else {}
+    return [
+        f"keepalived_scripts: {name} is not installed, so its check would fail. Correct the name, or install it first"
+        for name, unit in told.items()
+        if unit.get("LoadState") == "not-found"
+    ]
 
 
 def _is_younger(path: str, moment: float) -> bool:

@@ -17,7 +17,11 @@ def request(variables: Mapping[str, Any]) -> dict[str, Any]:
     if variables["host"] not in variables["members"]:
         # the firewall would shut out the others
         members = ", ".join(variables["members"]) or "empty"
-        raise Refused(f"node_members: {variables['host']} is not one of them ({members}). Check the name of the group")
+        groups = ", ".join(variables.get("group_names") or ()) or "none"
+        raise Refused(
+            f"node_members: {variables['host']} is not one of them ({members}). Name the inventory group of your nodes "
+            f"in SYSTEM_group, e.g. heartbeat_group or keepalived_group. Groups of this host: {groups}"
+        )
     if flag("node_manage_hosts", variables["manage_hosts"]) and not variables["addresses"]:
         raise Refused(f"node_addresses: no address is known of {name}. Set it for this host")
     if flag("node_manage_hostname", variables["manage_hostname"]) and _is_address(name):

@@ -82,6 +82,7 @@ class Pair:
         nothing: dict[str, Any] = {
             **{kind: [] for kind in kinds},
             "departed": {},
+            "new_addresses": [],
             "configuration_hash": "2",
         }
         trials = {
@@ -199,7 +200,7 @@ def test_the_only_node_that_serves_is_not_restarted() -> None:
 def test_what_a_node_objects_to_stops_the_run() -> None:
     pair = Pair()
     pair.trial["n2"] = {"objections": ["/etc/ha.d/ha.cf:7: unknown directive 'x'"]}
-    assert refused(pair) == "n2: /etc/ha.d/ha.cf:7: unknown directive 'x'"
+    assert refused(pair).startswith("n2: /etc/ha.d/ha.cf:7: unknown directive 'x'; ")
 
 
 def test_a_member_that_is_down_stays_in_the_configuration() -> None:

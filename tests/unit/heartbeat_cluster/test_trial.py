@@ -43,6 +43,8 @@ class Node:
 
     def run(self, command: Sequence[str]) -> tuple[int, str, str]:
         """What systemctl shows, and whatever else ends well."""
+        if command[0] == "ip":
+            return 0, "[]", ""
         if command[0] == "env":
             return int(command[1] != "python3"), "", ""
         if command[1] == "is-enabled":

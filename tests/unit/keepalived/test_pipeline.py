@@ -91,6 +91,7 @@ class Group:
             given = self.trial[name]
             found = Found(self.states[name]["pid"] > 0, self.conf[name], given.get("restart_for", []), False)
             rest = {"prepare": [], "objections": [], "strangers": [], "is_installed": True, **given}
+            rest = {"new_addresses": [], "unknown_services": [], "warnings_found": [], **rest}
             trials[name] = {**rest, **outcome(found, wanted["config"])}
         return plan.plan(Cluster(known.members, known.requests, known.states, trials, self.inventory))
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A health check that finds nobody to ask fails, whatever the system."""
+"""A health check or a move that finds no host fails, whatever the system."""
 
 from __future__ import annotations
 
@@ -23,3 +23,11 @@ def test_a_check_that_finds_nobody_fails(playbook: Path, tmp_path: Path) -> None
     assert done.returncode != 0
     assert "The inventory has no hosts in 'wbe" in done.stdout
     assert "-e target=GROUP" in done.stdout
+
+
+@pytest.mark.parametrize("name", ["heartbeat_switch", "keepalived_drain", "pacemaker_move", "pacemaker_standby"])
+def test_a_move_with_an_unknown_node_fails(name: str, tmp_path: Path) -> None:
+    playbook = ROOT / "playbooks" / f"{name}.yml"
+    done = conftest.ansible_playbook("--inventory", "web1,", playbook, "-e", "node=wbe1 resource=web", cwd=tmp_path)
+    assert done.returncode != 0
+    assert "NAME has to be a host of the inventory" in done.stdout

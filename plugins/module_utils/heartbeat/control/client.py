@@ -99,7 +99,7 @@ def _open(client: socket.socket, runtime_directory: str, name: str, timeout_s: f
     try:
         client.connect(path)
     except (FileNotFoundError, ConnectionRefusedError) as error:
-        gone = f"; if it does run, somebody has removed {runtime_directory}: restart it"
+        gone = f". Start it: systemctl start heartbeat. If it runs, {runtime_directory} was removed: restart it"
         hint = "" if os.path.isdir(runtime_directory) else gone
         raise NotRunning(f"heartbeat is not running here (nobody listens on {path}){hint}") from error
     except PermissionError as error:
