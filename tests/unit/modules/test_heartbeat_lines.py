@@ -75,9 +75,10 @@ def test_no_link_leads_to_an_address_that_moves(link: dict[str, Any], is_known: 
     nodes = {"a": node("eth0 192.0.2.1 eth0", "eth0 2001:db8::1")}
     nodes["b"] = node(*peer, *([f"eth0 {VIP6}"] if is_known else []), "eth0 2001:db8::2")
     wanted, moving = "2001:db8::2" if ":" in link.get("network", "") else "192.0.2.2", [VIP, VIP6] * is_known
-    assert media(link, nodes, moving=moving) == [f"ucast eth0 {wanted}"]
+    kind = "ucast6" if ":" in wanted else "ucast"
+    assert media(link, nodes, moving=moving) == [f"{kind} eth0 {wanted}"]
     # seen from the node that has it
-    assert media(link, {"a": nodes["b"], "b": nodes["a"]}, moving=moving) == [f"ucast eth0 {wanted[:-1]}1"]
+    assert media(link, {"a": nodes["b"], "b": nodes["a"]}, moving=moving) == [f"{kind} eth0 {wanted[:-1]}1"]
 
 
 @pytest.mark.parametrize(
