@@ -11,10 +11,11 @@ from ..heartbeat.settings.machine import Machine
 from ..heartbeat.settings.model import Address, Configuration, Method, Resource
 from ..heartbeat.settings.resolve import INIT_D, RESOURCE_D
 from ..heartbeat.settings.text import lines
+from ..heartbeat.settings.values import crm
 
 _SAME = "works as before"
 #: directives that Linux-HA does not know
-_OUR_OWN = ("dialect", "address_in_use")
+_OUR_OWN = ("dialect", "address_in_use", "resource_timeout")
 #: directive -> number of its words that are shown; the others may be passwords
 _SHOWN = {"stonith_host": 3, "respawn": 3, "failfast": 3, "env": 1}
 
@@ -39,7 +40,9 @@ def fates(ha_cf: str, loaded: LoadResult) -> list[Fate]:
                 reason = f"the daemon adds the address itself; the script {resource.agent} is not run"
                 found.append(Fate(*place, resource.text, Verdict.MAPPED, reason))
             else:
-                found.append(Fate(*place, resource.name, Verdict.KEPT, _SAME))
+                found.append(
+                    Fate(*place, resource.name, Verdict.KEPT, f"{_SAME}, with a time limit (resource_timeout)")
+                )
     return found
 
 
@@ -63,6 +66,8 @@ def against_going_back(ha_cf: str, configuration: Configuration, machine: Machin
         where = f"{folder}/ha.cf:{number}: Linux-HA"
         if words[0] in _OUR_OWN:
             found.append(f"{where} does not know '{words[0]}'. Remove the line")
+        elif words[0] in ("crm", "pacemaker") and crm(configuration.settings.parameters[words[0]]):
+            found.append(f"{where} ignores haresources with this line. Remove the line")
         elif words[0] in ("respawn", "failfast") and words[2:] and not machine.is_executable(words[2]):
             found.append(f"{where} needs the program {words[2]}, which is not there. Correct the path")
         elif words[0] not in _SHOWN and any(word.startswith("//") for word in words[2:]):

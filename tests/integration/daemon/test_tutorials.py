@@ -79,10 +79,9 @@ def test_master_and_slave(cluster: Cluster) -> None:
     ],
 )
 def test_multicast_with_full_names(cluster: Cluster, resource: str, vip: str) -> None:
-    """The tutorial has 'crm on', with which the C daemon ignores the tutorial's haresources. We refuse that value."""
     for number, node in enumerate(cluster.nodes, start=1):
         machine = f"node{number}.hoo.com 172.16.1.1{number}/16"
-        prepare(node, machine, "annotated", f"node1.hoo.com {resource} httpd", {"crm on": "crm off"})
+        prepare(node, machine, "annotated", f"node1.hoo.com {resource} httpd", {})
     cluster.client.ip("address", "add", "172.16.0.1/16", "dev", "eth0")
     start(cluster, vip)
     hand_over(cluster, vip)

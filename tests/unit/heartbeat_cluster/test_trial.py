@@ -165,5 +165,5 @@ def test_files_of_the_operator_are_named_or_checked_where_they_are(node: Node) -
     assert node.compare()["foreign"] == [f"{node.folder}/ha.cf", f"{node.folder}/authkeys"]
     node.draft.update(keeps_config=True, config=node.draft["config"][:1], authkeys="", node="name-in-the-inventory")
     assert (node.compare()["foreign"], node.compare()["objections"]) == ([], [])
-    (node.folder / "ha.cf").write_text(HA_CF + "crm on\n")
+    (node.folder / "ha.cf").write_text(HA_CF + "autojoin any\n")
     assert "ha.cf:5" in node.compare()["objections"][0]

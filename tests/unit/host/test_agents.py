@@ -119,3 +119,14 @@ def test_an_agent_gets_what_the_script_of_the_c_package_gave_it() -> None:
         assert not wrong_usage(name, arguments)
         seen.add(name)
     assert seen == set(SCRIPTS)
+
+
+def test_fsck_and_slow_services_get_their_time() -> None:
+    def limits(name: str, timeout_ms: int = 0) -> list[float]:
+        agent = Agent(Service(text=name, name=name, arguments=()), Kind.RESOURCE_D, f"/etc/ha.d/resource.d/{name}")
+        box = Toolbox.of_this_machine("/etc/ha.d", {}, timeout_ms)
+        return [box.task(agent, action, 1).timeout_s for action in ("start", "stop", "status")]
+
+    assert limits("nginx") == [60, 60, 20]
+    assert limits("Filesystem") == [3600, 60, 20]
+    assert limits("nginx", 300_000) == limits("Filesystem", 300_000) == [300, 300, 20]

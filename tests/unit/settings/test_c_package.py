@@ -40,3 +40,18 @@ def test_a_client_is_refused_but_the_daemon_starts(
     started = load(path, "node1").result
     assert started.configuration is not None
     assert error.message in [warning.message for warning in started.warnings()]
+
+
+@pytest.mark.parametrize("line", ["crm on", "crm respawn", "pacemaker true"])
+def test_crm_on_is_refused_where_pacemaker_has_the_resources(directory: Write, machine: Any, line: str) -> None:
+    def errors(ha_cf: str, haresources: str = "node1 IPaddr::192.0.2.9/24/eth0\n") -> str:
+        path = directory(f"node node1 node2\nbcast eth0\n{ha_cf}\n", haresources=haresources)
+        result = check(path, "node1", live=True, machine=machine)
+        assert any("does not start Pacemaker" in one.message for one in result.warnings()) is (ha_cf == line)
+        return " ".join(one.message for one in result.errors())
+
+    assert errors(line) == ""
+    assert "haresources has no group" in errors(line, "")
+    machine.exists = lambda path: path.endswith("/cib.xml")
+    assert "cib.xml exists" in errors(line)
+    assert errors("crm off") == ""

@@ -74,7 +74,6 @@ def test_pasted_comment_instead_of_a_value() -> None:
         ("respawn root /bin/true //说明", 24, "'//' does not start a comment"),
         ("// keepalive 1", 1, "'//' does not start a comment"),
         ("node c,//两个节点", 8, "a comment starts with '#'"),
-        ("crm on //启用crm功能", 5, "steadfast.ha.pacemaker"),
     ],
 )
 def test_two_slashes_that_start_no_comment(line: str, column: int, says: str) -> None:

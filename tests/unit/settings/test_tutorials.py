@@ -73,12 +73,7 @@ def test_full_names_multicast_and_a_warntime_above_deadtime(tutorial: Path) -> N
 
 
 @pytest.mark.parametrize("tutorial", ["annotated"], indirect=True)
-def test_comments_with_two_slashes_work_as_typed_except_crm(tutorial: Path) -> None:
-    ha_cf = tutorial / "ha.cf"
-    (error,) = load(tutorial, "node1.hoo.com").errors()
-    assert (error.file, error.line, error.column) == (str(ha_cf), 10, 5)
-    assert "steadfast.ha.pacemaker" in error.message
-    ha_cf.write_text(ha_cf.read_text().replace("crm on", "crm off"))
+def test_comments_with_two_slashes_work_as_typed(tutorial: Path) -> None:
     result = load(tutorial, "node1.hoo.com")
     loaded = configuration(result)
     plain = tutorial.parent / "plain"
@@ -90,12 +85,3 @@ def test_comments_with_two_slashes_work_as_typed_except_crm(tutorial: Path) -> N
     assert (loaded.keyring, loaded.groups) == (expected.keyring, expected.groups)
     comments = [item for item in result.diagnostics if "taken as a comment" in item.message]
     assert len(comments) == 12
-
-
-@pytest.mark.parametrize("tutorial", ["fqdn"], indirect=True)
-def test_crm_on_points_to_the_other_role(tutorial: Path) -> None:
-    with (tutorial / "ha.cf").open("a") as file:
-        file.write("crm on\n")
-    errors = load(tutorial, "node1.hoo.com").errors()
-    assert [item.line for item in errors] == [13]
-    assert "steadfast.ha.pacemaker" in errors[0].message

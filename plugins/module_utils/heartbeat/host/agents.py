@@ -24,6 +24,8 @@ from ..settings.resolve import Kind, resolve_service
 from ..settings.this_machine import ThisMachine
 
 TIMEOUT_S = {"status": 20.0, "start": 60.0, "stop": 60.0}
+#: Filesystem may run fsck before it mounts, and an fsck that is killed can damage the disk.
+FSCK_S = 3600.0
 OCF_ROOT = "/usr/lib/ocf"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
@@ -49,12 +51,16 @@ class Toolbox:
     config_directory: str = "/etc/ha.d"
     systemd: bool = False
     environment: tuple[tuple[str, str], ...] = ()
+    #: ``resource_timeout`` of ha.cf; 0 without that line
+    timeout_ms: int = 0
 
     @classmethod
-    def of_this_machine(cls, config_directory: str, environment: Mapping[str, str]) -> Toolbox:
+    def of_this_machine(cls, config_directory: str, environment: Mapping[str, str], timeout_ms: int = 0) -> Toolbox:
         """The usual places, and whether systemd runs (sd_booted(3))."""
         booted = os.path.isdir("/run/systemd/system")
-        return cls(ThisMachine(config_directory), config_directory, booted, tuple(sorted(environment.items())))
+        return cls(
+            ThisMachine(config_directory), config_directory, booted, tuple(sorted(environment.items())), timeout_ms
+        )
 
     def find(self, service: Service) -> Agent:
         """The agent of a service; raises AgentNotFoundError. A few stat calls, only when a service is to be run."""
@@ -66,10 +72,11 @@ class Toolbox:
     def task(self, agent: Agent, action: str, number: int) -> Task:
         """The call for start, stop or status. ``number`` makes the transient unit's name unique."""
         environment = {"PATH": PATH, "LC_ALL": "C", "OCF_ROOT": OCF_ROOT, **dict(self.environment)}
+        timeout_s = self._timeout(agent, action)
         if agent.kind is Kind.SYSTEMD:
             verb = "is-active" if action == "status" else action
             argv: tuple[str, ...] = ("systemctl", verb, agent.path)
-            return Task(argv, tuple(sorted(environment.items())), TIMEOUT_S[action])
+            return Task(argv, tuple(sorted(environment.items())), timeout_s)
         if agent.kind is Kind.OCF:
             environment.update(_ocf_environment(agent))
             argv = (agent.path, "monitor" if action == "status" else action)
@@ -77,9 +84,14 @@ class Toolbox:
             argv = (agent.path, *agent.service.arguments, action)
         env = tuple(sorted(environment.items()))
         if not self.systemd:
-            return Task(argv, env, TIMEOUT_S[action])
+            return Task(argv, env, timeout_s)
         unit = f"heartbeat-agent-{os.getpid()}-{number}.service"
-        return Task(transient(unit, argv, env), env, TIMEOUT_S[action], on_timeout=kill_unit(unit))
+        return Task(transient(unit, argv, env), env, timeout_s, on_timeout=kill_unit(unit))
+
+    def _timeout(self, agent: Agent, action: str) -> float:
+        if self.timeout_ms and action != "status":
+            return self.timeout_ms / 1000
+        return FSCK_S if (os.path.basename(agent.path), action) == ("Filesystem", "start") else TIMEOUT_S[action]
 
 
 def is_running(agent: Agent, outcome: Outcome) -> bool:

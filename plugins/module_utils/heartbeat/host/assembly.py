@@ -133,7 +133,7 @@ class Host:
         targets = [(place.ip, place.device) for places in new.places.values() for place in places]
         self._duplicates.prepare(targets, fixed, devices)
         env = self._environment = script_environment(settings.parameters, settings.env, node_name, config_directory)
-        tools = Toolbox.of_this_machine(config_directory, env)
+        tools = Toolbox.of_this_machine(config_directory, env, settings.resource_timeout_ms)
         self.groups.configure(configuration.groups, tools, self.orders.waiting())
         self.hooks.configure(env, configuration, systemd=tools.systemd)
         self._systemd = tools.systemd

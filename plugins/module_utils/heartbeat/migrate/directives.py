@@ -84,6 +84,7 @@ RULES: dict[str, Rule] = {
     "rtprio": _dropped("corosync runs with real-time priority by itself"),
     "apiauth": _dropped("who may use the cluster is said by pacemaker_acl_users"),
     "autojoin": _dropped("members are declared"),
+    "resource_timeout": _dropped("in Pacemaker each operation of a resource has its own timeout"),
     "address_in_use": _dropped("IPaddr2 takes an address without asking who else has it"),
     **dict.fromkeys(
         (

@@ -3,7 +3,7 @@
 """Every directive of ha.cf as one table: the parser, the reference page and the role's variables follow it.
 
 Names, kinds, defaults and ranges are those of Linux-HA heartbeat 3.0.6, as measured; ``dialect`` and
-``address_in_use`` are our own.
+``address_in_use`` are our own, and so is ``resource_timeout``.
 """
 
 from __future__ import annotations
@@ -146,6 +146,13 @@ _TABLE: tuple[Directive, ...] = (
         effect=Effect.ADAPTED,
     ),
     _option(
+        "resource_timeout", "time", None, values.positive_time_ms,
+        "How long the start or stop of one resource may take. After that it is killed and has failed. Without this "
+        "line: 60 s, and one hour for the start of `Filesystem`, which may run fsck.",
+        "Our own; the C daemon waits for ever.",
+        effect=Effect.ADAPTED,
+    ),
+    _option(
         "nice_failback", "boolean", None, _BOOL,
         "Obsolete name of `auto_failback`, with the opposite sense.",
         "`on` is taken as `auto_failback off`, `off` as `auto_failback legacy`, with a warning.",
@@ -275,7 +282,8 @@ _TABLE: tuple[Directive, ...] = (
         _option(
             name, "boolean", "false", values.crm,
             "Run the pacemaker resource manager.",
-            "Anything but off is an error that points to the role `steadfast.ha.pacemaker`.",
+            "The resources always come from `haresources`. On is a warning; it is an error if the machine has a "
+            "Pacemaker configuration, or if `haresources` has no group.",
             Effect.FIXED, once=True,
         )
         for name in ("crm", "pacemaker")

@@ -22,7 +22,7 @@ FORM = 1
 #: what may rightly differ between the nodes of one cluster
 _PER_NODE = ("media", "logging", "env", "respawns", "realtime", "rtprio", "watchdog", "fences", "serials")
 #: newer than version 0.1.0: left out while they are not used, so that its digests stay comparable
-_NEWER = ("take_used_addresses", "watchdog", "fences", "serials")
+_NEWER = ("take_used_addresses", "resource_timeout_ms", "watchdog", "fences", "serials")
 
 
 def configuration_hash(configuration: Configuration) -> str:

@@ -182,6 +182,13 @@ class _Parser:
             findings.mark(("node", node), word)
             draft.add_text(name.text, word.text)
             return
+        if name.text in ("crm", "pacemaker") and given.value:
+            findings.mark(("crm",), word)
+            findings.warning(
+                word,
+                "this daemon does not start Pacemaker; the resources come from haresources. Remove this line, or use "
+                "the role steadfast.ha.pacemaker",
+            )
         if name.text == "env":
             draft.env.append(variable(word.text))
             draft.add_text(name.text, word.text)

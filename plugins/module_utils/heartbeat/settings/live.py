@@ -19,6 +19,8 @@ from .resolve import INIT_D, RESOURCE_D, Kind, resolve_service, suggest, unit_na
 from .staticnet import StaticAddress, scan
 
 _ROOM_FOR_ALIAS = 13  # an interface name of at most 15 characters, with ":0"
+#: Where Pacemaker keeps its configuration: since version 1.1.8, and before.
+_CIBS = ("/var/lib/pacemaker/cib/cib.xml", "/var/lib/heartbeat/crm/cib.xml")
 
 
 def check_interfaces(loaded: LoadResult, machine: Machine, severity: Severity) -> tuple[Diagnostic, ...]:
@@ -78,6 +80,7 @@ def check_machine(
     found.extend(_check_services(loaded, machine, config_directory))
     found.extend(_check_clients(loaded, machine))
     found.extend(check_api_clients(loaded, machine, taken))
+    found.extend(_check_crm(loaded, machine))
     found.extend(_check_devices(loaded, machine))
     found.extend(_check_fencing(loaded, machine))
     found.extend(_check_peers(loaded, machine))
@@ -154,6 +157,19 @@ def check_api_clients(loaded: LoadResult, machine: Machine, severity: Severity) 
             )
             found.append(Diagnostic(severity, *loaded.places["respawn", client.user, client.command], message, program))
     return found
+
+
+def _check_crm(loaded: LoadResult, machine: Machine) -> list[Diagnostic]:
+    """Tutorials have 'crm on' beside haresources. But where Pacemaker has the resources, haresources is out of date."""
+    signs = [f"{path} exists" for path in _CIBS if machine.exists(path)]
+    signs += [] if loaded.groups else ["haresources has no group"]
+    if ("crm",) not in loaded.places or not signs:
+        return []
+    message = (
+        f"the resources of this cluster are in Pacemaker ({signs[0]}), and this daemon does not start Pacemaker. Use "
+        "the role steadfast.ha.pacemaker. If haresources has all resources, remove this line"
+    )
+    return [Diagnostic(Severity.ERROR, *loaded.places["crm",], message, "")]
 
 
 def _check_devices(loaded: LoadResult, machine: Machine) -> list[Diagnostic]:

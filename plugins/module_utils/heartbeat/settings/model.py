@@ -158,6 +158,8 @@ class Settings:
     uuidfrom: str = "file"
     dialect: DialectChoice = DialectChoice.AUTO
     take_used_addresses: bool = False
+    #: 0: the default of each resource
+    resource_timeout_ms: int = 0
     log_badpack: bool = True
     realtime: bool = True
     rtprio: int = 1

@@ -56,6 +56,7 @@ def settle(draft: Draft, findings: Findings) -> Settings:
         uuidfrom=values.text("uuidfrom", "file"),
         dialect=DialectChoice(values.text("dialect", "auto")),
         take_used_addresses=values.text("address_in_use", "refuse") == "take",
+        resource_timeout_ms=values.integer("resource_timeout", 0),
         log_badpack=values.flag("log_badpack", True),
         realtime=values.flag("realtime", True),
         rtprio=values.integer("rtprio", 1),

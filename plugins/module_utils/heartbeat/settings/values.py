@@ -137,13 +137,8 @@ def autojoin(text: str) -> str:
 
 
 def crm(text: str) -> bool:
-    """``crm``: only off is possible here."""
-    if text.lower() not in ("respawn", "manual", "standby") and not boolean(text):
-        return False
-    raise Invalid(
-        f"'{shown(text)}' asks for the pacemaker resource manager, which this daemon does not run: use the role "
-        "'steadfast.ha.pacemaker' (corosync and pacemaker), or write 'crm off' and keep the resources in haresources"
-    )
+    """``crm``: a boolean, or one of three other words for on."""
+    return text.lower() in ("respawn", "manual", "standby") or boolean(text)
 
 
 def node_name(text: str) -> str:
