@@ -26,10 +26,11 @@ options:
     description:
       - V(hand_over) gives all groups to the peer. With C(auto_failback legacy) that stops the daemon.
       - V(stop) stops the daemon.
+      - V(alone) waits until this node has settled after the stop of its peer.
       - V(join) waits until a daemon that has just started sees its peer, and a failback has ended.
       - V(wait) waits until nothing moves, and O(holds) and O(lacks) are true.
     type: str
-    choices: [hand_over, stop, join, wait]
+    choices: [hand_over, stop, alone, join, wait]
     required: true
   holds:
     description: Keys of groups that this node has to hold.
@@ -87,14 +88,15 @@ def carry_out(node: Migrant, step: str, holds: list[str], lacks: list[str]) -> t
         ran = bool(node.view().daemon)
         node.stop()
         return ran, []
-    return False, (node.join() if step == "join" else node.wait(holds, lacks)).held()
+    waits = {"alone": node.alone, "join": node.join, "wait": lambda: node.wait(holds, lacks)}
+    return False, waits[step]().held()
 
 
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(
         argument_spec={
-            "step": {"type": "str", "choices": ["hand_over", "stop", "join", "wait"], "required": True},
+            "step": {"type": "str", "choices": ["hand_over", "stop", "alone", "join", "wait"], "required": True},
             "holds": {"type": "list", "elements": "str", "default": []},
             "lacks": {"type": "list", "elements": "str", "default": []},
             "config_dir": {"type": "path", "default": "/etc/ha.d"},

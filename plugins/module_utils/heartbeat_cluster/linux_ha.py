@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reads the C daemon of Linux-HA heartbeat on the node where it runs. Changes nothing."""
+"""Talks to the C daemon of Linux-HA heartbeat on the node where it runs."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from .units import UNIT, is_foreign
 
 #: made anew at each start, also by ``heartbeat -r``, which keeps the process id
 _SOCKET = "/run/heartbeat/register"
+_FIFO = "/var/lib/heartbeat/fifo"
 _UNITS = ("/usr/lib/systemd/system/heartbeat.service", "/lib/systemd/system/heartbeat.service")
 #: lines of a unit that are right for one of the two daemons only
 _HOW_TO_RUN = re.compile(r"(?m)^\s*(ExecStart|ExecStop|ExecReload|Type|PIDFile)\s*=")
@@ -49,6 +50,12 @@ def unit_objections(drop_ins: Sequence[str]) -> list[str]:
 def ask(run: network.Run, *words: str) -> str:
     """Return the answer of cl_status; empty when there is none."""
     return run(["timeout", "10", "cl_status", *words])[1].strip()
+
+
+def report_takeover() -> None:
+    """Tell the daemon, as its script mach_down does, that the groups of the peer that left are started."""
+    with open(os.open(_FIFO, os.O_WRONLY | os.O_NONBLOCK), "wb") as fifo:
+        fifo.write(b">>>\nt=resource\nrsc_hold=foreign\ninfo=mach_down\n<<<\n")
 
 
 def holdings(run: network.Run, configuration: Configuration, node: str) -> Mapping[str, Optional[bool]]:

@@ -83,6 +83,18 @@ class Migrant:
         """Wait until nothing moves here, and these groups are here and those are not."""
         return self._until(lambda view: view.problems(holds, lacks))
 
+    def alone(self) -> View:
+        """Wait until this node has settled after the stop of its peer.
+
+        Linux-HA can lose the report of its own takeover script. It then stays in transition, and would never stop.
+        A second report does no harm: the daemon still waits for scripts that run.
+        """
+        end = self.clock() + _ORDER_S
+        view = self._until(lambda view: view.problems() if self.clock() < end else [])
+        if view.daemon == LINUX_HA and view.problems() and not self._is_legacy():
+            linux_ha.report_takeover()
+        return self.wait()
+
     def join(self) -> View:
         """Wait until a daemon that has just started sees its peer, and has what comes back to it by failback."""
         self._until(lambda view: view.problems() or ([] if view.sees_peer else ["the peer is not seen as active"]))
@@ -101,7 +113,7 @@ class Migrant:
         before = self.wait()
         if not before.held():
             return []
-        if self.configuration.settings.auto_failback is Failback.LEGACY or not before.sees_peer:
+        if self._is_legacy() or not before.sees_peer:
             self.stop()  # no order can reach the peer
             return before.held()
         # Not "all": each address would be down until Linux-HA has stopped the groups of both classes.
@@ -110,6 +122,9 @@ class Migrant:
             if keys and not any(self._standby(before.daemon, scope, keys) for _attempt in range(_ORDERS)):
                 raise NotInTime(f"the peer did not take {', '.join(keys)}, or gave it back. This node still serves")
         return before.held()
+
+    def _is_legacy(self) -> bool:
+        return self.configuration.settings.auto_failback is Failback.LEGACY
 
     def _own(self) -> list[str]:
         return [group.key for group in self.configuration.groups if group.preferred == self.node]

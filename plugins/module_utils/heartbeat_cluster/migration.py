@@ -68,7 +68,7 @@ def plan(cluster: Cluster) -> Plan:
         return Plan(
             _steps(nodes, order, peers, LINUX_HA) + cleaning, ["in_turn", "migrate_clean"], details=details, report=now
         )
-    tasks = ["prepare", "in_turn", *(["metrics"] if collected(cluster, "metrics") else []), "health"]
+    tasks = ["in_turn", *(["metrics"] if collected(cluster, "metrics") else []), "health"]
     warnings = collected(cluster, "warnings_found")
     return Plan(_steps(nodes, order, peers, OURS), tasks, warnings, details, f"{_report(nodes)}\n\n{now}")
 

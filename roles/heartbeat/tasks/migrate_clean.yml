@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The end of the way back, on both nodes: a migration that was interrupted has also prepared the node that it did not reach.
+# The end of the way back, on both nodes. Until here our tools have called the originals.
 - name: Restore the tools of Linux-HA heartbeat
   steadfast.ha.heartbeat_tools:
     state: absent

@@ -23,3 +23,13 @@
     - name: Stop heartbeat
       steadfast.ha.heartbeat_migration:
         step: stop
+
+    - name: Wait until the peer has settled
+      steadfast.ha.heartbeat_migration:
+        step: alone
+      delegate_to: "{{ __heartbeat_plan.peer[inventory_hostname] }}"
+
+# Not earlier: 'heartbeat -s' and '-k' do not find a running C daemon whose program has been moved.
+- name: Prepare this node for the new daemon
+  ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/prepare.yml"
+  when: heartbeat_migration == 'forward'

@@ -233,6 +233,12 @@ def test_a_lost_order_is_repeated_but_not_for_ever(pair: Pair) -> None:
     assert commands == ["hb_standby"] * 5
 
 
+def test_a_lost_report_of_the_takeover_is_repeated(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:
+    pair.views["n1"] = view(LINUX_HA, None)
+    monkeypatch.setattr(linux_ha, "report_takeover", lambda: pair.views.update(n1=view(LINUX_HA, True)))
+    assert holder(pair, [], []).alone().held() == [VIP]
+
+
 def test_a_legacy_daemon_hands_over_by_its_stop(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(migrant, "linux_ha_process", lambda: 0)
     pair.write("ha.cf", HA_CF.replace(" on", " legacy"))
