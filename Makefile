@@ -52,7 +52,7 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 # `=`: two at a time, the longest first.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
 REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch pacemaker pacemaker_pair redis_cluster \
-	tomcat_single_host keepalived redis_single_host)
+	tomcat_single_host keepalived redis_single_host heartbeat_interop)
 EVERYTHING := $(QUICK:integration=~sanity integration soak+fuzz plays) $(REST)
 # Only in test-all.
 SELDOM := =scenario:heartbeat_devices
