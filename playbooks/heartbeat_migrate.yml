@@ -8,8 +8,15 @@
   hosts: "{{ target | default('heartbeat') }}"
   become: true
   gather_facts: false
+  pre_tasks:
+    - name: Refuse an unknown direction
+      ansible.builtin.fail:
+        msg: >-
+          direction is '{{ direction }}'. Use -e direction=back to return to Linux-HA heartbeat, or leave it out to migrate.
+          Nothing was changed.
+      when: direction | default('forward') not in ['forward', 'back']
   roles:
     - role: steadfast.ha.heartbeat
       vars:
-        heartbeat_migration: "{{ direction | default('forward', true) }}"
+        heartbeat_migration: "{{ direction | default('forward') }}"
         heartbeat_members: "{{ ansible_play_hosts_all }}"

@@ -50,8 +50,28 @@ def draft(cluster: Cluster) -> dict[str, dict[str, Any]]:
         except Refused as error:
             refusals += error.args
     if refusals:
+        # a migrated pair has no variables to correct: it lacks heartbeat_keep_config
+        refuse_foreign(cluster, {host: _foreign(request) for host, request in cluster.requests.items()})
         raise Refused(*dict.fromkeys(refusals))
     return drafts
+
+
+def refuse_foreign(cluster: Cluster, foreign: Mapping[str, Sequence[str]]) -> None:
+    """Raise Refused for files that the role did not write. ``foreign``: node -> their paths."""
+    found = [
+        f"{node}: this role did not write {', '.join(paths)}. To go on using the files of the node, set "
+        "heartbeat_keep_config=true. To write them from your variables, set heartbeat_replace_config=true; a dated "
+        "copy is kept"
+        for node, paths in foreign.items()
+        if paths and not cluster.requests[node]["replace_config"]
+    ]
+    if found:
+        raise Refused(*found)
+
+
+def _foreign(request: Mapping[str, Any]) -> list[str]:
+    """Those of them that are known before the trial."""
+    return [path for path, text in request["found"].items() if text and MARK not in text and not request["keep_config"]]
 
 
 def _node(cluster: Cluster, member: str) -> dict[str, Any]:

@@ -84,16 +84,19 @@ def _no_pair(nodes: Nodes) -> list[str]:
     names = sorted(node["node"] for node in nodes.values())
     found = [
         f"{host}: ha.cf has the nodes {', '.join(node['nodes'])}, and this play has {', '.join(names)}. "
-        "A migration needs a cluster of two nodes, and both of them in the play"
+        "A migration needs a cluster of two nodes. Put exactly these into the inventory group, and run without --limit"
         for host, node in nodes.items()
         if sorted(node["nodes"]) != names or len(names) != 2
     ]
-    if not found and len({node["cluster_hash"] for node in nodes.values()}) > 1:
-        found.append(
-            "ha.cf, haresources or authkeys differ between the nodes. Compare them with diff, and make them equal. "
-            "Only links, logging, respawn lines, fence devices and the watchdog may differ"
-        )
-    return found
+    if found:
+        return found
+    first, second = (node["file_hashes"] for node in nodes.values())
+    return [
+        f"{file} differs between {' and '.join(nodes)}. Compare the two files with diff, and make them equal"
+        + (". Only links, logging, respawn lines, fence devices and the watchdog may differ" if file == "ha.cf" else "")
+        for file in first
+        if first[file] != second[file]
+    ]
 
 
 def _unwell(nodes: Nodes, is_rescue: bool) -> list[str]:

@@ -11,7 +11,7 @@ from typing import Any
 from ..common.files import text_of
 from ..common.network import Run
 from ..heartbeat.settings.files import File, read_file
-from ..heartbeat.settings.fingerprint import cluster_hash, configuration_hash
+from ..heartbeat.settings.fingerprint import configuration_hash, file_hashes
 from ..heartbeat.settings.load import load_directory
 from ..heartbeat.settings.model import Failback
 from ..heartbeat.settings.this_machine import ThisMachine
@@ -66,7 +66,7 @@ def _examined(run: Run, ask: Ask, draft: Mapping[str, Any], unit: Mapping[str, s
         "daemon": view.daemon,
         "node": draft["node"],
         "nodes": list(configuration.settings.nodes),
-        "cluster_hash": cluster_hash(configuration),
+        "file_hashes": file_hashes(configuration),
         "fails_back": configuration.settings.auto_failback is not Failback.OFF,
         "groups": [
             {

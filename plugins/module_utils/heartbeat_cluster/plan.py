@@ -11,13 +11,14 @@ from ..common.change import brief, collected, emptied, order, unserved
 from ..common.cluster import Cluster, Plan, Step
 from ..common.refusal import Refused
 from . import health, migration
+from .draft import refuse_foreign
 
 
 def plan(cluster: Cluster) -> Plan:
     """Return what the run does. Raises Refused with every reason against it."""
     if migration.is_due(cluster):
         return migration.plan(cluster)
-    _refuse_foreign(cluster)
+    refuse_foreign(cluster, {node: trial["foreign"] for node, trial in cluster.trials.items()})
     is_unsafe = bool(next(iter(cluster.requests.values()))["allow_unsafe_change"])
     actions = {node: str(trial["action"]) for node, trial in cluster.trials.items()}
     refusals = _objections(cluster) + vips.refusals(cluster, "heartbeat_vip_groups")
@@ -74,19 +75,6 @@ def _objections(cluster: Cluster) -> list[str]:
         for file, source in sources.items()
         if not request["keep_config"] and any(f"/{file}:" in said for said in found)
     ]
-
-
-def _refuse_foreign(cluster: Cluster) -> None:
-    """Raise Refused for files that the role did not write."""
-    found = [
-        f"{node}: this role did not write {', '.join(trial['foreign'])}. To go on using these files, set "
-        "heartbeat_keep_config=true. To write them from your variables, set heartbeat_replace_config=true; a dated "
-        "copy is kept"
-        for node, trial in cluster.trials.items()
-        if trial["foreign"] and not cluster.requests[node]["replace_config"]
-    ]
-    if found:
-        raise Refused(*found)
 
 
 def _gate(cluster: Cluster, node: str) -> dict[str, Any]:

@@ -14,9 +14,16 @@
         step: join
       register: __heartbeat_joined
 
-    - name: Wait until the peer holds all other groups
+    # A failback does not show on this node while the peer still stops the services.
+    - name: Wait until the peer has finished its hand-over
       steadfast.ha.heartbeat_migration:
         step: wait
-        holds: "{{ __heartbeat_plan.held | reject('in', __heartbeat_joined.groups) | list }}"
         lacks: "{{ __heartbeat_joined.groups }}"
       delegate_to: "{{ __heartbeat_plan.peer[inventory_hostname] }}"
+      register: __heartbeat_kept
+
+    - name: Wait until this node holds all other groups
+      steadfast.ha.heartbeat_migration:
+        step: wait
+        holds: "{{ __heartbeat_plan.held | reject('in', __heartbeat_kept.groups) | list }}"
+        lacks: "{{ __heartbeat_kept.groups }}"

@@ -10,6 +10,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
+from jinja2.nativetypes import NativeEnvironment
 from module_utils.common.cluster import Cluster, Plan
 from module_utils.common.refusal import Refused
 from module_utils.heartbeat.settings.fingerprint import configuration_hash
@@ -19,6 +21,7 @@ from module_utils.heartbeat_cluster import compatibility, linux_ha, migrant, mig
 from module_utils.heartbeat_cluster.migrant import LINUX_HA, OURS, Migrant, View
 from module_utils.heartbeat_cluster.switching import NotInTime
 
+ROLE = Path(__file__).resolve().parents[3] / "roles/heartbeat"
 VIP = "192.0.2.100"
 HA_CF = "node n1 n2\nbcast lo\nauto_failback on\n"
 FILES = {"ha.cf": HA_CF, "authkeys": "auth 1\n1 sha1 thekey\n", "haresources": f"n1 {VIP} shop::thesecret\n"}
@@ -137,7 +140,9 @@ def test_a_pair_that_is_not_well_is_refused(pair: Pair, views: dict[str, View], 
 @pytest.mark.parametrize(
     ("name", "text", "reason"),
     [
-        ("ha.cf", HA_CF + "deadtime 9\n", "differ between the nodes"),
+        ("ha.cf", HA_CF + "deadtime 9\n", "^ha.cf differs between n1 and n2"),
+        ("haresources", f"n1 {VIP} shop::other\n", "^haresources differs"),
+        ("authkeys", "auth 1\n1 md5 thekey\n", "^authkeys differs"),
         ("ha.cf", HA_CF + "node n3\n", "cluster of two nodes"),
         ("../unit", "[Service]\n", "not written by this role"),
         ("drop-in", "ExecStart=/x\n", "sets ExecStart"),
@@ -147,6 +152,12 @@ def test_files_that_cannot_be_kept_are_refused(pair: Pair, name: str, text: str,
     pair.unit["DropInPaths"] = f"{pair.folder}/n2/drop-in"
     pair.write(name, text, ["n2"])
     with pytest.raises(Refused, match=reason):
+        pair.plan()
+
+
+def test_one_node_alone_is_refused(pair: Pair) -> None:
+    del pair.views["n2"]
+    with pytest.raises(Refused, match="without --limit"):
         pair.plan()
 
 
@@ -247,8 +258,28 @@ def test_a_legacy_daemon_hands_over_by_its_stop(pair: Pair, monkeypatch: pytest.
     assert commands == ["stop"]
 
 
+@pytest.mark.parametrize("stop_s", [1, 30])
+def test_the_gate_waits_for_a_failback_whose_services_stop_slowly(pair: Pair, stop_s: int) -> None:
+    pair.views = {"n1": view(OURS), "n2": view(OURS, None)}
+    slept: list[float] = []
+
+    def sleep(seconds: float) -> None:
+        slept.append(seconds)
+        if sum(slept) >= stop_s:
+            pair.views = {"n1": view(OURS, True if sum(slept) >= stop_s + 5 else None), "n2": view(OURS)}
+
+    known = {"__heartbeat_plan": {"held": [VIP]}}
+    for task in yaml.safe_load((ROLE / "tasks/migrate_gate.yml").read_text())[0]["block"]:
+        name, given = "n2" if "delegate_to" in task else "n1", task["steadfast.ha.heartbeat_migration"]
+        node = Migrant(lambda _command: (0, "", ""), dict, pair.configuration(), name, 60, lambda: sum(slept), sleep)
+        step = getattr(node, given.pop("step"))
+        seen = step(**{key: NativeEnvironment().from_string(text).render(known) for key, text in given.items()})
+        known[task.get("register")] = {"groups": seen.held()}
+    assert pair.views["n1"].held() == [VIP]
+
+
 def test_the_unit_opens_what_ha_cf_names() -> None:
-    unit = (Path(__file__).resolve().parents[3] / "roles/heartbeat/templates/heartbeat.service.j2").read_text()
+    unit = (ROLE / "templates/heartbeat.service.j2").read_text()
 
     def added(more: str) -> list[str]:
         return [line for line in units.opened(unit, HA_CF + more).splitlines() if line not in unit.splitlines()]

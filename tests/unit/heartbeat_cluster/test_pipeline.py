@@ -328,6 +328,14 @@ def test_a_running_linux_ha_is_left_to_the_migration() -> None:
     assert "steadfast.ha.heartbeat_migrate" in refused(pair)
 
 
+def test_a_migrated_pair_is_told_of_keep_config_before_variables_that_it_does_not_use() -> None:
+    found = {"/etc/ha.d/authkeys": "auth 1\n1 sha1 thekey\n"}
+    pair = Pair(found=found, links=[{"device": "eth9"}])
+    assert "heartbeat_keep_config" in refused(pair)
+    pair.wants(found=found, links=[{"device": "eth9"}], replace_config=True)
+    assert "eth9" in refused(pair)
+
+
 def test_files_of_the_operator_are_replaced_only_when_a_variable_says_so() -> None:
     pair = Pair()
     pair.trial["n2"] = {"foreign": ["/etc/ha.d/ha.cf"], "action": "reload"}

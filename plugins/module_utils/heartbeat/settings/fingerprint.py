@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Digests of a configuration, for "is the daemon running what the files say?" and "do the nodes agree?".
 
-Both are SHA-256 (hex) over the configuration's meaning: spelling, comments, order of unrelated lines and secrets are
+All are SHA-256 (hex) over the configuration's meaning: spelling, comments, order of unrelated lines and secrets are
 left out. Secrets are left out even in digested form, since the digests are shown to whoever may ask for the status.
 """
 
@@ -33,13 +33,24 @@ def configuration_hash(configuration: Configuration) -> str:
 def cluster_hash(configuration: Configuration) -> str:
     """Digest of what must be equal on all nodes: left out are links, logging, clients and scheduling, and the order of
     the node lines. The ports of the links stay in."""
+    return _digest(_shared(configuration))
+
+
+def file_hashes(configuration: Configuration) -> dict[str, str]:
+    """The same as ``cluster_hash``, for each of the three files."""
+    shared = _shared(configuration)
+    parts = {"ha.cf": ("settings", "ports"), "authkeys": ("keys",), "haresources": ("groups",)}
+    return {file: _digest({name: shared[name] for name in names}) for file, names in parts.items()}
+
+
+def _shared(configuration: Configuration) -> dict[str, Any]:
     plain = _plain(configuration)
     settings = plain["settings"]
     plain["ports"] = sorted({medium["port"] for medium in settings["media"]})
     for name in _PER_NODE:
         settings.pop(name, None)
     settings["nodes"] = sorted(settings["nodes"])
-    return _digest(plain)
+    return plain
 
 
 def _digest(plain: Mapping[str, Any]) -> str:
