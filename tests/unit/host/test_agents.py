@@ -84,6 +84,7 @@ def test_under_systemd_scripts_run_outside_the_daemon_s_sandbox_and_can_be_kille
     options = task.argv[:separator]
     assert options[0] == "systemd-run"
     assert {"--wait", "--collect", "--pipe", "--setenv=HA_CURHOST=n1"} <= set(options)
+    assert "--property=DefaultDependencies=no" in options, "or no stop script runs at a reboot"
     assert task.argv[separator + 1 :] == ("/etc/ha.d/resource.d/web", "8080", "start")
     unit = next(option for option in options if option.startswith("--unit=")).partition("=")[2]
     assert task.on_timeout == ("systemctl", "kill", "--signal=KILL", unit)

@@ -179,6 +179,23 @@ def test_a_failed_stop_is_retried_each_second_and_then_keeps_the_group_here(virt
     assert "remove" not in bench.kernel.calls
 
 
+@pytest.mark.parametrize("silence", [Outcome(1, "Failed to start transient service unit"), Outcome(None, "", True)])
+@pytest.mark.parametrize("start", [(RUNS,), (STOPPED, DONE)])
+def test_a_script_that_does_not_answer_has_not_stopped(virtual: Any, runner: Any, silence: Outcome, start: Any) -> None:
+    bench = Bench(virtual, runner, "web")
+    bench.take()
+    bench.end(*start)
+    bench.groups.release(KEY)
+    bench.end(silence, silence)
+    assert "remove" not in bench.kernel.calls
+    virtual.run_until(virtual.time + SECOND)
+    bench.end(DONE)
+    assert bench.stages[-1] is Stage.STOPPED
+    bench.take()
+    bench.end(*[silence] * 4)
+    assert bench.stages[-1] is Stage.START_FAILED, "what never started here may go to the peer"
+
+
 def test_a_stop_that_fails_on_something_stopped_is_good_enough(virtual: Any, runner: Any) -> None:
     bench = Bench(virtual, runner, "web")
     bench.groups.release(KEY)

@@ -117,7 +117,7 @@ def test_with_systemd_a_hook_runs_in_a_unit_that_is_killed_as_a_whole() -> None:
     ((task, _done),) = bench.tasks
     assert task.argv[0] == "systemd-run"
     assert task.argv[-2:] == ("--", HOOKS[0])
-    assert "--pipe" in task.argv
+    assert {"--pipe", "--property=DefaultDependencies=no"} <= set(task.argv)
     assert "--setenv=HB_EVENT=failback" in task.argv
     (unit,) = [word.split("=", 1)[1] for word in task.argv if word.startswith("--unit=")]
     assert task.on_timeout == ("systemctl", "kill", "--signal=KILL", unit)

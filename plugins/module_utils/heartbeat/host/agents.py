@@ -28,6 +28,10 @@ TIMEOUT_S = {"status": 20.0, "start": 60.0, "stop": 60.0}
 FSCK_S = 3600.0
 OCF_ROOT = "/usr/lib/ocf"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+#: Without this, systemd starts no transient unit while the machine shuts down.
+ALSO_AT_SHUTDOWN = "--property=DefaultDependencies=no"
+#: how systemd-run and systemctl begin when they have not reached the script or unit
+_NOT_ASKED = ("Failed to start transient", "Failed to connect to bus", "Failed to connect to system scope bus")
 
 
 @dataclass(frozen=True)
@@ -107,6 +111,11 @@ def is_running(agent: Agent, outcome: Outcome) -> bool:
     return any(word in text for word in ("Running", "running", "OK"))
 
 
+def has_answered(outcome: Outcome) -> bool:
+    """Did the call reach the script, and did that end in time?"""
+    return not outcome.timed_out and not outcome.output.startswith(_NOT_ASKED)
+
+
 def script_environment(
     parameters: Mapping[str, str], extra: Sequence[tuple[str, str]], node: str, directory: str
 ) -> dict[str, str]:
@@ -144,7 +153,7 @@ def _ocf_environment(agent: Agent) -> dict[str, str]:
 def transient(unit: str, argv: Sequence[str], env: Sequence[tuple[str, str]]) -> tuple[str, ...]:
     """The command in a unit of its own: outside the daemon's sandbox, and what it leaves running outlives it."""
     options = ("--quiet", "--wait", "--collect", "--pipe", f"--unit={unit}", "--service-type=oneshot")
-    settings = ("--property=KillMode=process", "--property=SendSIGHUP=no")
+    settings = ("--property=KillMode=process", "--property=SendSIGHUP=no", ALSO_AT_SHUTDOWN)
     return ("systemd-run", *options, *settings, *(f"--setenv={name}={value}" for name, value in env), "--", *argv)
 
 

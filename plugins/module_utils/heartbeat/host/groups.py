@@ -22,7 +22,7 @@ from typing import TYPE_CHECKING, Callable, Optional, Union
 from ..protocol.clock import MS, SECOND
 from ..protocol.effects import Level
 from ..protocol.events import GroupReport, Stage
-from .agents import Agent, AgentNotFoundError, Toolbox, is_running
+from .agents import Agent, AgentNotFoundError, Toolbox, has_answered, is_running
 from .worker import Outcome, Runner, Task
 
 if TYPE_CHECKING:
@@ -82,6 +82,7 @@ class Groups:
         self._groups: dict[str, Group] = {}  # and those that the last reload took out: they may have to be stopped
         self._configured: frozenset[str] = frozenset()
         self._work: dict[str, _Work] = {}
+        self._up: set[Service] = set()  # seen running here, and not stopped since
         self._number = 0
         self.last_take_us: dict[str, int] = {}
 
@@ -220,11 +221,13 @@ class Groups:
             agent = self._toolbox().find(service)
         except AgentNotFoundError as error:
             return str(error)
-        if (yield from self._running(agent)):
+        if is_running(agent, (yield from self._call(agent, "status"))):
+            self._up.add(service)
             self._log(Level.INFO, "service-runs", {"group": key, "service": service.text or service.name})
             return None
         outcome = yield from self._call(agent, "start")
         if outcome.ok:
+            self._up.add(service)
             self._log(Level.INFO, "service-started", {"group": key, "service": service.text or service.name})
             return None
         return f"{service.text or service.name} start: {outcome.describe()}"
@@ -240,9 +243,11 @@ class Groups:
         for attempt in range(STOP_RETRIES):
             outcome = yield from self._call(agent, "stop")
             if outcome.ok:
+                self._up.discard(service)
                 self._log(Level.INFO, "service-stopped", {"group": key, "service": name})
                 return None
-            if not (yield from self._running(agent)):
+            if not (yield from self._may_run(agent)):
+                self._up.discard(service)
                 detail = outcome.describe()
                 self._log(Level.WARNING, "service-not-lsb", {"group": key, "service": name, "detail": detail})
                 return None
@@ -251,8 +256,10 @@ class Groups:
             yield _Pause(STOP_RETRY_NS)
         return f"{name} stop: {outcome.describe() if outcome else ''}"
 
-    def _running(self, agent: Agent) -> Generator[Step, Outcome | None, bool]:
-        return is_running(agent, (yield from self._call(agent, "status")))
+    def _may_run(self, agent: Agent) -> Generator[Step, Outcome | None, bool]:
+        """A service that ran here still runs, until its script says otherwise."""
+        outcome = yield from self._call(agent, "status")
+        return is_running(agent, outcome) or (agent.service in self._up and not has_answered(outcome))
 
     def _call(self, agent: Agent, action: str) -> Generator[Step, Outcome | None, Outcome]:
         outcome = yield self._task(agent, action)

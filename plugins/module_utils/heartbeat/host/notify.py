@@ -20,6 +20,7 @@ from typing import TYPE_CHECKING, Callable, Protocol
 
 from ..protocol.clock import MS
 from ..protocol.effects import Level
+from .agents import ALSO_AT_SHUTDOWN
 from .worker import Outcome, Runner, Task
 
 if TYPE_CHECKING:
@@ -150,7 +151,7 @@ class Notifications:
         self._calls += 1
         unit = f"heartbeat-notify-{os.getpid()}-{self._calls}.service"
         options = ("--quiet", "--wait", "--collect", "--pipe", "--nice=10", f"--unit={unit}")
-        settings = (f"--property=TimeoutStartSec={TIMEOUT_S:.0f}", "--service-type=oneshot")
+        settings = (f"--property=TimeoutStartSec={TIMEOUT_S:.0f}", "--service-type=oneshot", ALSO_AT_SHUTDOWN)
         variables = (f"--setenv={name}={value}" for name, value in env)
         argv = ("systemd-run", *options, *settings, *variables, "--", hook)
         kill = ("systemctl", "kill", "--signal=KILL", unit)
