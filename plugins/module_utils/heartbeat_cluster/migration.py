@@ -84,7 +84,8 @@ def _no_pair(nodes: Nodes) -> list[str]:
     names = sorted(node["node"] for node in nodes.values())
     found = [
         f"{host}: ha.cf has the nodes {', '.join(node['nodes'])}, and this play has {', '.join(names)}. "
-        "A migration needs a cluster of two nodes. Put exactly these into the inventory group, and run without --limit"
+        "A migration needs a cluster of two nodes, and both have to be up. Put exactly these into the inventory group, "
+        "and run without --limit and heartbeat_absent_members"
         for host, node in nodes.items()
         if sorted(node["nodes"]) != names or len(names) != 2
     ]
