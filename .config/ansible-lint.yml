@@ -12,6 +12,11 @@ exclude_paths:
   - build/
   - collection/ansible_collections/
   - changelogs/changelog.yaml
+  # No YAML in here, and to find that out for a thousand files takes long.
+  - docs/
+  - plugins/module_utils/
+  - tests/integration/
+  - tests/vectors/
 
 # A scenario's topology is for the lab driver, not for ansible-playbook.
 kinds:

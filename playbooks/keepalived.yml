@@ -4,6 +4,16 @@
 
 # Lets the hosts of the inventory group "keepalived" share addresses by VRRP, or changes a running group. Run it again
 # after every change of variables; a second run reports changed=0 and moves nothing.
+- name: Find the hosts
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tasks:
+    - name: Check the inventory
+      ansible.builtin.import_tasks: tasks/hosts_to_check.yml
+      vars:
+        hosts_to_check: "{{ target | default('keepalived') }}"
+
 - name: Keepalived group
   hosts: "{{ target | default('keepalived') }}"
   become: true

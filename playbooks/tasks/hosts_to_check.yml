@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A check that finds nobody must not look like one that found all well. Ansible itself says "no hosts matched" then, and ends with 0.
-- name: Fail when there is nobody to check
+# A run that finds no host must not look like a success. Ansible itself says "no hosts matched" then, and ends with 0.
+- name: Check that the inventory has hosts
   ansible.builtin.assert:
     that: query('ansible.builtin.inventory_hostnames', hosts_to_check) | length > 0
     fail_msg: "The inventory has no hosts in '{{ hosts_to_check }}'. Name your group: -e target=GROUP"

@@ -30,6 +30,7 @@ def start(six: Any, tmp_path: Path) -> Iterator[Run]:
     """A cluster, and a run of probes on it: ``keys`` everywhere and one probe for a slot of each shard."""
     servers, declared = six
     servers.operate(declared)
+    assert servers.problems(declared, 60) == []
     secret = tmp_path / "password"
     secret.write_text(servers.access.password + "\n")
     runs = []
@@ -51,7 +52,7 @@ def start(six: Any, tmp_path: Path) -> Iterator[Run]:
         ]
         run = RunDirectory(str(tmp_path / "runs"), "r1")
         runs.append(run)
-        run.start(parse_run({"run_id": "r1", "max_seconds": 120, "probes": probes}))
+        run.start(parse_run({"run_id": "r1", "max_seconds": 600, "probes": probes}))
         return run
 
     yield begin
@@ -73,10 +74,21 @@ def outcomes(recording: Recording, probe: int) -> set[Outcome]:
     return {sample.outcome for sample in recording.samples[probe]} - {Outcome.PENDING}
 
 
+def await_writes(servers: Any, run: RunDirectory, count: int = 10) -> None:
+    """Wait until each probe has had so many more writes acknowledged."""
+
+    def acknowledged() -> list[int]:
+        samples = read_recording_file(run.samples_path()).samples
+        return [sum(sample.outcome is Outcome.OK for sample in probe) for probe in samples]
+
+    before = acknowledged()
+    servers.until(lambda: all(now >= then + count for now, then in zip(acknowledged(), before)), 60)
+
+
 def test_planned_changes_under_load_lose_nothing(six: Any, start: Run) -> None:
     servers, declared = six
     run = start()
-    time.sleep(1)
+    await_writes(servers, run)
     leading = look(declared.instances, servers.access, 10)[1].leaders()[0]
     servers.operate(declared, lambda wanted, picture: plan_failover(wanted, picture, [leading.name], to_master=False))
     more = servers.declare("aaabbbcc")
@@ -84,7 +96,7 @@ def test_planned_changes_under_load_lose_nothing(six: Any, start: Run) -> None:
     servers.operate(more)
     less = servers.declare("aabbcc", leaving=[i.address for i in more.instances if i not in declared.instances])
     servers.operate(less)
-    time.sleep(1)
+    await_writes(servers, run)
     recording, accounts = collected(run)
     assert outcomes(recording, 0) == {Outcome.OK}
     assert accounts[0].promised == len([s for s in recording.samples[0] if s.outcome is Outcome.OK])
@@ -99,12 +111,12 @@ def test_planned_changes_under_load_lose_nothing(six: Any, start: Run) -> None:
 def test_a_dead_master_costs_an_outage_and_no_protected_write(six: Any, start: Run, number: signal.Signals) -> None:
     servers, declared = six
     run = start()
-    time.sleep(2)
+    await_writes(servers, run)
     picture = look(declared.instances, servers.access, 10)[1]
     owner = {slot: next(m.address for m in picture.leaders() if slot in m.slots) for slot in (0, 8192, 16383)}
     servers.send(owner[8192], number)
     look([i for i in declared.instances if i.address != owner[8192]], replace(servers.access, timeout=0.5), 20)
-    time.sleep(4)
+    await_writes(servers, run)
     if number is signal.SIGSTOP:
         # It wakes up as a master that was voted out meanwhile.
         servers.send(owner[8192], signal.SIGCONT)
@@ -127,7 +139,7 @@ def test_a_dead_master_costs_an_outage_and_no_protected_write(six: Any, start: R
 def test_what_is_gone_is_missed(six: Any, start: Run) -> None:
     servers, declared = six
     run = start()
-    time.sleep(2)
+    await_writes(servers, run)
     run.stop()
     for leader in look(declared.instances, servers.access, 10)[1].leaders():
         with servers.client(leader.address) as client:

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A health check or a move that finds no host fails, whatever the system."""
+"""A health check or a run that finds no host fails, whatever the system."""
 
 from __future__ import annotations
 
@@ -17,7 +17,12 @@ conftest = importlib.util.module_from_spec(spec)
 spec.loader.exec_module(conftest)
 
 
-@pytest.mark.parametrize("playbook", sorted((ROOT / "playbooks").glob("*_verify.yml")), ids=lambda path: path.stem)
+PLAYBOOKS = [
+    path for name in ("*_verify", "heartbeat", "keepalived") for path in sorted(ROOT.glob(f"playbooks/{name}.yml"))
+]
+
+
+@pytest.mark.parametrize("playbook", PLAYBOOKS, ids=lambda path: path.stem)
 def test_a_check_that_finds_nobody_fails(playbook: Path, tmp_path: Path) -> None:
     done = conftest.ansible_playbook("--inventory", "web1,", playbook, "--extra-vars", "target=wbe", cwd=tmp_path)
     assert done.returncode != 0
