@@ -2,5 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 bugfixes:
+  - heartbeat daemon - a holder without carrier also hands over to a node that lost addresses or its carrier lately. The VIP was down for up to a minute.
+  - heartbeat and keepalived playbooks - a run that finds no host fails.
   - heartbeat role - a run and ``heartbeat_verify`` fail when another machine has a VIP too.
   - heartbeat role - the holder is not restarted when its group has failed on all other nodes.

@@ -242,6 +242,31 @@ def test_a_lost_carrier_counts_more_than_standby(cluster: Build, vip: str) -> No
     assert c.moves(vip) == ["n1", "n2"]  # the standby is over, and nothing fails back
 
 
+@pytest.mark.fault(
+    "The holder loses its carrier soon after trouble on the other node", "The other node takes the VIP all the same"
+)
+@pytest.mark.parametrize("trouble", ["lost addresses", "a flapping cable"])
+def test_any_node_with_carrier_is_better_than_a_holder_without(cluster: Build, vip: str, trouble: str) -> None:
+    c = cluster(failback=OFF).up()
+    n1, n2 = c.world.machines["n1"], c.world.machines["n2"]
+    if trouble == "lost addresses":
+        for _ in range(3):
+            n1.addresses.discard(vip)
+            c.world.deliver(n1, GroupReport(vip, Stage.ADDRESS_LOST, "by hand"))
+            c.run(500)
+    else:
+        for up in [False, True] * 6:
+            c.world.deliver(n1, CarrierChanged("eth0", up))
+            c.run(200)
+    assert c.holders(vip) == ("n2",)
+    c.world.deliver(n2, CarrierChanged("eth0", False))
+    c.run(1500)
+    assert c.holders(vip) == ("n1",)
+    c.world.deliver(n1, CarrierChanged("eth0", False))
+    c.run(70_000)
+    assert c.moves(vip) == ["n1", "n2", "n1"]  # between two nodes without carrier nothing moves
+
+
 def test_carrier_lost_everywhere_moves_nothing(cluster: Build, vip: str) -> None:
     c = cluster().up()
     for name in ("n2", "n1"):

@@ -86,6 +86,16 @@ def target(others: Iterable[Party], *, willing: bool) -> Party | None:
     )
 
 
+def last_resort(others: Iterable[Party]) -> Party | None:
+    """The target for a holder that serves no client: any node with carrier, whatever trouble it had lately. A node
+    without carrier says both that it is unable and that it is not steady."""
+    return candidate(
+        party
+        for party in others
+        if party.reachable and not (party.deaf or party.holds()) and (party.steady or not party.entry.unable)
+    )
+
+
 def outranks(peer: Party, me: Party) -> bool:
     """Both hold: must I yield? To a node that cannot hear me always, because only I can know. Else whoever holds it
     longer stays, then the node whose name comes first: nothing that only one node's file says. Nodes that are leaving,

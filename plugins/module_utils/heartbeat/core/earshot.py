@@ -117,6 +117,13 @@ class Earshot:
             self._breaks[-1] + min(max(self._deadtime(), SECOND) << (lately - 1), CALM_MAX_NS)
         )
 
+    def stranded(self, group: Group) -> bool:
+        """Have all interfaces of the group been without carrier for a dead time?"""
+        used = devices(group) if self._desk.carrier_lost else frozenset()
+        if not used or not used <= self._desk.carrier_lost:
+            return False
+        return self._due(max(self._lost.get(device, 0) for device in used) + self._deadtime())
+
     def doubts(self) -> tuple[str, ...]:
         """The reason, where an operator has to mend something."""
         if self._desk.mute:

@@ -174,6 +174,7 @@ class ClueKeeper:
             interface_back=hold.state is State.FAILED and self._interface_back(key, hold.since_ns),
             in_use=letter in _MAY_TAKE and not me.entry.asked and self._desk.in_use(key, served=key in self._served),
             battered=letter is Letter.HELD and self.battered(key),
+            stranded=letter is Letter.HELD and self.earshot.stranded(self._desk.table.groups[key]),
             stuck_due=hold.state is State.STUCK and self._stuck_due(key, hold.since_ns),
             wait_cold=waiting is not None and not self._due(waiting + COLD_NS),
             sore=key in self._stop_failed and not self._due(self._stop_failed[key] + SORE_NS),

@@ -17,7 +17,7 @@ import enum
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from .arbitration import Party, better_connected, candidate, goes_first, outranks, target
+from .arbitration import Party, better_connected, candidate, goes_first, last_resort, outranks, target
 from .gossip import Letter
 
 
@@ -51,7 +51,7 @@ class Clues:
     group, and who held it last. ``cut_off``: a silent peer may hold it, because this node may be unable to hear; or
     something of it is still here under the name that it had before a reload. ``witness``: a node that holds it, by the
     word of a peer that hears it while we do not. ``suspect``: a silent peer that may hold it, and has to be fenced
-    first."""
+    first. ``stranded``: its interface has had no carrier for a dead time."""
 
     adopt_due: bool = False
     offer_due: bool = False
@@ -60,6 +60,7 @@ class Clues:
     forgive_due: bool = False
     interface_back: bool = False
     battered: bool = False
+    stranded: bool = False
     in_use: bool = False
     stuck_due: bool = False
     wait_cold: bool = False
@@ -144,6 +145,8 @@ def _held(me: Party, others: Others, clues: Clues) -> Decision:
         return Decision(Act.GIVE, "standby", heir.name) if heir else NOTHING
     # even a node in standby serves better than one whose clients are cut off
     heir = target((peer for peer in others if peer.steady), willing=False) if me.entry.unable else None
+    if heir is None and clues.stranded:
+        heir = last_resort(others)
     if heir:
         return Decision(Act.GIVE, "addresses-removed" if clues.battered else "carrier-lost", heir.name)
     if clues.sore:
