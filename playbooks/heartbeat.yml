@@ -4,18 +4,11 @@
 
 # Forms a heartbeat cluster of the hosts in the inventory group "heartbeat", or changes a running one, one node at a time.
 # Run it again after every change of variables; a second run reports changed=0 and moves nothing.
-- name: Find the hosts
-  hosts: localhost
-  connection: local
-  gather_facts: false
-  tasks:
-    - name: Check the inventory
-      ansible.builtin.import_tasks: tasks/hosts_to_check.yml
-      vars:
-        hosts_to_check: "{{ target | default('heartbeat') }}"
-
 - name: Heartbeat cluster
-  hosts: "{{ target | default('heartbeat') }}"
+  hosts: "{{ __target_found }}"
+  vars:
+    __target: "{{ target | default('heartbeat') }}"
+  vars_files: [vars/target.yml]
   become: true
   # What one node needs depends on all of them, so no serial: the role changes a running cluster one node at a time by
   # itself. A member that is down on purpose: -e '{"heartbeat_absent_members": ["web1"]}'.

@@ -5,7 +5,10 @@
 # Replaces Linux-HA heartbeat on a running pair with the daemon of this collection, one node at a time. /etc/ha.d stays as it is.
 # See the plan first: --check. Return to Linux-HA: -e direction=back. After an interruption, run it again.
 - name: Migrate the heartbeat pair
-  hosts: "{{ target | default('heartbeat') }}"
+  hosts: "{{ __target_found }}"
+  vars:
+    __target: "{{ target | default('heartbeat') }}"
+  vars_files: [vars/target.yml]
   become: true
   gather_facts: false
   pre_tasks:

@@ -4,18 +4,11 @@
 
 # Lets the hosts of the inventory group "keepalived" share addresses by VRRP, or changes a running group. Run it again
 # after every change of variables; a second run reports changed=0 and moves nothing.
-- name: Find the hosts
-  hosts: localhost
-  connection: local
-  gather_facts: false
-  tasks:
-    - name: Check the inventory
-      ansible.builtin.import_tasks: tasks/hosts_to_check.yml
-      vars:
-        hosts_to_check: "{{ target | default('keepalived') }}"
-
 - name: Keepalived group
-  hosts: "{{ target | default('keepalived') }}"
+  hosts: "{{ __target_found }}"
+  vars:
+    __target: "{{ target | default('keepalived') }}"
+  vars_files: [vars/target.yml]
   become: true
   # What one node needs depends on all of them, so no serial: the role changes a running group one node at a time by
   # itself. A member that is down on purpose: -e '{"keepalived_absent_members": ["web1"]}'.

@@ -26,8 +26,8 @@ PLAYBOOKS = [
 def test_a_check_that_finds_nobody_fails(playbook: Path, tmp_path: Path) -> None:
     done = conftest.ansible_playbook("--inventory", "web1,", playbook, "--extra-vars", "target=wbe", cwd=tmp_path)
     assert done.returncode != 0
-    assert "The inventory has no hosts in 'wbe" in done.stdout
-    assert "-e target=GROUP" in done.stdout
+    assert "The inventory has no hosts in 'wbe" in done.stdout + done.stderr
+    assert "-e target=GROUP" in done.stdout + done.stderr
 
 
 @pytest.mark.parametrize("name", ["heartbeat_switch", "keepalived_drain", "pacemaker_move", "pacemaker_standby"])
