@@ -64,8 +64,9 @@ def checksum(code: str) -> str:
 
 def _forbidden_call(script: str) -> str:
     """What moves groups in this script, or in a script that it names; empty if nothing does."""
-    paths = [script]
-    for path in paths:
+    seen, unread = {script}, [script]
+    while unread:
+        path = unread.pop(0)
         code = _code(path)
         found = _MOVES_GROUPS.search(code)
         if found:
@@ -73,8 +74,9 @@ def _forbidden_call(script: str) -> str:
         for word in _FILE.findall(code):
             named = path + word.partition("0")[2].lstrip("}") if word.startswith("$") else word
             for other in (named, os.path.join(os.path.dirname(path), os.path.basename(named))):
-                if other not in paths and len(paths) < _MAX_FILES and _is_helper(other):
-                    paths.append(other)
+                if other not in seen and len(seen) < _MAX_FILES and _is_helper(other):
+                    seen.add(other)
+                    unread.append(other)
     return ""
 
 
