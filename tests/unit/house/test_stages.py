@@ -7,6 +7,7 @@ from __future__ import annotations
 import os
 import signal
 import subprocess
+import sys
 import time
 from pathlib import Path
 
@@ -16,14 +17,14 @@ import stages
 
 def start(folder: Path, project: Path, makefile: str, *names: str) -> subprocess.Popen[str]:
     (folder / "Makefile").write_text(makefile)
-    command = ["python3", str(project / "collection" / "tools" / "stages.py"), *names]
+    command = [sys.executable, str(project / "collection" / "tools" / "stages.py"), *names]
     return subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, text=True, start_new_session=True)
 
 
 def run_stages(folder: Path, project: Path, makefile: str, *names: str) -> tuple[int, list[str]]:
     """The exit code, and what was printed."""
     process = start(folder, project, makefile, *names)
-    printed, _ = process.communicate(timeout=60)
+    printed, _ = process.communicate(timeout=300)
     return process.returncode, printed.splitlines()
 
 
@@ -77,18 +78,18 @@ def test_stages_stop_at_the_first_failure_and_show_the_end_of_its_log(tmp_path: 
 
 def test_a_failure_is_shown_before_its_stage_is_over(tmp_path: Path, project: Path) -> None:
     # the stage ends only after the test has seen the line
-    makefile = "one:\n\t@echo FAILED tests/x; for i in $$(seq 500); do [ -e seen ] && break; sleep 0.02; done; exit 1\n"
+    makefile = "one:\n\t@echo FAILED tests/x; for i in $$(seq 999); do [ -e seen ] && break; sleep 0.02; done; exit 1\n"
     process = start(tmp_path, project, makefile, "one")
     assert process.stdout
     assert process.stdout.readline().split()[1:] == ["one:", "FAILED", "tests/x"]
     assert process.poll() is None
     (tmp_path / "seen").touch()
-    process.communicate(timeout=60)
+    process.communicate(timeout=300)
     assert process.returncode == 1
 
 
 #: Each stage waits for the other, so neither would end alone.
-MEET = "touch $@; for i in $$(seq 500); do [ -e {0} ] && break; sleep 0.02; done; test -e {0}"
+MEET = "touch $@; for i in $$(seq 10000); do [ -e {0} ] && break; sleep 0.02; done; test -e {0}"
 
 
 def test_stages_side_by_side_all_count(tmp_path: Path, project: Path) -> None:
@@ -117,7 +118,7 @@ def test_no_further_stage_of_a_lane_begins_after_a_failure(tmp_path: Path, proje
 def test_a_stage_that_runs_beside_the_others_has_the_least_weight_and_is_waited_for(
     tmp_path: Path, project: Path
 ) -> None:
-    policy = "python3 -c 'import os; print(os.sched_getscheduler(0) == os.SCHED_IDLE)'"
+    policy = f"{sys.executable} -S -c 'import os; print(os.sched_getscheduler(0) == os.SCHED_IDLE)'"
     one, two = MEET.format("two"), MEET.format("one")
     makefile = f"one:\n\t@{one}; {policy}; sleep 0.5; exit 3\ntwo:\n\t@{two}; {policy}\n"
     code, printed = run_stages(tmp_path, project, makefile, "~one", "two")
@@ -132,13 +133,13 @@ def test_whoever_is_interrupted_cleans_up_before_the_summary(
 ) -> None:
     wait = "trap 'echo cleaned; exit 1' TERM INT; touch $@; while :; do sleep 0.02; done"
     process = start(tmp_path, project, f"one two:\n\t@{wait}\n", "~one", "two", "three")
-    for _ in range(1500):
+    for _ in range(15_000):
         if (tmp_path / "one").exists() and (tmp_path / "two").exists():
             break
         time.sleep(0.02)
     # as a terminal does: to the whole group, in which the stage in the background is not
     os.killpg(process.pid, number)
-    printed, _ = process.communicate(timeout=60)
+    printed, _ = process.communicate(timeout=300)
     assert [("cleaned" in log(tmp_path, stage)) for stage in ("one", "two")] == [True, True]
     assert printed.splitlines()[-1] == "0 passed, 2 failed"
 

@@ -114,8 +114,14 @@ def test_what_the_side_effects_have_left_is_looked_at_after_them(project: Path) 
     assert config["verifier"]["directory"] == "tests"
     for scenario in scenarios(project):
         own = yaml.safe_load((scenario / "molecule.yml").read_text()) or {}
-        assert not own.keys() & {"scenario", "verifier"}, scenario
-        for directory in ("tests", "tests_after"):
+        if (scenario / "side_effect.yml").exists():
+            assert not own.keys() & {"scenario", "verifier"}, scenario
+            directories = ["tests", "tests_after"]
+        else:  # its tests break the cluster themselves
+            assert "verify" in own["scenario"]["test_sequence"], scenario
+            assert not (scenario / "tests_after").exists(), scenario
+            directories = ["tests"]
+        for directory in directories:
             # Molecule passes over a folder that is not there
             assert list((scenario / directory).glob("test_*.py")), scenario / directory
 
