@@ -54,7 +54,7 @@ def test_live_is_strict(directory: Write, capsys: pytest.CaptureFixture[str]) ->
 
 
 def test_errors(directory: Write, capsys: pytest.CaptureFixture[str]) -> None:
-    path = directory(LO + "keepalve 2\ncrm on\n", "auth 2\n", "node1 10.0.0.300\n")
+    path = directory(LO + "keepalve 2\ncrm maybe\n", "auth 2\n", "node1 10.0.0.300\n")
     assert run("--config-dir", path, "--node-name", "node1") == 6
     out, err = capsys.readouterr()
     lines = err.splitlines()
