@@ -26,10 +26,10 @@ def _directives(ha_cf: str) -> list[tuple[int, list[str]]]:
 
 def fates(ha_cf: str, loaded: LoadResult) -> list[Fate]:
     """Return what becomes of each directive, key and resource of files that have no errors. Shows no secrets."""
-    found = []
+    found, is_crm_on = [], ("crm",) in loaded.places
     for number, words in _directives(ha_cf):
         shown = words[: _SHOWN.get(words[0])]
-        found.append(Fate("ha.cf", number, " ".join(shown + ["..."] * (shown != words)), *_verdict(words)))
+        found.append(Fate("ha.cf", number, " ".join(shown + ["..."] * (shown != words)), *_verdict(words, is_crm_on)))
     for key in loaded.configuration.keyring.keys if loaded.configuration else ():
         number = loaded.places["key", str(key.id)][1]
         found.append(Fate("authkeys", number, f"{key.id} {key.method.value}", Verdict.KEPT, _SAME))
@@ -46,10 +46,12 @@ def fates(ha_cf: str, loaded: LoadResult) -> list[Fate]:
     return found
 
 
-def _verdict(words: list[str]) -> tuple[Verdict, str]:
+def _verdict(words: list[str], is_crm_on: bool) -> tuple[Verdict, str]:
     directive = DIRECTIVES[words[0]]
     if directive.effect is Effect.NONE:
         return Verdict.DROPPED, directive.here
+    if words[0] in ("crm", "pacemaker") and is_crm_on:
+        return Verdict.DROPPED, "Pacemaker is not started; the resources come from haresources"
     if words[0] in ("respawn", "failfast") and "".join(words[2:3]).rpartition("/")[2] == "ipfail":
         return Verdict.MAPPED, "the daemon compares the ping nodes itself; the program ipfail is not run"
     if words[0] in ("failfast", "log_badpack", "nice_failback") or words[:2] == ["auto_failback", "legacy"]:

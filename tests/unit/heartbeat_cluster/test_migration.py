@@ -112,6 +112,12 @@ def test_a_second_run_has_nothing_to_migrate(pair: Pair) -> None:
     assert not migration.is_due(pair.cluster("forward"))
 
 
+@pytest.mark.parametrize(("line", "result"), [("crm on", "dropped"), ("crm off", "kept")])
+def test_crm_on_is_not_reported_as_kept(pair: Pair, line: str, result: str) -> None:
+    pair.write("ha.cf", f"{HA_CF}{line}\n")
+    assert f"{line} {result}" in " ".join(pair.plan().report.split())
+
+
 def test_each_line_is_reported_without_secrets(pair: Pair) -> None:
     more = "use_logd on\nping 192.0.2.1\nrespawn hacluster /x/ipfail\nstonith_host * apc thesecret\nenv A=thesecret\n"
     pair.write("ha.cf", HA_CF + more)
