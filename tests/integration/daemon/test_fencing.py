@@ -114,6 +114,10 @@ def test_a_clean_stop_asks_no_switch(cluster: Cluster, switch: Path) -> None:
     assert asked(switch) == []
 
 
+@pytest.mark.fault(
+    "A node with a fence device starts behind a firewall, and does not hear the holder",
+    "The holder is not reset while the VIP answers",
+)
 def test_a_node_that_starts_deaf_does_not_reset_the_one_that_serves(cluster: Cluster, switch: Path) -> None:
     begin(cluster, switch)
     assert cluster.n2.stop() == 0
@@ -123,6 +127,9 @@ def test_a_node_that_starts_deaf_does_not_reset_the_one_that_serves(cluster: Clu
     cluster.n2.start()
     wait_for(lambda: cluster.n2.events("peer-never-heard"), "it hears nobody", logs=cluster.logs)
     wait_for(lambda: cluster.n2.status().get("duplicates"), "it sees that the VIP is served", logs=cluster.logs)
-    wait_for(lambda: cluster.n2.status()["uptime_ms"] > 6000, "longer than its courtesy", logs=cluster.logs)
-    assert asked(switch) == [], cluster.logs()
+    wait_for(lambda: cluster.n2.status()["state"] == "active", "it has decided", logs=cluster.logs)
+    assert cluster.n2.status()["fencing"] == asked(switch) == [], cluster.logs()
     assert cluster.holders() == ["n1"]
+    cluster.cable(cluster.n1, "down")
+    wait_for(lambda: cluster.holders() == ["n2"], "a takeover when the VIP no longer answers", logs=cluster.logs)
+    assert len(asked(switch)) == 1

@@ -101,7 +101,11 @@ class Desk:
         ``served``: the cluster has held it before. Then it is taken over in any case, unless this node has a clone."""
         if (served or self.configuration.settings.take_used_addresses) and not self.outsiders.has_namesake():
             return False
-        return any(self.sightings.strangers(item.ip, self.membership) for item in self.table.groups[key].addresses())
+        ips = [item.ip for item in self.table.groups[key].addresses()]
+        # This node may have started deaf. It must not reset a peer that serves.
+        if self.suspect() and any(self.sightings.at_unheard_peer(ip, self.membership) for ip in ips):
+            return True
+        return any(self.sightings.strangers(ip, self.membership) for ip in ips)
 
     def stands_back(self) -> bool:
         """Is a peer gone, whose groups another machine with our name is going to take?"""

@@ -398,8 +398,9 @@ class Node:
             silent_ms = str(to_ms(desk.now - peer.base_ns))
             self._peer_changed(name, "", DEAD, code, dead_ms=str(to_ms(peer.dt_ns)), silent_ms=silent_ms)
             self._dialect.peer_died(name)
-            # a peer with another key has not lost its power: what its machine has answered is still true
-            macs = None if never and Outsider.OTHER_KEY in desk.outsiders else desk.sightings.fell_silent(name)
+            # The answers of a peer that was never heard still count if it has another key, or would be reset.
+            may_serve = never and (Outsider.OTHER_KEY in desk.outsiders or desk.suspect())
+            macs = None if may_serve else desk.sightings.fell_silent(name)
             if macs:
                 desk.effect(AskAgain(macs))
         for name in judged.pings:

@@ -123,6 +123,11 @@ class Sightings:
         members = self._members.difference(*(self._macs(peer.name) for peer in outside))
         return tuple(sorted(mac for address, mac in self._here.answers if address == ip and mac not in members))
 
+    def at_unheard_peer(self, ip: str, membership: Membership) -> bool:
+        """Does the machine of a peer answer for an address, although this daemon has never heard that peer?"""
+        unheard = (peer.name for peer in membership.peers.values() if peer.last_status_ns is None)
+        return any(ip in self._answered.get(name, ()) for name in unheard)
+
     def news(
         self, groups: Iterable[Group], dialect: Dialect, membership: Membership
     ) -> tuple[tuple[Finding, ...], tuple[Finding, ...]]:
