@@ -12,6 +12,8 @@ from .answers import Status, active_peers, holders
 
 #: seconds between two looks at the status while a move is under way
 INTERVAL_S = 0.1
+#: A peer that has just started is active by its own word some keepalives before this node knows it.
+PEER_S = 15.0
 ALL = "all"
 
 Ask = Callable[[Mapping[str, Any]], Mapping[str, Any]]
@@ -19,6 +21,10 @@ Ask = Callable[[Mapping[str, Any]], Mapping[str, Any]]
 
 class CannotSwitch(Exception):
     """The move is impossible as things are; the text says why and what to do."""
+
+
+class NoPeer(CannotSwitch):
+    """No peer is ready to take the group. That may change in a moment."""
 
 
 class NotInTime(Exception):
@@ -65,7 +71,7 @@ def _command(status: Status, key: str, holder: Optional[str], target: str) -> Op
     here = status["node"]
     if not target:
         if holder == here and not active_peers(status):
-            raise CannotSwitch(f"{here} sees no other node as active, so nobody can get group {key}")
+            raise NoPeer(f"{here} sees no other node as active, so nobody can get group {key}")
         return {"command": "standby", "scope": "group", "key": key} if holder == here else None
     if holder == target:
         return None
@@ -74,7 +80,7 @@ def _command(status: Status, key: str, holder: Optional[str], target: str) -> Op
             raise CannotSwitch(f"{here} is {status['state']}, not active: it can't take group {key} now")
         return {"command": "takeover", "scope": "group", "key": key}
     if target not in active_peers(status):
-        raise CannotSwitch(
+        raise NoPeer(
             f"{here} does not see {target} as active, so it can't get group {key} now; see 'hbctl status' at {target}"
         )
     if holder != here:
@@ -104,23 +110,24 @@ def switch(
 
     Raises CannotSwitch, NotInTime, and whatever ``ask`` raises.
     """
-    target = target.lower()
-    status = ask({"command": "status"})
-    plan = wishes(status, group, target)
+    target, started = target.lower(), clock()
+    while True:
+        try:
+            plan = _request(ask, group, target, dry_run=dry_run)
+            break
+        except NoPeer:
+            if dry_run or clock() - started >= min(PEER_S, timeout_s):
+                raise
+            sleep(5 * INTERVAL_S)
     before = {wish.key: wish.before for wish in plan}
-    pending = {wish.key: wish.command for wish in plan if wish.command is not None}
+    pending = [wish.key for wish in plan if wish.command is not None]
     if not pending or dry_run:
         return Outcome(
             bool(pending), before, {key: target or None if key in pending else before[key] for key in before}
         )
-    started = clock()
-    for key, command in pending.items():
-        answer = ask(command)
-        if not answer.get("ok", False):
-            raise CannotSwitch(f"{status['node']} refused to move group {key}: {answer.get('text', answer)}")
     while True:
         status = ask({"command": "status"})
-        waiting = unfinished(status, list(pending), target)
+        waiting = unfinished(status, pending, target)
         if not waiting:
             return Outcome(True, before, {key: holder for key, holder in holders(status).items() if key in before})
         if clock() - started >= timeout_s:
@@ -130,6 +137,22 @@ def switch(
                 "and give a longer timeout if its services start slowly"
             )
         sleep(INTERVAL_S)
+
+
+def _request(ask: Ask, group: str, target: str, *, dry_run: bool) -> tuple[Wish, ...]:
+    """Send the daemon its commands, and return what was wanted. Raises CannotSwitch."""
+    status = ask({"command": "status"})
+    plan = wishes(status, group, target)
+    for wish in plan:
+        if wish.command is None or dry_run:
+            continue
+        answer = ask(wish.command)
+        if not answer.get("ok", False):
+            why = f"{status['node']} refused to move group {wish.key}: {answer.get('text', answer)}"
+            if "no peer is able" in why:
+                raise NoPeer(why)
+            raise CannotSwitch(why)
+    return plan
 
 
 def unfinished(status: Status, keys: list[str], target: str) -> list[str]:

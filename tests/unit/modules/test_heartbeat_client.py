@@ -187,6 +187,22 @@ def test_a_node_is_emptied_whoever_gets_what_it_holds(status: dict[str, Any]) ->
         Daemon(status).switch("all", "")
 
 
+@pytest.mark.parametrize("target", ["", "node2"])
+@pytest.mark.parametrize("seen_as", ["active", "up", "dead"])
+def test_a_peer_that_has_just_started_is_waited_for(status: dict[str, Any], seen_as: str, target: str) -> None:
+    """It is active by its own word up to a keepalive before the holder knows that."""
+
+    class Late(Daemon):
+        def sleep(self, seconds: float) -> None:
+            super().sleep(seconds)
+            if self.refusal and self.now >= 1:
+                self.status["peers"][0]["state"], self.refusal, self.asked, self.looks = "active", "", [], 2
+
+    status["peers"][0]["state"] = seen_as
+    daemon = Late(status, looks=1000, refusal=f"{WEB}: no peer is able to take it")
+    assert daemon.switch(WEB, target).after == {WEB: "node2"}
+
+
 def test_a_refusal_is_passed_on(status: dict[str, Any]) -> None:
     with pytest.raises(switching.CannotSwitch, match="peer is busy"):
         Daemon(status, refusal="peer is busy").switch(WEB, "node2")
