@@ -111,10 +111,10 @@ def switch(
     Raises CannotSwitch, NotInTime, and whatever ``ask`` raises.
     """
     target, started = target.lower(), clock()
-    while True:
+    plan = None
+    while plan is None:
         try:
             plan = _request(ask, group, target, dry_run=dry_run)
-            break
         except NoPeer:
             if dry_run or clock() - started >= min(PEER_S, timeout_s):
                 raise
