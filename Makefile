@@ -49,10 +49,10 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 ##@ Check
 .PHONY: test test-all lint ansible-lint unit plays simulation integration soak fuzz bench sanity molecule format
 # What a person waits for, cheap to dear; and what CI adds. `~`: with the processor time that the others leave.
-# `=`: two at a time, the longest first.
+# `=`: two at a time, the longest first. Redis runs alone: on a busy machine its probes see outages that are none.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
-REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch pacemaker pacemaker_pair redis_cluster \
-	tomcat_single_host keepalived redis_single_host heartbeat_interop)
+REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch pacemaker pacemaker_pair tomcat_single_host keepalived \
+	heartbeat_interop) scenario:redis_cluster scenario:redis_single_host
 EVERYTHING := $(QUICK:integration=~sanity integration soak+fuzz plays) $(REST)
 # Only in test-all.
 SELDOM := =scenario:heartbeat_devices
