@@ -83,7 +83,7 @@ class Fuzz:
         self.messages = [decode(packet.datagram, keyrings[packet.run]).message for packet in recorded.packets]
         self.datagrams = [packet.datagram for packet in recorded.packets]
         self.files = {
-            name: [(folder / name).read_bytes() for folder in sorted(FIXTURES.iterdir())]
+            name: [path.read_bytes() for path in sorted(FIXTURES.glob(f"*/{name}"))]
             + [run[name.replace(".", "_")].encode() for run in recorded.runs.values()]
             for name in PARSERS
         }
