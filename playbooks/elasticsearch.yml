@@ -16,5 +16,4 @@
     - role: steadfast.ha.node
       vars:
         node_members: "{{ elasticsearch_members }}"
-        node_firewall_openings: "{{ elasticsearch_firewall_openings }}"
     - role: steadfast.ha.elasticsearch

@@ -16,5 +16,4 @@
     - role: steadfast.ha.node
       vars:
         node_members: "{{ heartbeat_members }}"
-        node_firewall_openings: "{{ heartbeat_firewall_openings }}"
     - role: steadfast.ha.heartbeat

@@ -66,9 +66,8 @@
       vars:
         node_members: "{{ pacemaker_members }}"
         # heartbeat is still needed, and perhaps once more
-        node_firewall_openings: >-
-          {{ pacemaker_firewall_openings + [{'name': 'heartbeat', 'protocol': 'udp', 'port': heartbeat_udpport | default(694),
-                                             'from': pacemaker_members}] }}
+        __node_openings_of_play:
+          - {name: heartbeat, protocol: udp, port: "{{ heartbeat_udpport | default(694) }}", from: "{{ pacemaker_members }}"}
     - role: steadfast.ha.pacemaker
 
 - name: Hand over

@@ -16,5 +16,4 @@
     - role: steadfast.ha.node
       vars:
         node_members: "{{ keepalived_members }}"
-        node_firewall_openings: "{{ keepalived_firewall_openings }}"
     - role: steadfast.ha.keepalived

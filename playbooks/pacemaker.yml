@@ -4,6 +4,17 @@
 
 # Makes the hosts of the inventory group "pacemaker" a corosync and pacemaker cluster, or changes a running one. Run it again after every
 # change of variables; a second run reports changed=0 and moves nothing. Hosts of the group "pacemaker_qnetd", if there are any, vote.
+- name: Check of the variables, before the third party is changed
+  hosts: &with_qnetd "{{ target | default('pacemaker') if groups[qnetd | default('pacemaker_qnetd')] | default([]) else 'all:!all' }}"
+  vars:
+    __node_is_checking: true
+  become: true
+  roles: &roles
+    - role: steadfast.ha.node
+      vars:
+        node_members: "{{ pacemaker_members }}"
+    - role: steadfast.ha.pacemaker
+
 - name: Third party that votes
   hosts: "{{ qnetd | default('pacemaker_qnetd') }}"
   become: true
@@ -23,12 +34,7 @@
   become: true
   # Whether a node may be touched depends on all of them, so no serial: what has to go one at a time does so by itself. A member that is
   # down on purpose: -e '{"pacemaker_absent_members": ["db3"]}'.
-  roles:
-    - role: steadfast.ha.node
-      vars:
-        node_members: "{{ pacemaker_members }}"
-        node_firewall_openings: "{{ pacemaker_firewall_openings }}"
-    - role: steadfast.ha.pacemaker
+  roles: *roles
 
 # The members have told their addresses by now. A member that is down keeps what it was let in by.
 - name: Way of the members to the third party
@@ -39,7 +45,7 @@
     - role: steadfast.ha.node
       vars:
         node_members: "{{ ansible_play_hosts_all + groups[target | default('pacemaker')] }}"
-        node_firewall_openings:
+        __node_openings_of_play:
           - name: qnetd
             protocol: tcp
             port: >-
@@ -48,7 +54,7 @@
             from: "{{ groups[target | default('pacemaker')] }}"
 
 - name: Vote of the third party
-  hosts: "{{ target | default('pacemaker') if groups[qnetd | default('pacemaker_qnetd')] | default([]) else 'all:!all' }}"
+  hosts: *with_qnetd
   become: true
   gather_facts: false
   tasks:

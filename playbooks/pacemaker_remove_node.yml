@@ -24,5 +24,4 @@
     - role: steadfast.ha.node
       vars:
         node_members: "{{ pacemaker_members }}"
-        node_firewall_openings: "{{ pacemaker_firewall_openings }}"
     - role: steadfast.ha.pacemaker

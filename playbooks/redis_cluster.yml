@@ -16,5 +16,4 @@
     - role: steadfast.ha.node
       vars:
         node_members: "{{ redis_cluster_members }}"
-        node_firewall_openings: "{{ redis_cluster_firewall_openings }}"
     - role: steadfast.ha.redis_cluster

@@ -16,5 +16,4 @@
     - role: steadfast.ha.node
       vars:
         node_members: "{{ ((tomcat_members if inventory_hostname in tomcat_members else []) + tomcat_balancers) | unique }}"
-        node_firewall_openings: "{{ tomcat_firewall_openings if inventory_hostname in tomcat_members else [] }}"
     - role: steadfast.ha.tomcat

@@ -18,6 +18,9 @@ all:
         node_manage_hostname: true
         node_manage_ssh_trust: true
         node_time_servers: [172.16.0.1]
+        # on Debian: apache2
+        node_packages: [httpd]
+        node_services: {httpd: cluster}
         heartbeat_logfile: /var/log/ha-log
         heartbeat_keepalive: 1000ms
         heartbeat_deadtime: "8"

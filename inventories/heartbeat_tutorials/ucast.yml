@@ -13,11 +13,18 @@ all:
         master:
           ansible_host: 192.168.0.21
           heartbeat_link_addresses: {eth0: 192.168.0.21}
+          node_cluster_address: 10.0.0.20/24
         slave:
           ansible_host: 192.168.0.22
           heartbeat_link_addresses: {eth0: 192.168.0.22}
+          node_cluster_address: 10.0.0.21/24
       vars:
+        node_manage_hostname: true
+        node_cluster_interfaces: [eth1]
         node_manage_firewall: true
+        node_firewall_openings:
+          - {name: web, protocol: tcp, port: 80, from: [0.0.0.0/0, "::/0"]}
+        node_packages: [nginx]
         heartbeat_debugfile: /var/log/ha-debug
         heartbeat_logfile: /var/log/ha-log
         heartbeat_logfacility: local0

@@ -4,10 +4,6 @@
 
 # Two servers, and a third host that only votes: it tells which of them goes on when they do not hear each other.
 #
-# What the cluster runs has to be on both servers, and nobody else may start it (EL: nfs-utils):
-#
-#   ansible -i inventories/pacemaker_pair_qnetd pacemaker --become -m ansible.builtin.apt -a "name=nfs-kernel-server policy_rc_d=101"
-#   ansible -i inventories/pacemaker_pair_qnetd pacemaker --become -m ansible.builtin.systemd_service -a "name=nfs-server.service enabled=false"
 #   ansible -i inventories/pacemaker_pair_qnetd pacemaker --become -m ansible.builtin.file -a "path=/srv/share state=directory"
 #   ansible-playbook -i inventories/pacemaker_pair_qnetd playbooks/pacemaker.yml
 all:

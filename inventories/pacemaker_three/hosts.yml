@@ -4,10 +4,6 @@
 
 # Three servers with a web server that one of them runs, two networks between them, and their management boards to fence by.
 #
-# What the cluster runs has to be on all servers, and nobody else may start it:
-#
-#   ansible -i inventories/pacemaker_three pacemaker --become -m ansible.builtin.apt -a "name=nginx policy_rc_d=101"
-#   ansible -i inventories/pacemaker_three pacemaker --become -m ansible.builtin.systemd_service -a "name=nginx.service enabled=false"
 #   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker.yml --check --diff    # what would happen
 #   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker.yml                   # make it so
 #   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker_verify.yml            # is all well?

@@ -57,7 +57,7 @@ class ActionModule(ActionBase):
         drafted, room = self._draft(given, variables, known), door(given["system"], "draft")
         if hasattr(room, "check"):
             room.check(drafted["drafts"])
-        if self._task.check_mode:
+        if not variables.get("__node_is_checking"):
             Display().display(f"The variables of {given['system']} are valid. Its plan needs the chores above first.")
         return {**drafted, "tasks": ["checked"], "msg": ""}
 

@@ -31,7 +31,10 @@ class ActionModule(ActionBase):
             told = _registered(hostvars, hosts, "__node_state")
             return {**result, "msg": _verdict({host: one["state"] for host, one in told.items()}, step)}
         try:
-            return {**result, **self._plan(_cluster(hostvars, hosts), step), "_ansible_no_log": True}
+            cluster = _cluster(hostvars, hosts)
+            if (task_vars or {}).get("__node_is_checking"):
+                return {**result, **plain(plan(cluster).details), "tasks": [], "_ansible_no_log": True}
+            return {**result, **self._plan(cluster, step), "_ansible_no_log": True}
         except Refused as error:
             headline = "No configuration was changed on any node." if step == "plan" else "The nodes are not ready."
             return {**result, "tasks": ["refused"], "msg": listed(headline, error.args)}

@@ -27,13 +27,20 @@ class ActionModule(cluster_request.ActionModule):
     def _request(
         self, system: str, known: dict[str, Any], more: dict[str, Any], members: list[str]
     ) -> tuple[dict[str, Any], list[str]]:
+        def value(variable: str) -> Any:
+            return plain(self._templar.template(known.get(variable, {})))
+
         needs, systems = {}, systems_of(self._task.get_play())
+        openings = list(value("__node_openings_of_play"))
         for name in (name for name, is_visible in systems.items() if is_visible):
             try:
-                needs[name] = plain(self._templar.template(known.get(f"__{name}_needs", {})))
+                needs[name] = value(f"__{name}_needs")
+                if known["inventory_hostname"] in value(f"{name}_members"):
+                    openings += value(f"{name}_firewall_openings")
             except Exception as error:  # whatever a template ends in
                 return {}, [f"a variable of the role {name} is invalid: {error}"]
         # node_ is a common prefix: the variables of node_exporter are not ours
         ours = self._defaults()
         seen = {name: "" if name.startswith("node_") and name not in ours else known[name] for name in known}
-        return super()._request(system, seen, {**more, "needs": needs, "systems": sorted(systems)}, members)
+        told = {**more, "needs": needs, "system_openings": openings, "systems": sorted(systems)}
+        return super()._request(system, seen, told, members)

@@ -67,7 +67,10 @@ def main() -> None:
         module.fail_json(msg=NEEDS_ROOT)
 
     def read() -> dict[str, Any]:
-        found = state.read(lambda command: module.run_command([*state.ENV, *command]), module.params["asked"])
+        found = state.read(
+            lambda command: module.run_command([*state.ENV, *command], expand_user_and_vars=False),
+            module.params["asked"],
+        )
         return {"state": found, "problems": health.problems(found)}
 
     try:

@@ -12,7 +12,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.common.cluster import
 from ansible_collections.steadfast.ha.plugins.plugin_utils.cluster import SYSTEMS, door, plain
 
 #: chores without which the trial of a system would object
-_PRECONDITIONS = ("network", "watchdog", "disks")
+_PRECONDITIONS = ("network", "watchdog", "disks", "packages", "services")
 
 
 def systems_of(play: Any) -> dict[str, bool]:

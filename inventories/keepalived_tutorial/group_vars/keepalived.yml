@@ -3,6 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 node_manage_firewall: true
+node_firewall_openings:
+  - {name: web, protocol: tcp, port: 80, from: [0.0.0.0/0, "::/0"]}
+node_packages: [nginx]
+node_services: {nginx: started}
+
 keepalived_instances:
   - name: VI_1
     interface: ens33

@@ -4,6 +4,9 @@
 
 node_addresses: ["{{ ansible_host }}"]
 node_manage_firewall: true
+# on EL: nfs-utils
+node_packages: [nfs-kernel-server]
+node_services: {nfs-server: cluster}
 
 pacemaker_cluster_name: db
 pacemaker_qdevice: {host: 192.0.2.13, qnetd: arbiter, algorithm: ffsplit}
@@ -17,7 +20,7 @@ pacemaker_fence_devices:
     ports: {db1: "1", db2: "2"}
     parameters: {ip: 203.0.113.5}
 
-# a disk that both reach, exported by whichever has it; the package nfs-kernel-server is yours to install, see hosts.yml
+# a disk that both reach, exported by whichever has it
 pacemaker_resources:
   - {name: share-disk, filesystem: {device: /dev/disk/by-id/shared, directory: /srv/share, type: ext4}}
   - {name: share-nfs, service: {unit: nfs-server.service}}

@@ -4,6 +4,8 @@
 
 node_addresses: ["{{ ansible_host }}"]
 node_manage_firewall: true
+node_packages: [nginx]
+node_services: {nginx: cluster}
 
 pacemaker_cluster_name: web
 # the network between the servers first, the one to the users if that is lost

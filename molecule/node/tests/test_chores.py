@@ -13,6 +13,7 @@ from testinfra.host import Host
 
 Play = Callable[..., str]
 NAMES = ("networkd", "ifupdown", "manager")
+NAMING = ("manage_hostname", "manage_hosts", "manage_ssh_trust")
 #: all that a network change may touch
 NETWORK = (
     "ip -4 -brief address; grep -rs '' /etc/network/interfaces /etc/systemd/network /etc/NetworkManager/system-* | sort"
@@ -31,7 +32,7 @@ def test_heartbeat_uses_the_second_network_by_itself(node: Host) -> None:
 def test_members_know_and_admit_each_other(node: Host) -> None:
     assert node.check_output("ssh -o BatchMode=yes manager uname -n") == "manager.example.com"
     rules = node.check_output("nft list table inet steadfast")
-    assert {"heartbeat", "keepalived"} == set(re.findall(r'"steadfast: (\w+)"', rules))
+    assert {"heartbeat", "keepalived", "own"} == set(re.findall(r'"steadfast: (\w+)"', rules))
 
 
 def test_verify_shows_source_and_offset_and_an_hour_for_each(play: Play) -> None:
@@ -49,10 +50,16 @@ def test_a_wrong_variable_of_the_system_stops_the_chores(play: Play) -> None:
 def test_verify_finds_a_cable_and_a_setting(play: Play, lab: Lab, hosts: dict[str, Host]) -> None:
     lab.unplug("ifupdown", "cluster")
     hosts["manager"].check_output("sysctl net.core.somaxconn=99")
+    hosts["networkd"].check_output("sed -i /manager/d /etc/hosts /root/.ssh/authorized_keys")
+    hosts["manager"].check_output("echo '192.0.2.9 nas' >> /etc/hosts")
     said = play("node_verify", fails=True)
     lab.heal()
     assert "ifupdown: eth1 has no carrier" in said
     assert "manager: net.core.somaxconn is 99, not 2000" in said
+    assert set(re.findall(r"(\w+): \S+/(\w+) differs", said)) == {
+        ("networkd", "hosts"),
+        ("networkd", "authorized_keys"),
+    }
 
 
 def test_a_wrong_address_that_cuts_ssh_is_rolled_back_by_the_timer(play: Play, ask: Play, client: Host) -> None:
@@ -91,9 +98,10 @@ def test_all_is_undone(play: Play, ask: Play) -> None:
         "sysctl": {},
         "allow_unsafe_change": True,
     }
-    off.update(dict.fromkeys(["stagger_updates", "promote_secondaries", "manage_firewall"], False))
+    off.update(dict.fromkeys(["stagger_updates", "promote_secondaries", "manage_firewall", *NAMING], False))
     play("node", **{f"node_{name}": value for name, value in off.items()})
     assert (
-        ask("ip -4 address show eth1; grep -rls steadfast.ha.node /etc; ls /etc/steadfast; nft list tables") == [""] * 3
+        ask("ip -4 address show eth1; grep -rls steadfast.ha.node /etc /root/.ssh; ls /etc/steadfast; nft list tables")
+        == [""] * 3
     )
     assert ask("sysctl -n net.core.somaxconn; systemctl is-active chrony; true") == ["4096\ninactive"] * 3

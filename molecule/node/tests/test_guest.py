@@ -6,7 +6,9 @@ from __future__ import annotations
 
 import functools
 import re
+import shlex
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
@@ -17,6 +19,7 @@ Call = Callable[..., str]
 
 GUEST, ON_BOND = "192.0.2.2", "198.51.100.2"
 SSH = f"ssh -o StrictHostKeyChecking=no -o ConnectTimeout=60 {GUEST}"
+REQUEST = f'from urllib.request import urlopen; urlopen("http://{ON_BOND}:8000/", timeout=5).read()'
 BOND = {"node_cluster_address": f"{ON_BOND}/24", "node_cluster_interfaces": ["eth1", "eth2"]}
 BLANK, FOREIGN = (f"360000000000000000e0000000001000{lun}" for lun in (1, 2))
 STORAGE = {
@@ -53,9 +56,8 @@ def guest(client: Host) -> Iterator[Call]:
 
 @pytest.fixture
 def run(play: Call, guest: Call) -> Call:
-    return functools.partial(
-        play, "node", by_ssh=True, target=GUEST, node_manage_hosts=False, node_rollback_seconds=600
-    )
+    patience = {"node_rollback_seconds": 600, "ansible_ssh_timeout": 60}
+    return functools.partial(play, "node", by_ssh=True, target=GUEST, node_manage_hosts=False, **patience)
 
 
 def lost_without(client: Host, port: str) -> int:
@@ -95,7 +97,19 @@ def test_a_run_after_a_reboot_changes_nothing(run: Call, guest: Call, client: Ho
 
 
 def test_an_active_backup_bond_survives_its_active_cable(guest: Call, client: Host) -> None:
-    lost_without(client, guest("cat /sys/class/net/habond/bonding/active_slave"))
+    """A packet that is on the cable is lost. TCP sends it again, so no request of a client fails."""
+    guest(f"systemd-run --unit=web python3 -m http.server --bind {ON_BOND} --directory /mnt")
+    wait_for(client, f"python3 -c {shlex.quote(REQUEST)}")
+    requests = f"import os, time\nwhile not os.path.exists('/run/enough'): {REQUEST}; time.sleep(0.05)"
+    active = []
+    with ThreadPoolExecutor() as pool:
+        probe = pool.submit(client.run, "timeout 300 python3 -c %s", requests)
+        for _turn in range(2):
+            active.append(guest("cat /sys/class/net/habond/bonding/active_slave"))
+            lost_without(client, active[-1])
+        client.check_output("touch /run/enough")
+    assert sorted(active) == ["eth1", "eth2"]
+    assert (probe.result().rc, probe.result().stderr) == (0, "")
 
 
 def test_all_is_undone(run: Call, guest: Call) -> None:

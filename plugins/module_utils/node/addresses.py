@@ -46,8 +46,8 @@ def own(facts: Facts, cluster_address: str = "") -> list[str]:
 
 
 def fact_name(device: str) -> str:
-    """Return the name under which Ansible has the facts of a device: eth0.5 and br-lan have underscores there."""
-    return device.replace("-", "_").replace(".", "_").replace(":", "_")
+    """Return the name under which Ansible has the facts of a device: br-lan is br_lan there, eth0.5 keeps its dot."""
+    return device.replace("-", "_").replace(":", "_")
 
 
 def _addresses(entry: Facts) -> list[str]:

@@ -17,6 +17,8 @@ from ..common.cluster import Told
 RECORD = "/etc/steadfast/node.json"
 HEADER = "# Ansible managed: role steadfast.ha.node"
 BEGIN, END = "# BEGIN steadfast.ha.node", "# END steadfast.ha.node"
+#: version 0.1 has other words behind them
+_MARKS = ("# BEGIN steadfast.ha", "# END steadfast.ha")
 #: in front of the operator's lines that our block replaces
 DISABLED = "#steadfast# "
 #: first word of a command that may fail, as in a unit of systemd
@@ -57,12 +59,26 @@ def own_file(lines: Sequence[str]) -> str:
     return "\n".join([HEADER, *lines, ""]) if lines else ""
 
 
+def split(text: str) -> tuple[list[str], list[str]]:
+    """Return the lines outside and inside of our block. A block that has lost a mark counts as the operator's."""
+    lines, begin = text.splitlines(), None
+    for number, line in enumerate(lines):
+        if line.startswith(_MARKS[0]):
+            begin = number
+        elif line.startswith(_MARKS[1]) and begin is not None:
+            return lines[:begin] + lines[number + 1 :], lines[begin + 1 : number]
+    return lines, []
+
+
+def is_same(one: str, other: str) -> bool:
+    """Tell whether two texts differ only in empty lines and in the place of our block: others append to files, too."""
+    first, second = ([list(filter(str.strip, part)) for part in split(text)] for text in (one, other))
+    return first == second
+
+
 def original(text: str) -> list[str]:
     """Return the lines of a file as they were before ``with_block``."""
-    lines = text.splitlines()
-    if BEGIN in lines and END in lines:
-        del lines[lines.index(BEGIN) : lines.index(END) + 1]
-    return [line.removeprefix(DISABLED) for line in lines]
+    return [line.removeprefix(DISABLED) for line in split(text)[0]]
 
 
 def with_block(lines: Iterable[str], block: Sequence[str]) -> str:

@@ -8,8 +8,8 @@ import dataclasses
 from collections.abc import Callable
 
 from ..common.cluster import Told
-from . import clock, disks, kernel, members, networks, selinux, updates
-from .chore import Change, recorded
+from . import clock, disks, kernel, members, networks, selinux, services, updates
+from .chore import Change, is_same, recorded
 
 CHORES: dict[str, Callable[[Told, Told], Change]] = {
     "network": networks.change,
@@ -24,17 +24,19 @@ CHORES: dict[str, Callable[[Told, Told], Change]] = {
     # a login is early, so it comes before the disks; a logout comes after them
     "disks": disks.shared,
     "iscsi": disks.iscsi,
+    "packages": services.packages,
+    "services": services.change,
     "updates": updates.change,
     "needs": lambda wanted, _state: Change(f"record the needs of {', '.join(wanted) or 'no system'}"),
 }
-#: their files say all that there is to know
-UNRECORDED = ("hostname", "hosts", "ssh", "firewall")
+#: the firewall has a file of its own, which says all that there is to know
+UNRECORDED = ("firewall", "last")
 
 
 def compared(chore: str, wanted: Told, state: Told) -> Change:
     """Return a chore with only the files that differ, and with all reasons: none if it is done. Raises Refused."""
     change, texts = CHORES[chore](wanted, state), state["files"]
-    files = {path: text for path, text in change.files.items() if texts.get(path, "").rstrip() != text.rstrip()}
+    files = {path: text for path, text in change.files.items() if not is_same(texts.get(path, ""), text)}
     reasons = [f"{name} is not installed" for name in change.packages] or list(change.reasons)
     reasons = reasons or [f"{path} {'differs' if path in texts else 'is missing'}" for path in files]
     if not wanted:

@@ -13,6 +13,9 @@ from .chore import DISABLED, MAY_FAIL, Change, Command, not_running, original, p
 CHRONY = {"Debian": ("chrony.service", "/etc/chrony/chrony.conf"), "RedHat": ("chronyd.service", "/etc/chrony.conf")}
 #: On Debian their packages have these names too, and apt removes them for chrony.
 OTHERS = ("systemd-timesyncd.service", "ntpsec.service", "ntp.service", "ntpd.service", "openntpd.service")
+#: Also sources.d: while a server with NTS there cannot be reached, chrony selects no server without NTS
+#: (chrony.conf(5), authselectmode).
+_SOURCES = ("pool", "server", "sourcedir /etc/")
 _APART_S = 1.0
 
 
@@ -28,7 +31,7 @@ def change(wanted: Told, state: Told) -> Change:
     if wanted and not wanted["is_chrony"] and daemon(state) in OTHERS:
         return Change(f"check the time, which {daemon(state)} keeps", before=before)
     servers, text = wanted.get("servers", ()), state["files"].get(path, "")
-    lines = [DISABLED + line if servers and line.startswith(("pool", "server")) else line for line in original(text)]
+    lines = [DISABLED + line if servers and line.startswith(_SOURCES) else line for line in original(text)]
     files = {path: with_block(lines, [f"server {server} iburst" for server in servers])}
     if not wanted:
         return _undo(before["daemon"], files, state)

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from ..common.cluster import Cluster, Told
-from . import disks, hosts, members, networks, updates
+from . import disks, hosts, members, networks, trust, updates
 from .chore import recorded
 from .managers import devices
 
@@ -25,6 +25,8 @@ def draft(cluster: Cluster, host: str) -> dict[str, dict[str, Any]]:
         and {"manager": networks.manager_of(request["network_manager"], state), "networks": request["networks"]},
         "iscsi": request["sessions"] and {"sessions": request["sessions"], "initiator": request["iscsi_initiator"]},
         "disks": names and {"names": names, "is_multipath": request["manage_multipath"]},
+        "packages": dict.fromkeys(request["packages"], True),
+        "services": request["services"],
         "updates": request["stagger_updates"] and _updates(cluster, host),
     }
     return {chore: wanted for chore, wanted in found.items() if wanted}
@@ -60,11 +62,17 @@ def _between_members(cluster: Cluster, host: str) -> dict[str, Any]:
         for name, one in known.items()
         if one["manage_ssh_trust"]
     ]
+    files, told = cluster.states[host]["files"], [one for one in keys if one["key"] and one["host_key"]]
     tool = {entry["path"]: entry["content"] for entry in request["files"]}
     return {
         "hostname": request["manage_hostname"] and {"name": request["name"]},
-        "hosts": request["manage_hosts"] and {"members": list(known.values())},
-        "ssh": request["manage_ssh_trust"] and {"told": keys, "members": request["members"]},
+        "hosts": request["manage_hosts"] and {"rows": hosts.rows(files.get(members.HOSTS, ""), list(known.values()))},
+        "ssh": request["manage_ssh_trust"]
+        and {
+            members.AUTHORIZED: trust.authorized_keys(files.get(members.AUTHORIZED, ""), told, request["members"]),
+            members.KNOWN_HOSTS: trust.known_hosts(files.get(members.KNOWN_HOSTS, ""), told, request["members"]),
+            "without_key": [one["member"] for one in keys if not one["key"]],
+        },
         "firewall": request["manage_firewall"]
         and {
             "files": tool,

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A hosts file with a block of cluster members: everybody else's lines stay, contradicting ones go."""
+"""A hosts file with a block of cluster members: other lines stay, contradicting ones become comments."""
 
 from __future__ import annotations
 
@@ -8,8 +8,9 @@ import ipaddress
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-BEGIN = "# BEGIN steadfast.ha: members of the cluster"
-END = "# END steadfast.ha"
+from .chore import DISABLED, original, split, with_block
+
+_REST = "  # from a disabled line above"
 
 
 def names_of(member: Mapping[str, Any]) -> list[str]:
@@ -28,58 +29,39 @@ def is_address(text: str) -> bool:
     return True
 
 
-def with_members(text: str, members: Sequence[Mapping[str, Any]]) -> str:
-    """Return the hosts file with one line per member and address, in a marked block at the end.
+def rows(text: str, members: Sequence[Mapping[str, Any]]) -> list[str]:
+    """Return one line per member and address. Raises ValueError for an invalid address.
 
-    Names of members are taken out of all other lines, since the first match wins; a line that has no name left goes.
-    A member that an earlier block has and that is not told now keeps its lines, so that a run on some hosts does not
-    make the others unknown. Comments and the rest of the file stay as they are.
+    A member that is in the block of ``text`` and not in this run keeps its lines.
     """
-    outside, inside = _split(text)
     told = {name.lower() for member in members for name in names_of(member)}
-    rows = []
-    for member in members:
-        for address in member["addresses"]:
-            row = f"{ipaddress.ip_address(str(address))} {' '.join(names_of(member))}"
-            rows += [row] if names_of(member) else []
-    kept = [row for row in inside if row.split() and not {word.lower() for word in row.split()[1:]} & told]
-    lines = [line for line in (_without(line, told) for line in outside) if line is not None]
-    block = sorted(rows + kept, key=_by_address)
-    return "\n".join([*_stripped(lines), BEGIN, *block, END]) + "\n"
+    found = [
+        f"{ipaddress.ip_address(str(address))} {' '.join(names_of(member))}"
+        for member in members
+        for address in member["addresses"]
+        if names_of(member)
+    ]
+    earlier = [row for row in split(text)[1] if _names(row) and is_address(row.split()[0]) and not row.endswith(_REST)]
+    return sorted(found + [row for row in earlier if not _names(row) & told], key=_by_address)
 
 
-def _split(text: str) -> tuple[list[str], list[str]]:
-    """The lines outside and inside of our block."""
-    outside: list[str] = []
-    inside: list[str] = []
-    current = outside
-    for line in text.splitlines():
-        if line.strip() == BEGIN:
-            current = inside
-        elif line.strip() == END:
-            current = outside
-        else:
-            current.append(line)
-    return outside, inside
+def with_rows(text: str, block: Sequence[str]) -> str:
+    """Return the hosts file with these lines in our block; without any, the file as it was before.
+
+    The first match wins. So another line with the name of a member becomes a comment, and its other names move into
+    the block.
+    """
+    ours = {name for row in block for name in _names(row)}
+    lines, rests = [], []
+    for line in original(text):
+        lines.append(DISABLED + line if _names(line) & ours else line)
+        if _names(line) & ours and _names(line) - ours:
+            rests.append(" ".join(word for word in line.partition("#")[0].split() if word.lower() not in ours) + _REST)
+    return with_block(lines, [*block, *rests])
 
 
-def _without(line: str, names: set[str]) -> str | None:
-    """The line without these names; None when no name is left. Loopback keeps localhost and nothing of ours."""
-    entry, mark, comment = line.partition("#")
-    words = entry.split()
-    if len(words) < 2 or not {word.lower() for word in words[1:]} & names:
-        return line
-    rest = [word for word in words[1:] if word.lower() not in names]
-    if not rest:
-        return None
-    return "\t".join([words[0], " ".join(rest)]) + (f" {mark}{comment}" if mark else "")
-
-
-def _stripped(lines: list[str]) -> list[str]:
-    """Without empty lines at the end, so that the block does not wander down."""
-    while lines and not lines[-1].strip():
-        lines = lines[:-1]
-    return lines
+def _names(line: str) -> set[str]:
+    return set(line.partition("#")[0].lower().split()[1:])
 
 
 def _by_address(row: str) -> tuple[int, int]:

@@ -28,8 +28,8 @@ PATTERNS = {
     "NetworkManager": [KEYFILE.format("*")],
     "ifupdown": [INTERFACES, f"{INTERFACES}.d/*"],
 }
-#: how often a bond looks at the carrier of its ports
-MIIMON_MS = 100
+#: how often a bond looks at the carrier of its ports; packets of that moment are lost. It only reads a flag.
+MIIMON_MS = 10
 
 
 def devices(networks: Iterable[Told]) -> list[str]:

@@ -8,8 +8,8 @@ import json
 
 from ..common.cluster import Told
 from ..common.refusal import Refused
-from . import hosts, openings, trust
-from .chore import MAY_FAIL, RELOAD, Change, not_running, packages_for
+from . import hosts, openings
+from .chore import MAY_FAIL, RELOAD, UNSAFE, Change, not_running, original, packages_for, with_block
 
 HOSTNAME, HOSTS = "/etc/hostname", "/etc/hosts"
 KEY, HOST_KEY = "/root/.ssh/id_ed25519.pub", "/etc/ssh/ssh_host_ed25519_key.pub"
@@ -20,39 +20,41 @@ FIREWALL_FILES = (f"/etc/systemd/system/{UNIT}", OPENINGS, TOOL)
 
 
 def hostname(wanted: Told, state: Told) -> Change:
-    """Rename the host."""
-    others = {state["hostname"], state["files"].get(HOSTNAME, "").strip()} - {wanted["name"]}
+    """Rename the host. It never gets its earlier name back by itself: a cluster may know it by the new one."""
+    if not wanted:
+        return Change(f"keep the host name {state['hostname']}, and stop checking it")
+    names = {"the host name": state["hostname"], HOSTNAME: state["files"].get(HOSTNAME, "").strip() or "empty"}
     return Change(
         f"set the host name {wanted['name']}",
-        [f"it is {name or 'not set'}" for name in sorted(others)],
+        [f"{where} is {name}" for where, name in names.items() if name != wanted["name"]][:1],
         commands=[["hostnamectl", "set-hostname", wanted["name"]]],
     )
 
 
 def hosts_file(wanted: Told, state: Told) -> Change:
     """Let the members find each other without DNS."""
-    text = hosts.with_members(state["files"].get(HOSTS, ""), wanted["members"])
-    return Change("write the names of the members", files={HOSTS: text})
+    if not wanted and state["daemons"] and not state["is_unsafe_allowed"]:
+        raise Refused(
+            f"node_manage_hosts: this run would remove the members from {HOSTS} while {state['daemons'][0]} runs. "
+            f"Check that DNS knows them, then set {UNSAFE}"
+        )
+    text = hosts.with_rows(state["files"].get(HOSTS, ""), wanted.get("rows", ()))
+    return Change(f"{'write' if wanted else 'remove'} the names of the members", files={HOSTS: text})
 
 
 def ssh_trust(wanted: Told, state: Told) -> Change:
     """Let root of each member log in on the others."""
     files, does = state["files"], "allow SSH between the members"
+    texts = {one: with_block(original(files.get(one, "")), wanted.get(one, ())) for one in (AUTHORIZED, KNOWN_HOSTS)}
+    if not wanted:
+        return Change("remove the SSH keys of the members", files=texts)
     if HOST_KEY not in files:
         raise Refused(f"node_manage_ssh_trust: there is no {HOST_KEY}. Install an SSH server first")
     if KEY not in files:
         # No passphrase: programs use the key. It is valid on the members only, and only from this host's addresses.
         make = ["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", KEY.removesuffix(".pub")]
         return Change(does, [f"{KEY} is missing"], commands=[["mkdir", "-pm700", "/root/.ssh"], make], is_early=True)
-    told = [one for one in wanted["told"] if one["key"] and one["host_key"]]
-    return Change(
-        does,
-        [f"{one['member']} gets a key" for one in wanted["told"] if not one["key"]],
-        files={
-            AUTHORIZED: trust.authorized_keys(files.get(AUTHORIZED, ""), told, wanted["members"]),
-            KNOWN_HOSTS: trust.known_hosts(files.get(KNOWN_HOSTS, ""), told, wanted["members"]),
-        },
-    )
+    return Change(does, [f"{member} gets a key" for member in wanted["without_key"]], files=texts)
 
 
 def firewall(wanted: Told, state: Told, is_last: bool = False) -> Change:
@@ -68,10 +70,10 @@ def firewall(wanted: Told, state: Told, is_last: bool = False) -> Change:
         raise Refused(f"node_firewall_openings: {error}") from None
     found = found if is_last else openings.with_those_who_leave(found, earlier)
     kept = openings.of_other_plays(earlier, found, wanted["systems"], wanted["ignored"])
-    every = [*kept, *({**opening, "systems": wanted["systems"]} for opening in found)]
+    every = [*kept, *openings.with_owners(found, earlier, wanted["systems"])]
     content = {
         "hosts": {**(earlier["hosts"] if kept else {}), **known},
-        "openings": sorted(every, key=lambda opening: opening.get("systems", [])),
+        "openings": sorted(every, key=lambda opening: opening["name"]),
     }
     return Change(
         "close the firewall for former members, at the end" if is_last else "open the firewall between the members",

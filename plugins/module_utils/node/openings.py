@@ -77,6 +77,14 @@ def of_other_plays(
     return found
 
 
+def with_owners(
+    now: Sequence[Mapping[str, Any]], earlier: Mapping[str, Any], systems: Sequence[str]
+) -> list[dict[str, Any]]:
+    """Return the openings, each with all systems whose plays ask for it: those of the inventory are in every play."""
+    before = {opening["name"]: opening.get("systems", ()) for opening in earlier.get("openings", ())}
+    return [{**opening, "systems": sorted({*before.get(opening["name"], ()), *systems})} for opening in now]
+
+
 def _checked(name: str) -> str:
     if not _NAME.fullmatch(name):
         raise Unusable(f"the name of an opening may have letters, digits, blanks and . _ -: {name!r}")

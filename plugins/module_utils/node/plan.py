@@ -80,7 +80,7 @@ def _for_tasks(changes: Mapping[str, Change], wanted: Mapping[str, Told]) -> dic
             chore: {
                 **{key: getattr(one, key) for key in ("does", "first", "commands", "before", "guard")},
                 "chore": chore,
-                "wanted": None if chore in (*UNRECORDED, "last") else wanted.get(chore, {}),
+                "wanted": None if chore in UNRECORDED else wanted.get(chore, {}),
             }
             for chore, one in changes.items()
         },
@@ -100,6 +100,6 @@ def _tasks(nodes: Mapping[str, Told]) -> list[str]:
         **{name: any(node[name] for node in nodes.values()) for name in ("install", "early", "apply")},
         "facts": chores & {"network", "hostname"},
         "last": "last" in chores,
-        "health": chores - {*UNRECORDED, "last"},
+        "health": chores - {*UNRECORDED, "hostname", "hosts", "ssh"},
     }
     return [name for name, is_needed in needed.items() if is_needed]

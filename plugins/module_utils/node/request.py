@@ -13,6 +13,7 @@ from ..common.cluster import Told
 from ..common.refusal import Refused, flag, twice, unknown
 from .hosts import is_address
 from .managers import UNITS, devices
+from .services import MODES
 
 CLUSTER_BOND = "habond"
 _MODES = ("active-backup", "802.3ad", "broadcast", "balance-rr", "balance-xor", "balance-tlb", "balance-alb")
@@ -28,6 +29,8 @@ _FORMS = {
     "kernel setting": (r"\w+[.][\w./-]+", "vm.swappiness"),
     "value": (r"[ -~\t]+", "1"),
     "port": (r"((tcp|udp)/)?[0-9]{1,5}(-[0-9]{1,5})?", "7000 or udp/694"),
+    "package": (r"\w[\w.+-]*", "nginx"),
+    "service": (r"\w[\w.@:-]*", "nginx"),
     "folder": (r"(/[\w.@-]+)+/?", "/srv/www"),
 }
 
@@ -35,7 +38,7 @@ _FORMS = {
 def request(variables: Told) -> dict[str, Any]:
     """Return the variables without ``node_``, in one spelling. ``needs``: system -> what it needs. Raises Refused."""
     wanted, refusals = dict(variables), list[str]()
-    for part in (_identity, _networks, _disks, _settings):
+    for part in (_identity, _networks, _disks, _settings, _services):
         try:
             wanted.update(part(variables))
         except Refused as error:
@@ -56,7 +59,7 @@ def asked(wanted: Told) -> dict[str, list[str]]:
     found: dict[str, list[str]] = {chore: [] for chore, is_on in switches.items() if is_on}
     for needs in (*wanted["needs"].values(), wanted["own"], {"disks": [one["wwid"] for one in wanted["shared_disks"]]}):
         found.update({chore: [*found.get(chore, ()), *names] for chore, names in needs.items() if names})
-    return found
+    return {**found, **{chore: list(wanted[chore]) for chore in ("packages", "services") if wanted[chore]}}
 
 
 def _valid(where: str, kind: str, value: Any) -> str:
@@ -121,7 +124,9 @@ def _identity(variables: Told) -> dict[str, Any]:
     more = [str(one) for needs in variables["needs"].values() for one in _list(needs.get("addresses"))]
     for source in _list(variables["firewall_addresses"]) if variables["manage_firewall"] else ():
         _address("node_firewall_addresses (by default node_addresses)", source, ipaddress.ip_interface)
+    needed = variables["system_openings"]
     return {
+        "firewall_openings": [*needed, *(one for one in variables["firewall_openings"] or () if one not in needed)],
         "name": _valid("node_name", "host name", name) if variables["manage_hostname"] else name,
         "addresses": [_address("node_addresses", one) for one in addresses] if variables["manage_hosts"] else addresses,
         "aliases": [_valid("node_aliases", "name", one) for one in _list(variables["aliases"])],
@@ -180,6 +185,17 @@ def _disks(variables: Told) -> dict[str, Any]:
     _once("node_iscsi_targets", sessions)
     _once("node_shared_disks", [entry["wwid"] for entry in shared])
     return {"sessions": sessions, "shared_disks": shared}
+
+
+def _services(variables: Told) -> dict[str, Any]:
+    units = {}
+    for name, mode in (variables["services"] or {}).items():
+        unit = _valid("node_services", "service", name).removesuffix(".service") + ".service"
+        units[unit] = _choice(f"node_services {name}", mode, MODES)
+    return {
+        "packages": [_valid("node_packages", "package", one) for one in _list(variables["packages"])],
+        "services": units,
+    }
 
 
 def _settings(variables: Told) -> dict[str, Any]:

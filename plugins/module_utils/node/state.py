@@ -53,10 +53,10 @@ def read(run: Run, asked: Told) -> dict[str, Any]:
             names.setdefault(chore, set()).update(some)
     parts = [part for chore, part in _PARTS.items() if chore in ("always", *names)]
     files = {path: apply.read(path) for part in parts for pattern in part[0] for path in sorted(glob.glob(pattern))}
-    units = _units(run, [unit for part in parts for unit in part[1]])
+    units = _units(run, [*(unit for part in parts for unit in part[1]), *names.get("services", ())])
     found = {
         "record": record,
-        "os_family": "Debian" if os.path.exists("/etc/debian_version") else "RedHat",
+        "os_family": "Debian" if _is_debian() else "RedHat",
         "hostname": platform.node(),
         "is_container": os.path.exists("/run/systemd/container"),
         "has_selinux": os.path.exists("/sys/fs/selinux/enforce") and os.path.exists("/etc/selinux/config"),
@@ -65,6 +65,7 @@ def read(run: Run, asked: Told) -> dict[str, Any]:
         **units,
         "daemons": _units(run, [f"{name}.service" for name in _DAEMONS])["active"] if names else [],
         "firewall": _firewall(run) if members.TOOL in files else [],
+        "missing_packages": [name for name in sorted(names.get("packages", ())) if not _is_installed(run, name)],
         "sysctl": _sysctl(run, names.get("sysctl", ())),
     }
     found["selinux"] = _selinux(run, names.get("selinux", ()) if found["has_selinux"] else ())
@@ -91,10 +92,21 @@ def read(run: Run, asked: Told) -> dict[str, Any]:
 def _units(run: Run, names: list[str]) -> dict[str, Any]:
     told = systemd.units(run(systemd.show(names, "ActiveState", "UnitFileState"))[1])
     return {
+        "units": [name for name, unit in told.items() if unit.get("UnitFileState")],
         "active": [name for name, unit in told.items() if unit.get("ActiveState") in systemd.RUNS],
         # netplan enables networkd anew at each boot: enabled-runtime
         "enabled": [name for name, unit in told.items() if unit.get("UnitFileState", "").startswith("enabled")],
     }
+
+
+def _is_installed(run: Run, package: str) -> bool:
+    if _is_debian():
+        return "installed" in run(["dpkg-query", "--show", "--showformat=${db:Status-Status} ", package])[1].split()
+    return not run(["rpm", "--query", "--whatprovides", package])[0]
+
+
+def _is_debian() -> bool:
+    return os.path.exists("/etc/debian_version")
 
 
 def _firewall(run: Run) -> list[str]:

@@ -12,7 +12,7 @@
 
 - name: Check the health of the cluster
   ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/{{ __cluster_check }}.yml"
-  loop: "{{ ['health', 'chores'] if __cluster_has_chores | bool else ['health'] }}"
+  loop: [health, chores]
   loop_control:
     loop_var: __cluster_check
   vars:

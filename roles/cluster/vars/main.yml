@@ -17,9 +17,3 @@ __cluster_is_enabled: "{{ lookup('ansible.builtin.vars', cluster_system ~ '_is_e
 __cluster_settle_timeout: "{{ lookup('ansible.builtin.vars', cluster_system ~ '_settle_timeout') }}"
 
 __cluster_refusal: "{{ __cluster_plan.msg }}"
-
-# Whether a variable or the system asks the role node for more than names and openings.
-__cluster_has_chores: >-
-  {{ (query('ansible.builtin.vars', *query('ansible.builtin.varnames', __cluster_chore_switches))
-      + lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_needs', default={}).values() | list) | select | list | length > 0 }}
-__cluster_chore_switches: ^node_(cluster_address|networks|manage_time|time_servers|sysctl|promote_|watchdog_|selinux_|iscsi_|shared_disks|stagger_)

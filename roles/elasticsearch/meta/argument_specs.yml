@@ -369,7 +369,7 @@ argument_specs:
             port:
               - '{{ elasticsearch_http_port }}'
             from: '{{ elasticsearch_members + elasticsearch_client_sources }}'
-        description: What this role asks of the firewall, for the variable C(node_firewall_openings) of the role C(node). Not meant to be changed.
+        description: The ports that the role C(node) opens for this role. Not meant to be changed.
   verify:
     short_description: Check that the cluster is healthy
     options: {}

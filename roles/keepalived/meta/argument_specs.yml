@@ -615,7 +615,7 @@ argument_specs:
           - name: keepalived
             protocol: vrrp
             from: '{{ keepalived_members }}'
-        description: What this role asks of the firewall, for the variable C(node_firewall_openings) of the role C(node). Not meant to be changed.
+        description: The ports that the role C(node) opens for this role. Not meant to be changed.
   verify:
     short_description: Check that the group is healthy
     description:

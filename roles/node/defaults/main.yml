@@ -42,6 +42,10 @@ node_selinux_ports: {}
 node_selinux_contexts: {}
 node_ignored_systems: []
 
+# What the cluster serves
+node_packages: []
+node_services: {}
+
 # Automatic updates
 node_stagger_updates: false
 node_update_hour: 1

@@ -52,14 +52,14 @@ argument_specs:
         description:
           - Keep a block with all members in C(/etc/hosts)?
           - Other lines are left alone, but for those that give one of the members another address (such as Debian's C(127.0.1.1)); these
-            are removed, because the first match wins.
+            become comments, because the first match wins. When turned off again, the file is restored.
       node_manage_ssh_trust:
         type: bool
         default: false
         description:
           - Let root of each member log in on the others by SSH? Nothing of this collection needs it; scripts of an older cluster may.
           - Each host gets a key of its own, which the others take from that host's addresses only, and each knows the others by their host keys.
-            Private keys stay where they are. What is there already stays; turned off again, it is left alone.
+            Private keys stay where they are. What is there already stays; when turned off again, the keys of the members are removed.
       node_manage_firewall:
         type: bool
         default: false
@@ -74,7 +74,7 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: What is to be open between the members.
+        description: More ports to open, such as that of your web server. The ports of the systems are opened without it.
         options:
           name:
             type: str
@@ -241,6 +241,17 @@ argument_specs:
         description: >-
           Systems whose needs are not met, or are undone. Name a system here after you have removed it from the host; that also closes
           its openings.
+      node_packages:
+        type: list
+        elements: str
+        default: []
+        description: Packages to install, such as the web server behind a VIP. Their services are not started.
+      node_services:
+        type: dict
+        default: {}
+        description: >-
+          Services, each with C(started) if it runs on all nodes, or with C(cluster) if the cluster starts it and so it must not start at boot.
+          The role never stops a service.
       node_stagger_updates:
         type: bool
         default: false

@@ -1038,7 +1038,7 @@ argument_specs:
         elements: dict
         default: >-
           {{ __pacemaker_openings + (__pacemaker_sctp_openings if 'sctp' in pacemaker_links | map(attribute='transport', default='udp') | list else []) }}
-        description: What this role asks of the firewall, for the variable C(node_firewall_openings) of the role C(node).
+        description: The ports that the role C(node) opens for this role.
   verify:
     short_description: Check that the cluster is healthy
     description:

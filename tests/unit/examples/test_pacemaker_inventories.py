@@ -94,4 +94,4 @@ def test_each_kind_of_device_has_an_example() -> None:
     assert [file.stem for file in FENCING] == [
         "ilo_drac", "ipmi", "libvirt", "power_switch", "sbd_disk", "sbd_watchdog",
     ]  # fmt: skip
-    assert len(INVENTORIES) == 3
+    assert len(INVENTORIES) == 4

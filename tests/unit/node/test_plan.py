@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import copy
 import json
 from collections.abc import Iterator
 from pathlib import Path
@@ -15,10 +16,13 @@ from hypothesis import strategies as st
 from module_utils.common.cluster import Cluster, Plan
 from module_utils.common.refusal import Refused
 from module_utils.heartbeat_cluster import links
-from module_utils.node import apply, health, managers, members, networks, plan, updates
+from module_utils.node import apply, chores, health, managers, members, networks, plan, updates
+from module_utils.node.chore import BEGIN, END, original, with_block
 from node_platforms import GIVEN, generated, request_of, state_of
 
 ALL = GIVEN["variables"]
+NAMES = {"manage_hosts": True, "manage_ssh_trust": True}
+KEYS = dict.fromkeys([members.KEY, members.HOST_KEY, members.AUTHORIZED], "ssh-ed25519 AAAA root\n")
 SECOND = {"cluster_address": "10.0.0.1/24", "cluster_interfaces": ["eth1"]}
 DISK = {"paths": {"sda": "running"}, "sessions": [], "is_multipath": False, "is_busy": False, "content": ""}
 NAMED = {"shared_disks": [{"name": "data", "wwid": "36a"}]}
@@ -54,17 +58,46 @@ def test_nothing_is_done_unless_it_is_asked_for(state: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize("platform", GIVEN["platforms"])
-def test_an_undo_leaves_every_file_as_it_was(platform: str) -> None:
-    state = state_of(platform)
+@pytest.mark.parametrize("manager", managers.UNITS.values())
+@pytest.mark.parametrize("time_daemon", ["", "chrony.service", "chronyd.service", "systemd-timesyncd.service"])
+def test_an_undo_leaves_every_file_as_it_was(platform: str, manager: str, time_daemon: str) -> None:
+    """With every manager and time daemon, because recorded facts do not say which ones run."""
+    state = {**state_of(platform), "active": [manager, time_daemon]}
+    state["files"].update(KEYS)
     before = dict(state["files"])
-    assert done(state, **ALL).keys() == done(state, allow_unsafe_change=True).keys()
+    assert done(state, **ALL, **NAMES).keys() == done(state, allow_unsafe_change=True).keys()
     assert (state["files"], state["record"]) == (before, {})
 
 
 def test_verify_checks_every_chore(state: dict[str, Any]) -> None:
-    done(state, **ALL)
+    state["files"].update(KEYS)
+    bare = copy.deepcopy(state)
+    assert set(done(state, **ALL, **NAMES)) == set(chores.CHORES) - {"firewall", "needs"}
     for chore, entry in state["record"].items():
-        assert health.problems({**state_of("Debian 12"), "record": {chore: entry}}), chore
+        assert health.problems({**bare, "record": {chore: entry}}), chore
+
+
+def test_a_line_that_the_operator_appends_to_any_shared_file_is_no_drift(state: dict[str, Any]) -> None:
+    state["files"].update(KEYS)
+    done(state, **ALL, **NAMES, network_manager="ifupdown")
+    shared = [path for path, text in state["files"].items() if END in text]
+    assert len(shared) == 7
+    state["files"].update({path: state["files"][path] + "\nmine\n" for path in shared})
+    assert not any(chores.compared(chore, entry["wanted"], state).files for chore, entry in state["record"].items())
+
+
+@pytest.mark.parametrize("lost", [BEGIN, END])
+def test_a_block_that_has_lost_a_mark_takes_no_line_along(lost: str) -> None:
+    text = with_block(["one"], ["ours"]).replace(lost, "") + "two\n"
+    assert {"one", "two"} <= set(original(with_block(original(text), ["ours"])))
+
+
+@pytest.mark.parametrize("variables", [{"manage_hosts": True}, {"services": {"nginx": "cluster"}}])
+def test_no_undo_surprises_a_running_cluster(state: dict[str, Any], variables: dict[str, Any]) -> None:
+    state["enabled"] = ["nginx.service"]
+    done(state, **variables)
+    with pytest.raises(Refused, match="node_allow_unsafe_change"):
+        planned({**state, "enabled": [], "daemons": ["corosync.service"]})
 
 
 def spoiled(value: Any) -> Iterator[Any]:
@@ -103,6 +136,7 @@ def test_no_variable_brings_a_line_of_its_own_into_a_file() -> None:
         (SECOND, {"active": []}, "none of .* runs"),
         (SECOND, {"is_guarded": True}, "not finished"),
         (ALL, {"has_bonding": False}, "no bonding driver"),
+        ({"services": {"ngnix": "started"}}, {"missing_packages": []}, "there is no ngnix.service"),
         ({"sysctl": {"vm.typo": 1}}, {}, "has no vm.typo"),
         ({"watchdog_module": "dog"}, {}, "no module dog"),
         ({"selinux_booleans": {"typo": True}}, {}, "no boolean typo"),
@@ -180,6 +214,16 @@ def test_openings_belong_to_their_system_and_close_last(state: dict[str, Any]) -
     assert opened("x", "10.0.0.9") == ["firewall", "last"]
     every = json.loads(state["files"][members.OPENINGS])["openings"]
     assert [one["sources"] for one in every] == [["10.0.0.9"], ["192.0.2.2"]]
+
+
+def test_an_opening_of_the_inventory_adds_to_those_of_each_system(state: dict[str, Any]) -> None:
+    def opened(system: str, *own: str) -> list[str]:
+        needed, *more = ({"name": name, "port": 1, "from": ["a"]} for name in (system, *own))
+        changes = done(state, manage_firewall=True, systems=[system], system_openings=[needed], firewall_openings=more)
+        return [one["name"] for one in json.loads(state["files"][members.OPENINGS])["openings"] if changes]
+
+    assert [opened(system, "web") for system in "xyxy"] == [["web", "x"], ["web", "x", "y"], [], []]
+    assert opened("x") == ["x", "y"]
 
 
 @pytest.mark.parametrize("time", [{"source": "", "offset": None}, {"source": "x", "offset": -0.6}])

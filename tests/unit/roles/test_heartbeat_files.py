@@ -93,7 +93,8 @@ TUTORIALS = ROOT / "inventories" / "heartbeat_tutorials"
 def tutorial(name: str) -> dict[str, Any]:
     """A tutorial's inventory as a group of its own, so that all are rendered in one play."""
     loaded = yaml.safe_load((TUTORIALS / f"{name}.yml").read_text())["all"]["children"]["heartbeat"]
-    loaded["vars"]["heartbeat_group"] = name
+    # the tutorial has a second network, but no link over it
+    loaded["vars"].update(heartbeat_group=name, heartbeat_use_cluster_network=False)
     return dict(loaded)
 
 

@@ -16,7 +16,9 @@ from typing import Any
 from xml.etree import ElementTree
 
 import pytest
-from node import addresses, hosts, openings, trust
+from ansible.module_utils.facts.namespace import PrefixFactNamespace
+from module_utils.node import addresses, hosts, openings, trust
+from module_utils.node.chore import BEGIN, END, with_block
 
 TOOL = Path(__file__).resolve().parents[3] / "roles" / "node" / "files" / "steadfast-firewall"
 
@@ -24,36 +26,36 @@ PAIR = [
     {"name": "web1.example", "addresses": ["10.0.0.1", "fd00::1"], "aliases": ["one"]},
     {"name": "web2.example", "addresses": ["10.0.0.2"]},
 ]
-BLOCK = (
-    f"{hosts.BEGIN}\n10.0.0.1 web1.example web1 one\n10.0.0.2 web2.example web2\n"
-    f"fd00::1 web1.example web1 one\n{hosts.END}\n"
-)
+ROWS = ["10.0.0.1 web1.example web1 one", "10.0.0.2 web2.example web2", "fd00::1 web1.example web1 one"]
 
 
-def test_other_lines_stay_and_contradicting_ones_go() -> None:
+def test_contradicting_lines_become_comments_and_come_back() -> None:
     before = "127.0.0.1\tlocalhost\n127.0.1.1\tweb1.example web1\n# mine\n10.0.0.9\tnas WEB2 # disk\n\n"
-    after = hosts.with_members(before, PAIR)
-    assert after == f"127.0.0.1\tlocalhost\n# mine\n10.0.0.9\tnas # disk\n{BLOCK}"
-    assert hosts.with_members(after, PAIR) == after
+    after = hosts.with_rows(before, hosts.rows(before, PAIR))
+    in_force = [entry for line in after.splitlines() if (entry := line.partition("#")[0].strip())]
+    assert in_force == ["127.0.0.1\tlocalhost", *ROWS, "10.0.0.9 nas"]
+    assert hosts.with_rows(after, hosts.rows(after, PAIR)) == after
+    assert hosts.with_rows(after, []) == before
 
 
-def test_a_member_that_is_not_told_keeps_its_line() -> None:
-    after = hosts.with_members(hosts.with_members("", PAIR), [{"name": "web2.example", "addresses": ["10.0.0.22"]}])
-    assert "10.0.0.1 web1.example web1 one" in after
-    assert "10.0.0.22 web2.example web2" in after
-    assert "10.0.0.2 " not in after
+@pytest.mark.parametrize(
+    "marks", [(BEGIN, END), ("# BEGIN steadfast.ha: members of the cluster", "# END steadfast.ha")]
+)
+def test_a_member_that_is_not_told_keeps_its_line(marks: tuple[str, str]) -> None:
+    after = hosts.rows("\n".join([marks[0], *ROWS, marks[1]]), [{"name": "web2.example", "addresses": ["10.0.0.22"]}])
+    assert after == [ROWS[0], "10.0.0.22 web2.example web2", ROWS[2]]
 
 
 def test_a_wrong_address_is_refused() -> None:
     with pytest.raises(ValueError, match="web1"):
-        hosts.with_members("", [{"name": "x", "addresses": ["web1"]}])
+        hosts.rows("", [{"name": "x", "addresses": ["web1"]}])
 
 
 def test_an_address_is_no_name() -> None:
     """Nor is its first number, by which all members would have the same alias."""
     member = {"name": "10.0.0.1", "addresses": ["10.0.0.1"]}
-    assert hosts.with_members("", [member]) == f"{hosts.BEGIN}\n{hosts.END}\n"
-    assert "\n10.0.0.1 one\n" in hosts.with_members("", [{**member, "aliases": ["one"]}])
+    assert hosts.rows("", [member]) == []
+    assert hosts.rows("", [{**member, "aliases": ["one"]}]) == ["10.0.0.1 one"]
 
 
 def told(member: str, key: str) -> dict[str, Any]:
@@ -68,30 +70,21 @@ def told(member: str, key: str) -> dict[str, Any]:
 
 
 def test_members_trust_each_other_and_keep_whom_they_trusted() -> None:
-    mine = "ssh-rsa AAAA me\n"
-    first = trust.authorized_keys(mine, [told("web1", "K1"), told("web2", "K2")], ["web1", "web2"])
-    assert first.splitlines() == [
-        "ssh-rsa AAAA me",
-        trust.BEGIN,
-        'from="10.0.0.1,10.1.0.1" ssh-ed25519 K1 web1',
-        'from="10.0.0.1,10.1.0.1" ssh-ed25519 K2 web2',
-        trust.END,
-    ]
-    assert trust.authorized_keys(first, [told("web1", "K1")], ["web1", "web2"]) == first
+    first = trust.authorized_keys("", [told("web1", "K1"), told("web2", "K2")], ["web1", "web2"])
+    assert first == ['from="10.0.0.1,10.1.0.1" ssh-ed25519 K1 web1', 'from="10.0.0.1,10.1.0.1" ssh-ed25519 K2 web2']
+    text = with_block(["ssh-rsa AAAA web2"], first)
+    assert trust.authorized_keys(text, [told("web1", "K1")], ["web1", "web2"]) == first
     # one has a new key, one has left
-    later = trust.authorized_keys(first, [told("web1", "K9")], ["web1"])
-    assert later.splitlines()[2:-1] == ['from="10.0.0.1,10.1.0.1" ssh-ed25519 K9 web1']
+    assert trust.authorized_keys(text, [told("web1", "K9")], ["web1"]) == [first[0].replace("K1", "K9")]
 
 
 def test_members_know_each_other_by_all_their_names() -> None:
-    text = trust.known_hosts("", [told("web1", "K1")], ["web1"])
-    assert text.splitlines() == [trust.BEGIN, "web1,10.0.0.1 ssh-ed25519 hostK1 web1", trust.END]
-    assert trust.known_hosts(text, [], ["web1"]) == text
+    assert trust.known_hosts("", [told("web1", "K1")], ["web1"]) == ["web1,10.0.0.1 ssh-ed25519 hostK1 web1"]
 
 
 @pytest.mark.parametrize("kind", ["ssh-rsa", "ssh-ed25519", "ecdsa-sha2-nistp256", "sk-ssh-ed25519@openssh.com"])
 def test_every_kind_of_public_key_is_one(kind: str) -> None:
-    assert f"{kind} K1 web1\n" in trust.authorized_keys("", [{**told("web1", ""), "key": f"{kind} K1"}], ["web1"])
+    assert f"{kind} K1 web1" in trust.authorized_keys("", [{**told("web1", ""), "key": f"{kind} K1"}], ["web1"])[0]
 
 
 def test_what_is_no_public_key_is_refused() -> None:
@@ -110,6 +103,13 @@ def test_own_addresses_are_the_primary_ones_default_route_first() -> None:
         "only6": {"device": "only6", "ipv6": [{"address": "2001:db8::1"}]},
     }
     assert addresses.own(facts) == ["192.0.2.1", "10.0.0.1"]
+
+
+@pytest.mark.parametrize("device", ["eth0.5", "br-lan", "bond-a.100"])
+def test_an_interface_is_found_under_the_name_that_ansible_gives_it(device: str) -> None:
+    fact = PrefixFactNamespace("ansible", prefix="").transform(device)
+    facts = {"interfaces": [device], fact: {"device": device, "ipv4": {"address": "10.0.0.1"}}}
+    assert addresses.own(facts) == ["10.0.0.1"]
 
 
 def test_an_address_with_a_label_is_not_the_hosts_own() -> None:

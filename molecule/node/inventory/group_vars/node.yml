@@ -9,6 +9,8 @@ node_name: "{{ inventory_hostname }}.example.com"
 node_manage_hostname: true
 node_manage_ssh_trust: true
 node_manage_firewall: true
+node_firewall_openings:
+  - {name: own, protocol: tcp, port: 80, from: ["{{ lab_networks.service.ipv4 }}"]}
 node_cluster_address: "{{ lab_addresses.cluster }}/24"
 node_cluster_interfaces: [eth1]
 node_time_servers: ["{{ hostvars.client.lab_addresses.service }}"]

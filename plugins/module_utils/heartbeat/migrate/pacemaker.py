@@ -77,7 +77,7 @@ def _devices(settings: Settings) -> list[str]:
 
 def _address_of(device: str) -> str:
     """Return what tells Ansible each node's address on a device."""
-    fact = device.replace("-", "_").replace(".", "_").replace(":", "_")
+    fact = device.replace("-", "_").replace(":", "_")
     return "{{ ansible_facts['" + fact + "']['ipv4']['address'] }}"
 
 

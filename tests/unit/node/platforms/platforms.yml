@@ -2,35 +2,41 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# recorded.json is the state that was read in the virtual machine of molecule/node (Debian 12). No other platform was recorded:
-# their differences below are written by hand. `make docs` renders the .txt files from them; read their diff.
+# recorded.json: the state that was read in the virtual machine of molecule/node (Debian 12).
+# facts.json: family, SELinux, host name and first interface of real machines, as FacterDB 4.5.0 (Vox Pupuli, Apache-2.0, Debian's package
+#   facterdb) has recorded them. To take them anew: collection/tools/node_platforms.py PATH/facts/5.6
+# Facts name no services and no files. `assumed` has those of a default installation, written by hand. All else is as in recorded.json.
+# `make docs` renders the .txt files; read their diff.
 platforms:
-  Debian 12: {source: recorded, state: {}}
+  Debian 12: {}
   Debian 13:
-    source: written by hand
-    state: {active: [networking.service, systemd-timesyncd.service], programs: [nft], has_selinux: false}
+    facts: debian-13-x86_64
+    assumed: {active: [networking.service, systemd-timesyncd.service], programs: [nft]}
   Ubuntu 24.04:
-    source: written by hand
-    state:
+    facts: ubuntu-24.04-x86_64
+    assumed:
       active: [systemd-networkd.service, systemd-timesyncd.service, multipathd.service, apt-daily-upgrade.timer]
       programs: [nft, iscsiadm, multipath]
-      has_selinux: false
       files:
         /etc/hosts: "127.0.0.1 localhost\n127.0.1.1 a\n"
         /etc/multipath.conf: "defaults {\n    user_friendly_names yes\n}\n"
-  EL 9: &el
-    source: written by hand
-    state:
-      os_family: RedHat
+  EL 9:
+    facts: almalinux-9-x86_64
+    assumed: &el
       active: [NetworkManager.service, chronyd.service]
       enabled: [NetworkManager.service, chronyd.service]
       programs: [nft, chronyc]
       files:
         /etc/hosts: "127.0.0.1 localhost localhost.localdomain\n"
         /etc/chrony.conf: "pool pool.example.org iburst\nsourcedir /run/chrony-dhcp\nmakestep 1.0 3\n"
-  EL 10: *el
+  EL 10:
+    facts: rocky-10-x86_64
+    assumed: *el
 
 variables:
+  manage_hostname: true
+  packages: [nginx]
+  services: {nginx: started}
   cluster_address: 10.0.0.1/24
   cluster_interfaces: [eth1, eth2]
   time_servers: [ntp.example.com]
@@ -46,9 +52,12 @@ variables:
   selinux_contexts: {/srv/redis: redis_var_lib_t}
   stagger_updates: true
 
-# `shows`: words of a rendered plan. `chores`, `guest`: the test in molecule/node/tests/test_NAME.py that runs it.
-run_on: {chores: [Debian 12], guest: [Debian 12]}
+# `shows`: words of a rendered plan. `chores`, `guest`, `tutorials`: the test in molecule/*/tests/test_NAME.py that runs it.
+run_on: {chores: [Debian 12], guest: [Debian 12], tutorials: [Debian 12]}
 rows:
+  the tutorials, each in one play: {tutorials: &play test_one_play_sets_it_up}
+  packages and services: {shows: === services, tutorials: *play}
+  host name and hosts file: {shows: === hosts, chores: test_members_know_and_admit_each_other}
   "address and rollback: networkd": {shows: by networkd, chores: &cut test_a_wrong_address_that_cuts_ssh_is_rolled_back_by_the_timer}
   "address and rollback: ifupdown": {shows: by ifupdown, chores: *cut}
   "address and rollback: NetworkManager": {shows: by NetworkManager, chores: *cut}

@@ -1,0 +1,92 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each tutorial of inventories/ on bare machines, by SSH: one play with the role node and a system."""
+
+from __future__ import annotations
+
+import functools
+import json
+import re
+from collections.abc import Mapping
+from pathlib import Path
+from string import Template
+from typing import Any
+
+import pytest
+import yaml
+from steadfast_lab import Lab
+from steadfast_lab.inventory import network_facts
+from steadfast_playbooks import BY_SSH, ansible_playbook
+from testinfra.host import Host
+
+SCENARIO = Path(__file__).resolve().parents[1]
+INVENTORIES = SCENARIO.parents[1] / "inventories"
+TUTORIALS = yaml.safe_load((SCENARIO / "tutorials.yml").read_text(encoding="utf-8"))
+FIREWALL = """table inet filter {
+  chain input {
+    type filter hook input priority filter; policy drop
+    iifname lo accept; ct state established,related accept; tcp dport 22 accept; meta l4proto { 1, 58 } accept
+  }
+}"""
+#: changes with every file, package, address and rule
+FINGERPRINT = """{ find /etc /opt /usr/local /var/lib/dpkg/status /root/.ssh -printf '%p %T@\\n'; uname -n
+ip -4 -brief address; nft list ruleset; } | sha256sum"""
+FETCH = "import sys, urllib.request; print(urllib.request.urlopen(sys.argv[1], timeout=60).read().decode())"
+
+
+def for_lab(lab: Lab, name: str, machines: list[str]) -> dict[str, Any]:
+    """Return a tutorial with the addresses of this lab."""
+    plan, service = lab.state.plan, network_facts(lab.state.plan)["service"]
+    words = {"vip": service["vips"][list(TUTORIALS).index(name)], "router": service["router"]}
+    words.update(client=plan.node("client").cable("service").ipv4, folder=lab.identity.directory)
+    for number, machine in enumerate(machines, 1):
+        words.update({f"{letter}{number}": cable.ipv4 for letter, cable in zip("ab", plan.node(machine).cables)})
+    return dict(json.loads(Template(json.dumps(TUTORIALS[name])).substitute(words)))
+
+
+def copy_of(inventory: str, replaced: Mapping[str, str], folder: Path) -> Path:
+    pattern = "|".join(rf"{re.escape(text)}\b" for text in replaced)
+    for source in (INVENTORIES / inventory.partition("/")[0]).rglob("*.yml"):
+        copy = folder / source.relative_to(INVENTORIES)
+        copy.parent.mkdir(parents=True, exist_ok=True)
+        copy.write_text(re.sub(pattern, lambda match: replaced[match[0]], source.read_text()))
+    return folder / inventory
+
+
+def changes(output: str) -> list[int]:
+    return [int(number) for number in re.findall(r" changed=(\d+) ", output)]
+
+
+def test_every_tutorial_is_played() -> None:
+    shipped = {str(path.relative_to(INVENTORIES)) for path in INVENTORIES.glob("*_tutorial*/*.yml")}
+    assert {name.removesuffix("/hosts.yml") for name in shipped} == {one["inventory"] for one in TUTORIALS.values()}
+
+
+@pytest.mark.parametrize("name", TUTORIALS)
+def test_one_play_sets_it_up(name: str, lab: Lab, hosts: dict[str, Host], client: Host, tmp_path: Path) -> None:
+    machines = [node.name for node in lab.state.plan.nodes if name in node.groups]
+    tutorial = for_lab(lab, name, machines)
+
+    def ask(*command: str) -> list[str]:
+        return [hosts[machine].check_output(*command) for machine in machines]
+
+    ask("echo %s >> /root/.ssh/authorized_keys", client.check_output("cat /root/.ssh/id_ed25519.pub"))
+    if tutorial.get("has_firewall"):
+        ask("apt-get install --yes --no-install-recommends nftables && echo %s | nft --file -", FIREWALL)
+    system, play = f"steadfast.ha.{tutorial['system']}", tmp_path / "site.yml"
+    play.write_text(json.dumps([{"hosts": "all", "gather_facts": True, "roles": ["steadfast.ha.node", system]}]))
+    inventory = copy_of(tutorial["inventory"], tutorial["replaced"], tmp_path)
+    run = functools.partial(ansible_playbook, lab, "-i", inventory, **BY_SSH, **tutorial.get("variables", {}))
+
+    bare = ask(FINGERPRINT)
+    assert "nonsense" in run(play, fails=True, **tutorial["wrong"])
+    assert min(changes(run(play, "--check", "--diff"))) > 0
+    assert ask(FINGERPRINT) == bare
+
+    run(play)
+    assert hosts[machines[0]].check_output(tutorial["node"]).split() == tutorial["prints"].split()
+    if "url" in tutorial:
+        assert tutorial["answer"] in client.check_output("python3 -c %s %s", FETCH, tutorial["url"])
+    assert set(changes(run(play, system, f"{system}_verify"))) == {0}
+    for machine in machines:
+        lab.power_off(machine)
