@@ -20,6 +20,7 @@
 - name: Build the demo application
   ansible.builtin.import_playbook: ../../examples/tomcat_demo/build.yml
   vars:
+    ansible_become: false
     demo_builder: client
     demo_dir: "{{ playbook_dir }}/../../build/lab/tutorials/applications"
 
