@@ -4,8 +4,11 @@
 
 from __future__ import annotations
 
+import json
+import tempfile
 from typing import Any
 
+from ansible import constants
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.steadfast.ha.plugins.module_utils.common.cluster import Cluster, table
@@ -14,7 +17,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import
 from ansible_collections.steadfast.ha.plugins.module_utils.node import health
 from ansible_collections.steadfast.ha.plugins.module_utils.node.plan import plan
 from ansible_collections.steadfast.ha.plugins.plugin_utils.cluster import listed, plain
-from ansible_collections.steadfast.ha.plugins.plugin_utils.node import systems_of
+from ansible_collections.steadfast.ha.plugins.plugin_utils.node import checks
 
 _SECRET = (r"[\w-]*(?:psk|password|passphrase|-key\d?)",)
 
@@ -40,15 +43,10 @@ class ActionModule(ActionBase):
             return {**result, "tasks": ["refused"], "msg": listed(headline, error.args)}
 
     def _plan(self, cluster: Cluster, step: str) -> dict[str, Any]:
-        planned, systems = plan(cluster), systems_of(self._task.get_play())
+        planned = plan(cluster)
         if step == "plan":
             for sentence in planned.warnings:
                 Display().warning(sentence)
-            for name in (name for name, is_visible in systems.items() if not is_visible):
-                Display().warning(
-                    f"The role {name} has vars or when in this play, which the role node cannot see. So it neither "
-                    f"checks them first nor prepares what {name} needs. Move them to the play or the inventory."
-                )
             for host, node in planned.details["nodes"].items() if self._task.diff else ():
                 present = cluster.states[host]["files"]
                 files = {path: text for some in node["files"].values() for path, text in some.items()}
@@ -59,9 +57,16 @@ class ActionModule(ActionBase):
         return {
             **plain(planned.details),
             "tasks": ["preview"] if planned.steps and self._task.check_mode else list(planned.tasks),
-            "systems": [name for name, is_visible in systems.items() if is_visible],
+            "systems": _task_file(checks(self._task.get_play())),
             "msg": "",
         }
+
+
+def _task_file(tasks: list[dict[str, Any]]) -> str:
+    """The path of a file with these tasks. Ansible removes its folder at the end of the run."""
+    with tempfile.NamedTemporaryFile("w", dir=constants.DEFAULT_LOCAL_TMP, suffix=".json", delete=False) as file:
+        json.dump(tasks, file)
+    return file.name
 
 
 def _registered(hostvars: Any, hosts: list[str], name: str) -> dict[str, Any]:

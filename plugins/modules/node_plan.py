@@ -46,8 +46,7 @@ nodes:
   type: dict
   returned: for a plan that is not refused
 systems:
-  description: The roles whose variables are checked first.
-  type: list
-  elements: str
+  description: The path of a task file that checks the variables of the systems.
+  type: str
   returned: for a plan that is not refused
 """

@@ -39,6 +39,12 @@ refusals:
   type: list
   elements: str
   returned: always
+system_variables:
+  description: For each system under C(roles), the variables that the play gives to it alone. Null if it does not
+    run on this host.
+  type: list
+  elements: raw
+  returned: when nothing is refused
 state:
   description: See M(steadfast.ha.node_info).
   type: dict

@@ -20,10 +20,11 @@ SSH = {**BY_SSH, "ansible_host": "{{ lab_addresses.service | default(inventory_h
 def play(lab: Lab) -> Callable[..., str]:
     """``play(playbook, **variables)`` returns the output in one line. ``target`` may be an address."""
 
-    def run(playbook: str, by_ssh: bool = False, **variables: Any) -> str:
+    def run(playbook: str | Path, by_ssh: bool = False, **variables: Any) -> str:
         sources = [lab.identity.directory / "inventory.yml", SCENARIO.parent / "lab/inventory", SCENARIO / "inventory"]
         sources += [f"{variables['target']},"] if "target" in variables else []
-        arguments = [*(f"--inventory={one}" for one in sources), f"steadfast.ha.{playbook}"]
+        name = playbook if isinstance(playbook, Path) else f"steadfast.ha.{playbook}"
+        arguments = [*(f"--inventory={one}" for one in sources), name]
         return ansible_playbook(lab, *arguments, **{**(SSH if by_ssh else {}), **variables})
 
     return run

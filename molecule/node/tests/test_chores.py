@@ -4,8 +4,10 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Callable
+from pathlib import Path
 
 import pytest
 from steadfast_lab import Lab
@@ -43,6 +45,18 @@ def test_verify_shows_source_and_offset_and_an_hour_for_each(play: Play) -> None
 
 def test_a_wrong_variable_of_the_system_stops_the_chores(play: Play) -> None:
     said = play("heartbeat", fails=True, heartbeat_deadtime="soon", node_aliases=["new"])
+    assert "'soon'" in said
+    assert said.count("changed=0") == 3
+
+
+@pytest.mark.parametrize(
+    "wrong", [{"vars": {"heartbeat_deadtime": "{{ 'so' ~ 'on' }}"}}, {"heartbeat_deadtime": "soon"}]
+)
+def test_variables_beside_a_role_are_checked_first(wrong: dict[str, object], play: Play, tmp_path: Path) -> None:
+    skipped = {"role": "steadfast.ha.pacemaker", "vars": {"pacemaker_members": "{{ missing }}"}, "when": "1 > 2"}
+    roles = ["steadfast.ha.node", skipped, {"role": "steadfast.ha.heartbeat", "when": "2 > 1", **wrong}]
+    (tmp_path / "site.yml").write_text(json.dumps([{"hosts": "node", "roles": roles}]))
+    said = play(tmp_path / "site.yml", fails=True, node_aliases=["new"])
     assert "'soon'" in said
     assert said.count("changed=0") == 3
 

@@ -4,10 +4,4 @@
 
 # With __node_is_checking, cluster_plan ends a role after its draft.
 - name: Check the variables of the systems before anything is changed
-  ansible.builtin.include_role:
-    name: steadfast.ha.{{ __node_system }}
-  vars:
-    __node_is_checking: true
-  loop: "{{ __node_plan.systems }}"
-  loop_control:
-    loop_var: __node_system
+  ansible.builtin.include_tasks: "{{ __node_plan.systems }}"

@@ -108,9 +108,9 @@ argument_specs:
           - reset_copy
           - merge_keys
         description:
-          - What a run may do besides. V(remove) drains and forgets members that are not declared, V(lose_data) gives out slots empty that nobody
-            holds any more, V(takeover) promotes a replica when a majority of masters is gone,
-            V(reset_copy) empties an instance that has a copy of the C(nodes.conf) of another one, V(merge_keys) copies keys into the
+          - Risky steps that this run may take. V(remove) drains and removes members that are not in the inventory. V(lose_data) gives up the keys
+            of a lost master and assigns its slots to other masters. V(takeover) promotes a replica when most masters are down.
+            V(reset_copy) empties an instance that has a copy of the C(nodes.conf) of another one. V(merge_keys) copies keys into the
             cluster from an instance that has lost its C(nodes.conf).
       redis_cluster_use_cluster_network:
         type: bool
