@@ -51,12 +51,13 @@ def state_of(platform: str) -> dict[str, Any]:
     for name, link in facts.pop("links", {}).items():
         links[name] = {**links.pop("eth0"), **link, "own": link["addresses"]}
     assumed = json.loads(json.dumps(given.get("assumed", {})))
-    return {**state, "ahead": [0, 0], "units": [], "missing_packages": ["nginx"], **assumed, **facts}
+    state.update(ahead=[0, 0], connection={}, units=[], missing_packages=["nginx"])
+    return {**state, **assumed, **facts}
 
 
 def request_of(host: str, **variables: Any) -> dict[str, Any]:
-    """Return the request of the host a or b."""
-    own = [f"192.0.2.{2 + 'ab'.index(host)}"]
+    """Return the request of the host a, b or c."""
+    own = [f"192.0.2.{2 + 'abc'.index(host)}"]
     defaults = {name.removeprefix("node_"): value for name, value in DEFAULTS.items()}
     defaults.update(host=host, name=host, members=["a", "b"], addresses=own, firewall_addresses=own)
     return request.request({**defaults, "files": [], "needs": {}, "systems": [], "system_openings": [], **variables})

@@ -76,8 +76,17 @@ def test_verify_finds_a_cable_and_a_setting(play: Play, lab: Lab, hosts: dict[st
     }
 
 
-def test_a_wrong_address_that_cuts_ssh_is_rolled_back_by_the_timer(play: Play, ask: Play, client: Host) -> None:
+def test_an_opening_that_would_lock_ansible_out_is_refused(play: Play, ask: Play, client: Host) -> None:
     ask(f"echo '{client.check_output('cat /root/.ssh/id_ed25519.pub')}' >> /root/.ssh/authorized_keys")
+    opening = {"name": "ssh", "protocol": "tcp", "port": 22, "from": NAMES}
+    # as sudo does
+    python = "/usr/bin/env --unset=SSH_CONNECTION python3"
+    said = play("node", fails=True, by_ssh=True, node_firewall_openings=[opening], ansible_python_interpreter=python)
+    assert "ssh would close port 22" in said
+    assert said.count("changed=0") == 3
+
+
+def test_a_wrong_address_that_cuts_ssh_is_rolled_back_by_the_timer(play: Play, ask: Play) -> None:
     ask("systemctl stop heartbeat keepalived")
     before = ask(NETWORK)
     wrong = [{"name": "eth0", "addresses": ["203.0.113.{{ lab_addresses.service.split('.')[3] }}/24"]}]

@@ -41,9 +41,13 @@ def _ips(entries: Iterable[Told]) -> list[str]:
     return [address.partition("/")[0] for network in entries for address in network["addresses"]]
 
 
+def _configured(request: Told) -> list[str]:
+    return _ips(request["networks"]) + list(filter(None, [request["cluster_address"].partition("/")[0]]))
+
+
 def _sources(request: Told, state: Told) -> list[str]:
     """The addresses of a node's packets: the same list before and after its network has changed."""
-    ours = _ips(request["networks"]) + list(filter(None, [request["cluster_address"].partition("/")[0]]))
+    ours = _configured(request)
     earlier = _ips(recorded(state, "network", "wanted").get("networks", ()))
     return list(dict.fromkeys([one for one in request["firewall_addresses"] if one not in ours + earlier] + ours))
 
@@ -54,7 +58,7 @@ def _between_members(cluster: Cluster, host: str) -> dict[str, Any]:
     keys = [
         {
             "member": name,
-            "names": hosts.names_of(one) + one["addresses"],
+            "names": [*hosts.names_of(one), *one["addresses"], *_configured(one)],
             "sources": sources[name],
             "key": cluster.states[name]["files"].get(members.KEY),
             "host_key": cluster.states[name]["files"].get(members.HOST_KEY),
@@ -63,14 +67,18 @@ def _between_members(cluster: Cluster, host: str) -> dict[str, Any]:
         if one["manage_ssh_trust"]
     ]
     files, told = cluster.states[host]["files"], [one for one in keys if one["key"] and one["host_key"]]
+    clusters = trust.clusters(recorded(cluster.states[host], "ssh", "wanted").get("clusters", {}), request)
+    trusted = set(request["members"]).union(*clusters.values())
+    trusted -= {name for name, one in known.items() if not one["manage_ssh_trust"]}
     tool = {entry["path"]: entry["content"] for entry in request["files"]}
     return {
         "hostname": request["manage_hostname"] and {"name": request["name"]},
         "hosts": request["manage_hosts"] and {"rows": hosts.rows(files.get(members.HOSTS, ""), list(known.values()))},
         "ssh": request["manage_ssh_trust"]
         and {
-            members.AUTHORIZED: trust.authorized_keys(files.get(members.AUTHORIZED, ""), told, request["members"]),
-            members.KNOWN_HOSTS: trust.known_hosts(files.get(members.KNOWN_HOSTS, ""), told, request["members"]),
+            members.AUTHORIZED: trust.authorized_keys(files.get(members.AUTHORIZED, ""), told, trusted),
+            members.KNOWN_HOSTS: trust.known_hosts(files.get(members.KNOWN_HOSTS, ""), told, trusted),
+            "clusters": clusters,
             "without_key": [one["member"] for one in keys if not one["key"]],
         },
         "firewall": request["manage_firewall"]
@@ -79,6 +87,8 @@ def _between_members(cluster: Cluster, host: str) -> dict[str, Any]:
             "openings": request["firewall_openings"],
             "sources": sources,
             "systems": request["systems"],
+            # an opening of the inventory belongs to no system; qnetd has a play without one
+            "owners": {one["name"]: request["systems"] or [one["name"]] for one in request["system_openings"]},
             "ignored": request["ignored_systems"],
         },
     }
@@ -123,7 +133,7 @@ def _updates(cluster: Cluster, host: str) -> dict[str, Any]:
 def reach(cluster: Cluster, host: str, coming: Iterable[Told]) -> list[str]:
     """Return the addresses that have to answer in new networks: the gateway, and the members that are to be there."""
     others = [one for name, one in peers(cluster, host).items() if name != host]
-    theirs = {ip for one in others for ip in (*_ips(one["networks"]), one["cluster_address"].partition("/")[0]) if ip}
+    theirs = {ip for one in others for ip in _configured(one)}
     found = set()
     for network in coming:
         subnets = [ipaddress.ip_interface(address).network for address in network["addresses"]]

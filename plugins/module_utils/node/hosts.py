@@ -36,7 +36,7 @@ def rows(text: str, members: Sequence[Mapping[str, Any]]) -> list[str]:
     """
     told = {name.lower() for member in members for name in names_of(member)}
     found = [
-        f"{ipaddress.ip_address(str(address))} {' '.join(names_of(member))}"
+        f"{ipaddress.ip_address(str(address))} {' '.join(_full_name_first(names_of(member), text))}"
         for member in members
         for address in member["addresses"]
         if names_of(member)
@@ -58,6 +58,13 @@ def with_rows(text: str, block: Sequence[str]) -> str:
         if _names(line) & ours and _names(line) - ours:
             rests.append(" ".join(word for word in line.partition("#")[0].split() if word.lower() not in ours) + _REST)
     return with_block(lines, [*block, *rests])
+
+
+def _full_name_first(names: list[str], text: str) -> list[str]:
+    """``hostname -f`` prints the first name of a line, so the domain that the operator's line has must stay."""
+    firsts = [line.split()[1] for line in original(text) if names[0].lower() in _names(line)]
+    full = [name for name in firsts if name.lower().startswith(f"{names[0].lower()}.")]
+    return list(dict.fromkeys([*full[:1], *names]))
 
 
 def _names(line: str) -> set[str]:

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 
+from ..common.change import brief
 from ..common.cluster import Told
 from ..common.refusal import Refused
 from . import hosts, openings
@@ -70,7 +71,13 @@ def firewall(wanted: Told, state: Told, is_last: bool = False) -> Change:
         raise Refused(f"node_firewall_openings: {error}") from None
     found = found if is_last else openings.with_those_who_leave(found, earlier)
     kept = openings.of_other_plays(earlier, found, wanted["systems"], wanted["ignored"])
-    every = [*kept, *openings.with_owners(found, earlier, wanted["systems"])]
+    every = [*kept, *({**one, "systems": wanted["owners"].get(one["name"], [])} for one in found)]
+    if state["connection"] and (names := openings.shuts_out(every, **state["connection"])):
+        raise Refused(
+            f"node_firewall_openings: {names[0]} would close port {state['connection']['port']} to "
+            f"{state['connection']['source']}, from where Ansible is connected. Add that address to its 'from'"
+        )
+    closed = openings.narrowed(every, earlier)
     content = {
         "hosts": {**(earlier["hosts"] if kept else {}), **known},
         "openings": sorted(every, key=lambda opening: opening["name"]),
@@ -78,6 +85,7 @@ def firewall(wanted: Told, state: Told, is_last: bool = False) -> Change:
     return Change(
         "close the firewall for former members, at the end" if is_last else "open the firewall between the members",
         firewall_problems(state),
+        clients=f"only listed sources reach {brief(closed)}" if closed else "nothing",
         packages=packages_for(state, "nft", "nftables"),
         files={**wanted["files"], OPENINGS: json.dumps(content, indent=4, sort_keys=True) + "\n"},
         commands=[RELOAD, ["systemctl", "enable", UNIT], ["systemctl", "restart", UNIT]],

@@ -72,17 +72,32 @@ def of_other_plays(
     for opening in earlier.get("openings", ()):
         # version 0.1 did not write down whose they are
         owners = opening.get("systems", systems or ["unknown"])
-        if opening["name"] not in names and owners != systems and not set(owners) & {*systems, *ignored}:
+        if opening["name"] not in names and owners and not set(owners) & {*systems, *ignored}:
             found.append(opening)
     return found
 
 
-def with_owners(
-    now: Sequence[Mapping[str, Any]], earlier: Mapping[str, Any], systems: Sequence[str]
-) -> list[dict[str, Any]]:
-    """Return the openings, each with all systems whose plays ask for it: those of the inventory are in every play."""
-    before = {opening["name"]: opening.get("systems", ()) for opening in earlier.get("openings", ())}
-    return [{**opening, "systems": sorted({*before.get(opening["name"], ()), *systems})} for opening in now]
+def shuts_out(openings: Sequence[Mapping[str, Any]], source: str, port: int) -> list[str]:
+    """Return the names of the resolved openings that close a TCP port to an address; none if one admits it."""
+    covering = [
+        one
+        for one in openings
+        for ports in one["ports"]
+        if one["protocol"] == "tcp" and int(ports.split("-")[0]) <= port <= int(ports.split("-")[-1])
+    ]
+    networks = [ipaddress.ip_network(text) for one in covering for text in one["sources"]]
+    return [] if any(ipaddress.ip_address(source) in one for one in networks) else [one["name"] for one in covering]
+
+
+def narrowed(openings: Sequence[Mapping[str, Any]], earlier: Mapping[str, Any]) -> list[str]:
+    """Return the ports, such as ``tcp/80``, that get their first opening, and so are closed to all other sources."""
+
+    def limited(some: Iterable[Mapping[str, Any]]) -> set[str]:
+        return {
+            f"{one['protocol']}/{port}" for one in some for port in one["ports"] if "0.0.0.0/0" not in one["sources"]
+        }
+
+    return sorted(limited(openings) - limited(earlier.get("openings", ())))
 
 
 def _checked(name: str) -> str:

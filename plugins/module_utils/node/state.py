@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import errno
 import glob
 import os
@@ -62,6 +63,7 @@ def read(run: Run, asked: Told) -> dict[str, Any]:
         "has_selinux": os.path.exists("/sys/fs/selinux/enforce") and os.path.exists("/etc/selinux/config"),
         "programs": [name for name in _PROGRAMS if shutil.which(name, path=PATH)],
         "files": files,
+        "connection": _connection(),
         **units,
         "daemons": _units(run, [f"{name}.service" for name in _DAEMONS])["active"] if names else [],
         "firewall": _firewall(run) if members.TOOL in files else [],
@@ -87,6 +89,19 @@ def read(run: Run, asked: Told) -> dict[str, Any]:
         found["disks"] = _disks(run, names.get("disks", ()))
         found["disk_names"] = [os.path.basename(path) for path in glob.glob(f"{disks.NAMES}/*") if os.path.exists(path)]
     return {**found, "now": time.time()}
+
+
+def _connection() -> dict[str, Any]:
+    """Source and port of the SSH session; empty without one. sudo removes the variable, but its parents have it."""
+    pid = str(os.getpid())
+    with contextlib.suppress(OSError, IndexError):
+        while pid != "0":
+            if match := re.search(
+                r"\bSSH_CONNECTION=([0-9a-f.:]+)\S* \d+ \S+ (\d+)", apply.read(f"/proc/{pid}/environ")
+            ):
+                return {"source": match[1], "port": int(match[2])}
+            pid = text_of(f"/proc/{pid}/stat").rpartition(")")[2].split()[1]
+    return {}
 
 
 def _units(run: Run, names: list[str]) -> dict[str, Any]:

@@ -10,6 +10,17 @@ from typing import Any
 from .chore import split
 
 
+def clusters(earlier: Mapping[str, list[str]], request: Mapping[str, Any]) -> dict[str, list[str]]:
+    """Return system -> its members. A host can be in two clusters, and the play of one knows nothing of the other.
+
+    Systems that had the same members count as one cluster: a member that leaves it loses its trust at once.
+    """
+    ours = [earlier.get(system) for system in request["systems"]]
+    found = {**earlier, **dict.fromkeys(request["systems"], sorted(request["members"]))}
+    found.update({system: sorted(request["members"]) for system, members in earlier.items() if members in ours})
+    return {system: members for system, members in found.items() if system not in request["ignored_systems"]}
+
+
 def authorized_keys(text: str, told: Sequence[Mapping[str, Any]], members: Collection[str]) -> list[str]:
     """Return our block of the file: each member's key, valid only from that member's addresses.
 

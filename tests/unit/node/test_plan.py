@@ -17,7 +17,7 @@ from module_utils.common.cluster import Cluster, Plan
 from module_utils.common.refusal import Refused
 from module_utils.heartbeat_cluster import links
 from module_utils.node import apply, chores, health, managers, members, networks, plan, updates
-from module_utils.node.chore import BEGIN, END, original, with_block
+from module_utils.node.chore import BEGIN, END, original, split, with_block
 from node_platforms import GIVEN, generated, request_of, state_of
 
 ALL = GIVEN["variables"]
@@ -33,13 +33,15 @@ def state() -> dict[str, Any]:
     return state_of("Debian 12")
 
 
-def planned(state: dict[str, Any], **variables: Any) -> Plan:
-    return plan.plan(Cluster(["a"], {"a": request_of("a", **{"manage_hosts": False, **variables})}, {"a": state}))
+def planned(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> Plan:
+    states = {"a": state, **(others or {})}
+    requests = {host: request_of(host, **{"manage_hosts": False, **variables}) for host in states}
+    return plan.plan(Cluster(["a"], requests, states))
 
 
-def done(state: dict[str, Any], **variables: Any) -> dict[str, Any]:
+def done(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> dict[str, Any]:
     """Bring files and record to where a run leaves them; return its changes."""
-    node = planned(state, **variables).details["nodes"]["a"]
+    node = planned(state, others, **variables).details["nodes"]["a"]
     for chore, change in node["changes"].items():
         state["files"] = {path: text for path, text in {**state["files"], **node["files"][chore]}.items() if text}
         state["record"].pop(chore, None)
@@ -207,7 +209,7 @@ def test_the_play_of_one_system_keeps_what_another_needs(state: dict[str, Any]) 
 def test_openings_belong_to_their_system_and_close_last(state: dict[str, Any]) -> None:
     def opened(system: str, source: str = "a") -> list[str]:
         opening = {"name": system, "port": 1, "from": [source]}
-        return list(done(state, manage_firewall=True, systems=[system], firewall_openings=[opening]))
+        return list(done(state, manage_firewall=True, systems=[system], system_openings=[opening]))
 
     assert [opened(system) for system in ("y", "x", "y", "x")] == [["firewall"], ["firewall"], [], []]
     assert done(state, manage_firewall=True) == {}
@@ -224,6 +226,53 @@ def test_an_opening_of_the_inventory_adds_to_those_of_each_system(state: dict[st
 
     assert [opened(system, "web") for system in "xyxy"] == [["web", "x"], ["web", "x", "y"], [], []]
     assert opened("x") == ["x", "y"]
+
+
+@pytest.mark.parametrize("opener", [[], ["x"]])
+@pytest.mark.parametrize("closer", [[], ["x"], ["y"]])
+def test_any_play_closes_an_opening_of_the_inventory(
+    state: dict[str, Any], opener: list[str], closer: list[str]
+) -> None:
+    done(state, manage_firewall=True, systems=opener, firewall_openings=[{"name": "web", "port": 1, "from": ["a"]}])
+    done(state, manage_firewall=True, systems=closer)
+    assert json.loads(state["files"][members.OPENINGS])["openings"] == []
+
+
+@pytest.mark.parametrize("port", [22, "1-1024", [80, 22]])
+def test_no_opening_locks_ansible_out(state: dict[str, Any], port: Any) -> None:
+    def admit(*sources: str) -> None:
+        openings = [{"name": "ssh", "protocol": "tcp", "port": port, "from": [one]} for one in sources]
+        done(state, manage_firewall=True, firewall_openings=openings)
+
+    state["connection"] = {"source": "10.9.0.5", "port": 22}
+    for _first_then_at_the_end_of_the_play in range(2):
+        with pytest.raises(Refused, match=r"ssh would close port 22 to 10\.9\.0\.5"):
+            admit("a", "::/0")
+        admit("a", "10.9.0.0/24")
+
+
+def test_two_clusters_on_one_host_do_not_undo_each_other(state: dict[str, Any]) -> None:
+    def play(system: str, *others: str) -> list[str]:
+        opening = {"name": system, "port": 1, "from": ["a", *others]}
+        variables = {**NAMES, "manage_firewall": True, "stagger_updates": True, "members": ["a", *others]}
+        variables.update(systems=[system], system_openings=[opening])
+        return list(done(state, dict.fromkeys(others, bare), **variables))
+
+    def trusted() -> str:
+        return "".join(row.split()[-1] for row in split(state["files"][members.AUTHORIZED])[1])
+
+    state["files"].update(KEYS)
+    bare = copy.deepcopy(state)
+    assert [bool(play(*one)) for one in ("xb", "yc", "zc", "xb", "yc")] == [True, True, True, False, False]
+    assert trusted() == "abc"
+    play("z")
+    assert trusted() == "ab"
+
+
+def test_the_full_host_name_stays(state: dict[str, Any]) -> None:
+    state["files"][members.HOSTS] = "127.0.1.1 a.example.com a\n"
+    assert [list(done(state, manage_hosts=True)) for _run in range(2)] == [["hosts"], []]
+    assert split(state["files"][members.HOSTS])[1] == ["192.0.2.2 a.example.com a"]
 
 
 @pytest.mark.parametrize("time", [{"source": "", "offset": None}, {"source": "x", "offset": -0.6}])
