@@ -60,7 +60,8 @@ def request_of(host: str, **variables: Any) -> dict[str, Any]:
     own = [f"192.0.2.{2 + 'abc'.index(host)}"]
     defaults = {name.removeprefix("node_"): value for name, value in DEFAULTS.items()}
     defaults.update(host=host, name=host, members=["a", "b"], addresses=own, firewall_addresses=own)
-    return request.request({**defaults, "files": [], "needs": {}, "systems": [], "system_openings": [], **variables})
+    defaults.update(files=[], needs={}, systems=[], system_openings=[], is_limited=False)
+    return request.request({**defaults, **variables})
 
 
 def rendered(platform: str) -> str:

@@ -14,7 +14,7 @@ from ansible.utils.display import Display
 from ansible_collections.steadfast.ha.plugins.module_utils.common.cluster import Cluster, table
 from ansible_collections.steadfast.ha.plugins.module_utils.common.files import diffs
 from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import Refused, refuse_hosts
-from ansible_collections.steadfast.ha.plugins.module_utils.node import health
+from ansible_collections.steadfast.ha.plugins.module_utils.node import health, members
 from ansible_collections.steadfast.ha.plugins.module_utils.node.plan import plan
 from ansible_collections.steadfast.ha.plugins.plugin_utils.cluster import listed, plain
 from ansible_collections.steadfast.ha.plugins.plugin_utils.node import checks
@@ -50,6 +50,7 @@ class ActionModule(ActionBase):
             for host, node in planned.details["nodes"].items() if self._task.diff else ():
                 present = cluster.states[host]["files"]
                 files = {path: text for some in node["files"].values() for path, text in some.items()}
+                files.pop(members.TOOL, None)  # a program, not a setting
                 for entry in diffs([(f"{host}:{path}", present.get(path, ""), files[path]) for path in files], _SECRET):
                     Display().display(entry["prepared"].rstrip())
             if planned.steps:

@@ -48,6 +48,7 @@ class ActionModule(cluster_request.ActionModule):
         ours = self._defaults()
         seen = {name: "" if name.startswith("node_") and name not in ours else known[name] for name in known}
         told = {**more, "needs": needs, "system_openings": openings, "systems": sorted(needs)}
+        told["is_limited"] = bool(known.get("ansible_limit"))
         return super()._request(system, seen, told, members)
 
     def _value(self, variable: str) -> Any:

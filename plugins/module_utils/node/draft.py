@@ -69,6 +69,8 @@ def _between_members(cluster: Cluster, host: str) -> dict[str, Any]:
     files, told = cluster.states[host]["files"], [one for one in keys if one["key"] and one["host_key"]]
     clusters = trust.clusters(recorded(cluster.states[host], "ssh", "wanted").get("clusters", {}), request)
     trusted = set(request["members"]).union(*clusters.values())
+    # --limit hides members; it does not remove them
+    trusted.update(trust.present(files.get(members.AUTHORIZED, "")) if request["is_limited"] else ())
     trusted -= {name for name, one in known.items() if not one["manage_ssh_trust"]}
     tool = {entry["path"]: entry["content"] for entry in request["files"]}
     return {

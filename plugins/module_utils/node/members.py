@@ -9,7 +9,7 @@ import json
 from ..common.change import brief
 from ..common.cluster import Told
 from ..common.refusal import Refused
-from . import hosts, openings
+from . import hosts, openings, trust
 from .chore import MAY_FAIL, RELOAD, UNSAFE, Change, not_running, original, packages_for, with_block
 
 HOSTNAME, HOSTS = "/etc/hostname", "/etc/hosts"
@@ -55,7 +55,9 @@ def ssh_trust(wanted: Told, state: Told) -> Change:
         # No passphrase: programs use the key. It is valid on the members only, and only from this host's addresses.
         make = ["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", KEY.removesuffix(".pub")]
         return Change(does, [f"{KEY} is missing"], commands=[["mkdir", "-pm700", "/root/.ssh"], make], is_early=True)
-    return Change(does, [f"{member} gets a key" for member in wanted["without_key"]], files=texts)
+    leaving = sorted(trust.present(files.get(AUTHORIZED, "")).keys() - trust.present(texts[AUTHORIZED]).keys())
+    reasons = [f"{one} gets a key" for one in wanted["without_key"]] + [f"{one} has left" for one in leaving]
+    return Change(does, reasons, files=texts)
 
 
 def firewall(wanted: Told, state: Told, is_last: bool = False) -> Change:
@@ -77,14 +79,16 @@ def firewall(wanted: Told, state: Told, is_last: bool = False) -> Change:
             f"node_firewall_openings: {names[0]} would close port {state['connection']['port']} to "
             f"{state['connection']['source']}, from where Ansible is connected. Add that address to its 'from'"
         )
+    names = [one["name"] for one in every]
+    gone = [f"{one['name']} is no longer asked for" for one in earlier.get("openings", ()) if one["name"] not in names]
     closed = openings.narrowed(every, earlier)
     content = {
         "hosts": {**(earlier["hosts"] if kept else {}), **known},
         "openings": sorted(every, key=lambda opening: opening["name"]),
     }
     return Change(
-        "close the firewall for former members, at the end" if is_last else "open the firewall between the members",
-        firewall_problems(state),
+        "close the firewall for former members, at the end" if is_last else "set the firewall openings",
+        gone + firewall_problems(state),
         clients=f"only listed sources reach {brief(closed)}" if closed else "nothing",
         packages=packages_for(state, "nft", "nftables"),
         files={**wanted["files"], OPENINGS: json.dumps(content, indent=4, sort_keys=True) + "\n"},

@@ -125,8 +125,13 @@ def _identity(variables: Told) -> dict[str, Any]:
     for source in _list(variables["firewall_addresses"]) if variables["manage_firewall"] else ():
         _address("node_firewall_addresses (by default node_addresses)", source, ipaddress.ip_interface)
     needed = variables["system_openings"]
+    own = [one for one in variables["firewall_openings"] or () if one not in needed]
+    _once(
+        "node_firewall_openings and those of the systems",
+        [*{one["name"] for one in needed}, *(one["name"] for one in own)],
+    )
     return {
-        "firewall_openings": [*needed, *(one for one in variables["firewall_openings"] or () if one not in needed)],
+        "firewall_openings": [*needed, *own],
         "name": _valid("node_name", "host name", name) if variables["manage_hostname"] else name,
         "addresses": [_address("node_addresses", one) for one in addresses] if variables["manage_hosts"] else addresses,
         "aliases": [_valid("node_aliases", "name", one) for one in _list(variables["aliases"])],

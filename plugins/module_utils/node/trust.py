@@ -15,9 +15,10 @@ def clusters(earlier: Mapping[str, list[str]], request: Mapping[str, Any]) -> di
 
     Systems that had the same members count as one cluster: a member that leaves it loses its trust at once.
     """
-    ours = [earlier.get(system) for system in request["systems"]]
-    found = {**earlier, **dict.fromkeys(request["systems"], sorted(request["members"]))}
-    found.update({system: sorted(request["members"]) for system, members in earlier.items() if members in ours})
+    ours = [earlier.get(system, []) for system in request["systems"]]
+    now = sorted(set(request["members"]).union(*ours if request["is_limited"] else ()))
+    found = {**earlier, **dict.fromkeys(request["systems"], now)}
+    found.update({system: now for system, members in earlier.items() if members in ours})
     return {system: members for system, members in found.items() if system not in request["ignored_systems"]}
 
 
@@ -54,7 +55,11 @@ def _bare(key: str) -> str:
     return " ".join(words[:2])
 
 
+def present(text: str) -> dict[str, str]:
+    """Return member -> its line in our block. The last word of a line names the member."""
+    return {line.split()[-1]: line for line in split(text)[1] if line.split()}
+
+
 def _block(text: str, rows: Mapping[str, str], members: Collection[str]) -> list[str]:
-    """The last word of a row is the member that it is about."""
-    known = {**{line.split()[-1]: line for line in split(text)[1] if line.split()}, **rows}
+    known = {**present(text), **rows}
     return [known[name] for name in sorted(known) if name in members]

@@ -241,7 +241,10 @@ def test_any_play_closes_an_opening_of_the_inventory(
 @pytest.mark.parametrize("port", [22, "1-1024", [80, 22]])
 def test_no_opening_locks_ansible_out(state: dict[str, Any], port: Any) -> None:
     def admit(*sources: str) -> None:
-        openings = [{"name": "ssh", "protocol": "tcp", "port": port, "from": [one]} for one in sources]
+        openings = [
+            {"name": name, "protocol": "tcp", "port": port, "from": [one]}
+            for name, one in zip(("ssh", "admin"), sources)
+        ]
         done(state, manage_firewall=True, firewall_openings=openings)
 
     state["connection"] = {"source": "10.9.0.5", "port": 22}
@@ -252,10 +255,10 @@ def test_no_opening_locks_ansible_out(state: dict[str, Any], port: Any) -> None:
 
 
 def test_two_clusters_on_one_host_do_not_undo_each_other(state: dict[str, Any]) -> None:
-    def play(system: str, *others: str) -> list[str]:
+    def play(system: str, *others: str, is_limited: bool = False) -> list[str]:
         opening = {"name": system, "port": 1, "from": ["a", *others]}
         variables = {**NAMES, "manage_firewall": True, "stagger_updates": True, "members": ["a", *others]}
-        variables.update(systems=[system], system_openings=[opening])
+        variables.update(is_limited=is_limited, systems=[system], system_openings=[opening])
         return list(done(state, dict.fromkeys(others, bare), **variables))
 
     def trusted() -> str:
@@ -264,9 +267,15 @@ def test_two_clusters_on_one_host_do_not_undo_each_other(state: dict[str, Any]) 
     state["files"].update(KEYS)
     bare = copy.deepcopy(state)
     assert [bool(play(*one)) for one in ("xb", "yc", "zc", "xb", "yc")] == [True, True, True, False, False]
+    assert "ssh" not in play("z", is_limited=True)
     assert trusted() == "abc"
     play("z")
     assert trusted() == "ab"
+
+
+def test_two_openings_with_one_name_are_refused() -> None:
+    with pytest.raises(Refused, match="app is listed twice"):
+        request_of("a", firewall_openings=[{"name": "app", "port": port, "from": ["a"]} for port in (1, 2)])
 
 
 def test_the_full_host_name_stays(state: dict[str, Any]) -> None:

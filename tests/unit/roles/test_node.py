@@ -209,6 +209,10 @@ def test_protocols_without_ports_are_opened_by_number(tool: ModuleType) -> None:
     assert 'meta l4proto 51 counter drop comment "steadfast: signed from others"' in rules
 
 
+def test_icmp_of_others_is_not_dropped(tool: ModuleType) -> None:
+    assert "drop" not in tool.own_rules(openings.resolved([{**VRRP, "protocol": "icmp"}], TOLD))
+
+
 def test_sctp_has_ports_and_ufw_is_refused_with_it(tool: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     found = openings.resolved([{**HEARTBEAT, "name": "corosync over sctp", "protocol": "sctp", "port": 5405}], TOLD)
     assert "ip6 saddr { fd00::1 } sctp dport { 5405 } counter accept" in tool.own_rules(found)
