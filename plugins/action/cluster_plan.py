@@ -23,6 +23,17 @@ STEPS = {"draft": ("request", "state"), "plan": ("request", "state", "trial")}
 UNCHANGED = "No configuration was changed on any node."
 
 
+def _end_of_check(system: str, variables: dict[str, Any]) -> str:
+    """What the nodes have objected to while only the variables were checked; empty if these are valid."""
+    trials = {
+        host: variables["hostvars"][host].get(f"__{system}_trial") or {} for host in variables["ansible_play_hosts"]
+    }
+    objections = [f"{host}: {said}" for host, trial in trials.items() for said in trial.get("objections", ())]
+    if not objections and not variables.get("__node_is_checking"):
+        Display().display(f"The variables of {system} are valid. Its plan needs the chores above first.")
+    return listed(UNCHANGED, objections) if objections else ""
+
+
 class ActionModule(ActionBase):
     _requires_connection = False
 
@@ -37,7 +48,8 @@ class ActionModule(ActionBase):
         variables = task_vars or {}
         drafted = variables.get(f"__{given['system']}_draft") or {}
         if given["step"] == "plan" and drafted.get("tasks"):
-            return {**result, "tasks": drafted["tasks"] if drafted["msg"] else [], "msg": drafted["msg"]}
+            refusal = drafted["msg"] or _end_of_check(given["system"], variables)
+            return {**result, "tasks": ["refused"] if refusal else [], "msg": refusal}
         registers = {kind: f"__{given['system']}_{kind}" for kind in STEPS[given["step"]]}
         try:
             known = cluster(given["system"], variables, str(self._task.get_play().strategy), registers)
@@ -53,12 +65,10 @@ class ActionModule(ActionBase):
         return {"drafts": door(given["system"], "draft").draft(seen), "tasks": [], "_ansible_no_log": True}
 
     def _check(self, given: dict[str, Any], variables: dict[str, Any], known: Cluster) -> dict[str, Any]:
-        """A draft that only checks the variables. Its task makes the role skip the trial; the plan drops it."""
+        """A draft that only checks the variables. Its task makes the role skip or shorten the trial."""
         drafted, room = self._draft(given, variables, known), door(given["system"], "draft")
         if hasattr(room, "check"):
             room.check(drafted["drafts"])
-        if not variables.get("__node_is_checking"):
-            Display().display(f"The variables of {given['system']} are valid. Its plan needs the chores above first.")
         return {**drafted, "tasks": ["checked"], "msg": ""}
 
     def _unmet(self, system: str, variables: dict[str, Any], known: Cluster) -> list[str]:

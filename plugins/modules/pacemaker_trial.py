@@ -25,6 +25,10 @@ options:
     description: As for M(steadfast.ha.pacemaker_cib).
     type: dict
     default: {}
+  variables_only:
+    description: Only check the declared resources, and return nothing but C(objections).
+    type: bool
+    default: false
   password:
     description: The declared password of C(hacluster).
     type: str
@@ -49,7 +53,7 @@ objections:
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.cib import Declaration
 from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.tools import Failed, tools_of
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.trial import trial
+from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.trial import check, trial
 
 
 def main() -> None:
@@ -58,12 +62,15 @@ def main() -> None:
         argument_spec={
             "draft": {"type": "dict", "required": True},
             "secrets": {"type": "dict", "default": {}, "no_log": True},
+            "variables_only": {"type": "bool", "default": False},
             "password": {"type": "str", "default": "", "no_log": True},
         },
         supports_check_mode=True,
     )
     tools, draft = tools_of(module), {**module.params["draft"], "is_check": module.check_mode}
     declared = Declaration(tools, draft["configuration"], module.params["secrets"], draft["scope"], draft["names"])
+    if module.params["variables_only"]:
+        module.exit_json(changed=False, objections=check(draft, declared))
     try:
         found = trial(tools, draft, declared, module.params["password"])
     except Failed as error:

@@ -61,9 +61,7 @@ def trial(tools: Tools, draft: Told, declared: Declaration, secret: str) -> dict
     try:
         declared.read_agents(are_needed=not missing)
         if draft["speaks"]:
-            live = tree.empty_cib() if draft["reset"] else declared.current()
-            rename(live, {str(number): node.name for number, node in nodes_in(keys_of(draft["content"])).items()})
-            told, _patch = declared.compare(live)
+            told = _compared(draft, declared)
             found.update(
                 changes=told["changes"],
                 moves=[move["says"] for move in told["moves"]],
@@ -73,6 +71,23 @@ def trial(tools: Tools, draft: Told, declared: Declaration, secret: str) -> dict
     except (Refused, Failed) as error:
         found["objections"].append(str(error))
     return found
+
+
+def check(draft: Told, declared: Declaration) -> list[str]:
+    """Return what is wrong with the declared CIB. The node is not prepared yet, so agents may be missing."""
+    try:
+        if draft["speaks"]:
+            declared.read_agents(are_needed=False)
+            _compared(draft, declared)
+    except (Refused, Failed) as error:
+        return [str(error)]
+    return []
+
+
+def _compared(draft: Told, declared: Declaration) -> dict[str, Any]:
+    live = tree.empty_cib() if draft["reset"] else declared.current()
+    rename(live, {str(number): node.name for number, node in nodes_in(keys_of(draft["content"])).items()})
+    return declared.compare(live)[0]
 
 
 def _is_debian() -> bool:

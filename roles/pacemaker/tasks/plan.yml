@@ -7,8 +7,10 @@
     draft: "{{ __pacemaker_mine.trial | combine(__pacemaker_platform, {'signer': __pacemaker_signer.content | default('')}) }}"
     secrets: "{{ pacemaker_secrets }}"
     password: "{{ __pacemaker_request.request.hacluster_password }}"
+    # resources may refer to what the CIB has, so only a node can check them
+    variables_only: "{{ 'checked' in __pacemaker_draft.tasks }}"
   register: __pacemaker_trial
-  when: __pacemaker_draft.tasks | length == 0
+  when: "'refused' not in __pacemaker_draft.tasks"
 
 - name: Plan the change of the cluster
   steadfast.ha.cluster_plan:
