@@ -4,11 +4,13 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import tempfile
 from typing import Any
 
 from ansible import constants
+from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.steadfast.ha.plugins.module_utils.common.cluster import Cluster, table
@@ -32,7 +34,7 @@ class ActionModule(ActionBase):
         hostvars, hosts = (task_vars or {})["hostvars"], plain((task_vars or {})["ansible_play_batch"])
         if step in ("health", "verify"):
             told = _registered(hostvars, hosts, "__node_state")
-            return {**result, "msg": _verdict({host: one["state"] for host, one in told.items()}, step)}
+            return {**result, "msg": _verdict({host: one["state"] for host, one in told.items()}, hostvars, step)}
         try:
             cluster = _cluster(hostvars, hosts)
             if (task_vars or {}).get("__node_is_checking"):
@@ -85,8 +87,12 @@ def _cluster(hostvars: Any, hosts: list[str]) -> Cluster:
     return Cluster(list(here), *({host: one[kind] for host, one in told.items()} for kind in ("request", "state")))
 
 
-def _verdict(states: dict[str, Any], step: str) -> str:
+def _verdict(states: dict[str, Any], hostvars: Any, step: str) -> str:
     complaints = health.complaints(states)
+    for host, state in states.items() if step == "verify" else ():
+        # a value may need facts or variables that only the provisioning play has
+        with contextlib.suppress(AnsibleError):
+            complaints += [f"{host}: {sentence}" for sentence in health.never_done(hostvars[host], state)]
     fatal = complaints if step == "verify" else health.blocking(states)
     if summary := health.summary(states):
         Display().display(summary)

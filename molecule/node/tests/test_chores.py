@@ -66,8 +66,9 @@ def test_verify_finds_a_cable_and_a_setting(play: Play, lab: Lab, hosts: dict[st
     hosts["manager"].check_output("sysctl net.core.somaxconn=99")
     hosts["networkd"].check_output("sed -i /manager/d /etc/hosts /root/.ssh/authorized_keys")
     hosts["manager"].check_output("echo '192.0.2.9 nas' >> /etc/hosts")
-    said = play("node_verify", fails=True)
+    said = play("node_verify", fails=True, node_packages=["nginx"])
     lab.heal()
+    assert "node_packages is set, but was never applied" in said
     assert "ifupdown: eth1 has no carrier" in said
     assert "manager: net.core.somaxconn is 99, not 2000" in said
     assert set(re.findall(r"(\w+): \S+/(\w+) differs", said)) == {

@@ -31,6 +31,28 @@ CHORES: dict[str, Callable[[Told, Told], Change]] = {
 }
 #: the firewall has a file of its own, which says all that there is to know
 UNRECORDED = ("firewall", "last")
+#: chore -> the variables that turn it on, without ``node_``
+ASKED_BY = {
+    "network": ("cluster_interfaces", "networks"),
+    "hostname": ("manage_hostname",),
+    "hosts": ("manage_hosts",),
+    "ssh": ("manage_ssh_trust",),
+    "firewall": ("manage_firewall",),
+    "time": ("manage_time", "time_servers"),
+    "sysctl": ("sysctl", "promote_secondaries"),
+    "watchdog": ("watchdog_module",),
+    "selinux": ("selinux_booleans", "selinux_ports", "selinux_contexts"),
+    "disks": ("shared_disks",),
+    "iscsi": ("iscsi_targets",),
+    "packages": ("packages",),
+    "services": ("services",),
+    "updates": ("stagger_updates",),
+}
+
+
+def done(state: Told) -> list[str]:
+    """Return the chores that a run has done or begun on a node."""
+    return [*state["record"], *(["firewall"] if members.TOOL in state["files"] else [])]
 
 
 def compared(chore: str, wanted: Told, state: Told) -> Change:

@@ -171,12 +171,7 @@ def contradictions(cluster: Cluster, host: str) -> list[str]:
 def _cluster_address(request: Told, state: Told) -> list[str]:
     address = request["cluster_address"]
     ours = devices([*request["networks"], *recorded(state, "network", "wanted").get("networks", ())])
-    there = {one: name for name, link in state["links"].items() if name not in ours for one in link["addresses"]}
-    if not any(address in network["addresses"] for network in request["networks"]):
-        advice = "Name the interface that gets it in node_cluster_interfaces"
-        return [] if address in there else [f"node_cluster_address: no interface has {address}. {advice}"]
-    return [
-        f"node_cluster_address: {address} overlaps {one} on {name}. Choose a network of its own"
-        for one, name in there.items()
-        if ipaddress.ip_interface(one).network.overlaps(ipaddress.ip_interface(address).network)
-    ]
+    there = [one for name, link in state["links"].items() if name not in ours for one in link["addresses"]]
+    if address in there or any(address in network["addresses"] for network in request["networks"]):
+        return []
+    return [f"node_cluster_address: no interface has {address}. Name the one that gets it in node_cluster_interfaces"]

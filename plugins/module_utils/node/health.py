@@ -9,8 +9,8 @@ from collections.abc import Mapping
 from ..common.cluster import Told
 from ..common.refusal import Refused
 from . import clock, disks, members, networks, updates
-from .chore import recorded
-from .chores import compared
+from .chore import BEGIN, END, recorded, split
+from .chores import ASKED_BY, compared, done
 
 #: what a run cannot mend: a cable, a time server, a path
 _OBSERVED = {"network": networks.observed, "time": clock.observed, "disks": disks.observed, "updates": updates.observed}
@@ -57,6 +57,13 @@ def problems(state: Told) -> list[str]:
 def complaints(states: Mapping[str, Told]) -> list[str]:
     """Return all that is wrong on the nodes and between them."""
     found = [f"{node}: {sentence}" for node, state in states.items() for sentence in problems(state)]
+    found += [
+        f"{node}: a block in {path} has lost its BEGIN or END line. Delete '{line}' and the old lines of that block"
+        for node, state in states.items()
+        for path, text in state["files"].items()
+        for line in split(text)[0]
+        if line in (BEGIN, END)
+    ]
     hours: dict[str, list[str]] = {}
     for node, state in states.items():
         hours.setdefault(recorded(state, "updates", "wanted").get("at", ""), []).append(node)
@@ -66,6 +73,17 @@ def complaints(states: Mapping[str, Told]) -> list[str]:
         if at and len(nodes) > 1
     ]
     return found + clock.apart(states)
+
+
+def never_done(variables: Told, state: Told) -> list[str]:
+    """Return the chores that the inventory of a host asks for, and that no run has finished there."""
+    fine = done(state) + ([] if state["has_selinux"] else ["selinux"])
+    return [
+        f"node_{name} is set, but was never applied. Run the playbook"
+        for chore, names in ASKED_BY.items()
+        for name in names
+        if chore not in fine and str(variables.get(f"node_{name}") or "no").lower() not in ("no", "false", "off", "0")
+    ]
 
 
 def blocking(states: Mapping[str, Told]) -> list[str]:

@@ -62,6 +62,11 @@ def ssh_trust(wanted: Told, state: Told) -> Change:
 
 def firewall(wanted: Told, state: Told, is_last: bool = False) -> Change:
     """Open the ports between the members. Former members stay admitted, unless this ``is_last`` in the play."""
+    if not wanted and state["daemons"] and not state["is_unsafe_allowed"]:
+        raise Refused(
+            f"node_manage_firewall: this run would remove the openings while {state['daemons'][0]} runs. "
+            f"Set it to true. Or check that your own firewall admits the members, then set {UNSAFE}"
+        )
     if not wanted:
         stop = [MAY_FAIL, "systemctl", "disable", "--now", UNIT]
         return Change("remove the firewall openings", first=[stop], files=dict.fromkeys(FIREWALL_FILES, ""))
@@ -72,7 +77,9 @@ def firewall(wanted: Told, state: Told, is_last: bool = False) -> Change:
     except openings.Unusable as error:
         raise Refused(f"node_firewall_openings: {error}") from None
     found = found if is_last else openings.with_those_who_leave(found, earlier)
-    kept = openings.of_other_plays(earlier, found, wanted["systems"], wanted["ignored"])
+    running = " ".join(state["daemons"]).replace("corosync", "pacemaker").replace("redis", "redis_cluster")
+    removed = [system for system in wanted["ignored"] if system not in running]
+    kept = openings.of_other_plays(earlier, found, wanted["systems"], removed)
     every = [*kept, *({**one, "systems": wanted["owners"].get(one["name"], [])} for one in found)]
     if state["connection"] and (names := openings.shuts_out(every, **state["connection"])):
         raise Refused(

@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+import ipaddress
+import itertools
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -20,6 +22,7 @@ CONFIGURATIONS = {
     "corosync.service": "/etc/corosync/corosync.conf",
     "keepalived.service": "/etc/keepalived/keepalived.conf",
 }
+_LEAVES = {"heartbeat.service": "heartbeat_use_cluster_network", "corosync.service": "pacemaker_use_cluster_network"}
 
 
 def named_in(text: str, links: Mapping[str, Told]) -> list[str]:
@@ -151,14 +154,21 @@ def refusals(request: Told, guard: Told, state: Told) -> list[str]:
                 found += [f"{where}: {reason}" for reason in _not_free(name, request, state)]
     used = _in_use([*going, *coming], links)
     found += [
-        f"{unit} uses {name}; without it two nodes could take one VIP. First take it out of that system "
-        "(heartbeat_use_cluster_network or pacemaker_use_cluster_network: false), or stop the service on this node"
+        f"{unit} uses {name}; without it two nodes could take one VIP. Stop the service on this node first"
+        + (f". Or keep the network for one more run, with {_LEAVES[unit]}: false" if unit in _LEAVES and going else "")
         for name in used
         for unit, names in state.get("used_by", {}).items()
         if name in names
     ]
     if found or request["allow_unsafe_change"]:
         return found
+    found += [
+        f"{network['variable']}: {address} overlaps {other} on {name}. Choose another network, or set {UNSAFE}"
+        for network in coming
+        for name in sorted(links.keys() - devices([*going, *coming]))
+        for address, other in itertools.product(network["addresses"], links[name]["own"])
+        if ipaddress.ip_interface(address).network.overlaps(ipaddress.ip_interface(other).network)
+    ]
     lost = [network for network in going if not set(devices([network])) & set(devices(coming))]
     found += [f"{one['variable']}: this run would remove {_described(one)}. To do so, set {UNSAFE}" for one in lost]
     if used and state["daemons"] and not lost:

@@ -13,7 +13,7 @@ from ..common.cluster import Cluster, Plan, Step, Told
 from ..common.refusal import Refused, refuse_hosts
 from . import clock, disks, draft, health, members, networks
 from .chore import Change
-from .chores import CHORES, UNRECORDED, compared
+from .chores import CHORES, UNRECORDED, compared, done
 
 
 def plan(cluster: Cluster) -> Plan:
@@ -46,9 +46,8 @@ def _changes(cluster: Cluster, host: str, wanted: Mapping[str, Told]) -> dict[st
     state = {**cluster.states[host], "is_unsafe_allowed": request["allow_unsafe_change"]}
     others = {name: cluster.states[name] for name in draft.peers(cluster, host)}
     refusals = draft.contradictions(cluster, host) + disks.refusals(request, state, others)
-    done = [*state["record"], *(["firewall"] if members.TOOL in state["files"] else [])]
     found = {}
-    for chore in (chore for chore in CHORES if chore in wanted or chore in done):
+    for chore in (chore for chore in CHORES if chore in wanted or chore in done(state)):
         try:
             change = compared(chore, wanted.get(chore, {}), state)
         except Refused as error:

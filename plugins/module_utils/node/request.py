@@ -197,6 +197,8 @@ def _services(variables: Told) -> dict[str, Any]:
     for name, mode in (variables["services"] or {}).items():
         unit = _valid("node_services", "service", name).removesuffix(".service") + ".service"
         units[unit] = _choice(f"node_services {name}", mode, MODES)
+        if mode == "cluster" and unit in ("ssh.service", "sshd.service", *UNITS.values()):
+            raise Refused(f"node_services {name}: you could not log in after a reboot. Use 'started'")
     return {
         "packages": [_valid("node_packages", "package", one) for one in _list(variables["packages"])],
         "services": units,

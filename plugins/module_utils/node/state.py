@@ -65,7 +65,7 @@ def read(run: Run, asked: Told) -> dict[str, Any]:
         "files": files,
         "connection": _connection(),
         **units,
-        "daemons": _units(run, [f"{name}.service" for name in _DAEMONS])["active"] if names else [],
+        "daemons": _units(run, [f"{name}.service" for name in _DAEMONS])["active"],
         "firewall": _firewall(run) if members.TOOL in files else [],
         "missing_packages": [name for name in sorted(names.get("packages", ())) if not _is_installed(run, name)],
         "sysctl": _sysctl(run, names.get("sysctl", ())),

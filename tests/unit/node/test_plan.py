@@ -278,6 +278,37 @@ def test_two_openings_with_one_name_are_refused() -> None:
         request_of("a", firewall_openings=[{"name": "app", "port": port, "from": ["a"]} for port in (1, 2)])
 
 
+def test_a_running_system_keeps_its_openings(state: dict[str, Any]) -> None:
+    done(state, manage_firewall=True, systems=["pacemaker"], system_openings=[{"name": "x", "port": 1, "from": ["a"]}])
+    running = {**state, "daemons": ["corosync.service"]}
+    with pytest.raises(Refused, match="would remove the openings while corosync"):
+        planned(running)
+    ignored = {"manage_firewall": True, "ignored_systems": ["pacemaker"]}
+    assert [bool(planned(one, **ignored).steps) for one in (running, state)] == [False, True]
+
+
+def test_verify_finds_every_chore_that_was_never_done(state: dict[str, Any]) -> None:
+    assert set(chores.ASKED_BY) == set(chores.CHORES) - {"needs"}
+    state["files"].update(KEYS)
+    given = {f"node_{name}": value for name, value in {**ALL, **NAMES, "manage_firewall": "False"}.items()}
+    bare = copy.deepcopy(state)
+    for chore in done(state, **ALL, **NAMES):
+        assert health.never_done(given, {**bare, "record": state["record"].keys() - {chore}}), chore
+    assert health.never_done(given, state) == []
+
+
+def test_verify_names_a_block_that_has_lost_a_mark(state: dict[str, Any]) -> None:
+    state["files"][members.AUTHORIZED] = with_block([BEGIN, "old key"], ["key"])
+    assert "has lost its BEGIN or END line" in health.complaints({"a": state})[0]
+
+
+def test_slips_that_cut_a_node_off_later_are_refused(state: dict[str, Any]) -> None:
+    with pytest.raises(Refused, match="overlaps"):
+        planned(state, networks=[{"name": "eth1", "addresses": ["192.0.2.50/25"]}])
+    with pytest.raises(Refused, match="could not log in"):
+        planned(state, services={"ssh": "cluster"})
+
+
 def test_the_full_host_name_stays(state: dict[str, Any]) -> None:
     state["files"][members.HOSTS] = "127.0.1.1 a.example.com a\n"
     assert [list(done(state, manage_hosts=True)) for _run in range(2)] == [["hosts"], []]
