@@ -80,9 +80,8 @@ def test_verify_finds_a_cable_and_a_setting(play: Play, lab: Lab, hosts: dict[st
 def test_an_opening_that_would_lock_ansible_out_is_refused(play: Play, ask: Play, client: Host) -> None:
     ask(f"echo '{client.check_output('cat /root/.ssh/id_ed25519.pub')}' >> /root/.ssh/authorized_keys")
     opening = {"name": "ssh", "protocol": "tcp", "port": 22, "from": NAMES}
-    # as sudo does
-    python = "/usr/bin/env --unset=SSH_CONNECTION python3"
-    said = play("node", fails=True, by_ssh=True, node_firewall_openings=[opening], ansible_python_interpreter=python)
+    ask("apt-get install --yes sudo")
+    said = play("node", fails=True, by_ssh=True, node_firewall_openings=[opening], ansible_become=True)
     assert "ssh would close port 22" in said
     assert said.count("changed=0") == 3
 

@@ -282,7 +282,7 @@ def test_a_running_system_keeps_its_openings(state: dict[str, Any]) -> None:
     done(state, manage_firewall=True, systems=["pacemaker"], system_openings=[{"name": "x", "port": 1, "from": ["a"]}])
     running = {**state, "daemons": ["corosync.service"]}
     with pytest.raises(Refused, match="would remove the openings while corosync"):
-        planned(running)
+        planned({**running, "files": {members.TOOL: "installed"}})
     ignored = {"manage_firewall": True, "ignored_systems": ["pacemaker"]}
     assert [bool(planned(one, **ignored).steps) for one in (running, state)] == [False, True]
 
