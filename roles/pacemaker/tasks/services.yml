@@ -18,6 +18,13 @@
     enabled: false
   when: __pacemaker_mine.drops_device
 
+# The client exits with an error when a reload removes its device. A pattern, because the name of a unit that is not loaded is an error.
+- name: Clear the failed state of that client
+  ansible.builtin.command:
+    argv: [systemctl, reset-failed, corosync-qdevice.*]
+  changed_when: true
+  when: __pacemaker_mine.drops_device
+
 - name: Start corosync and pacemaker
   ansible.builtin.systemd_service:
     name: "{{ item }}.service"

@@ -66,6 +66,16 @@ def test_a_restart_of_all_goes_on_only_while_all_do(last: int, answer: dict[str,
     assert (set(done), bool(code)) == (set(range(last + 1)), bool(answer)), output
 
 
+def test_a_removed_quorum_device_leaves_no_failed_unit(tmp_path: Path) -> None:
+    stage = Stage(tmp_path)
+    stage.write((ROOT / "roles/pacemaker/tasks/services.yml").read_text(), "services.yml")
+    play = {"hosts": "all", "gather_facts": False, "tasks": [{"import_tasks": "services.yml"}]}
+    stage.write(yaml.safe_dump([play]), "play.yml")
+    mine = {"drops_device": True, "units": []}
+    _code, output, asked = stage.play("play.yml", {}, "db1", __pacemaker_mine=mine, __pacemaker_trial=TRIAL)
+    assert "reset-failed corosync-qdevice" in asked[-1], output
+
+
 def test_packages_and_ports_of_each_platform(tmp_path: Path) -> None:
     chosen = {"pacemaker_agent_packages": ["fence-agents-ipmilan", "fence-agents-sbd"], "pacemaker_manage_pcs": False}
     cases = {
