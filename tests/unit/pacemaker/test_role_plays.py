@@ -27,6 +27,14 @@ CALLS = (
 )
 
 
+def with_roles(folder: Path) -> Stage:
+    stage = Stage(folder)
+    for role in ("cluster", "pacemaker"):
+        for file in ROOT.glob(f"roles/{role}/[tv]a*/*.yml"):
+            stage.write(re.sub(r"steadfast\.ha\.(cluster)\b", r"\1", file.read_text()), str(file.relative_to(ROOT)))
+    return stage
+
+
 @pytest.mark.parametrize(
     ("last", "answer"),
     [
@@ -37,11 +45,8 @@ CALLS = (
     ],
 )
 def test_a_restart_of_all_goes_on_only_while_all_do(last: int, answer: dict[str, Any], tmp_path: Path) -> None:
-    stage, world = Stage(tmp_path), World(2)
+    stage, world = with_roles(tmp_path), World(2)
     world.variables["cluster_name"] = "other"
-    for role in ("cluster", "pacemaker"):
-        for file in ROOT.glob(f"roles/{role}/[tv]a*/*.yml"):
-            stage.write(re.sub(r"steadfast\.ha\.(cluster)\b", r"\1", file.read_text()), str(file.relative_to(ROOT)))
     play = {
         "hosts": "pacemaker",
         "gather_facts": False,
@@ -64,6 +69,24 @@ def test_a_restart_of_all_goes_on_only_while_all_do(last: int, answer: dict[str,
     done = [place for line in asked for place, call in enumerate(CALLS) if f": {call}" in line]
     assert done == sorted(done)
     assert (set(done), bool(code)) == (set(range(last + 1)), bool(answer)), output
+
+
+def test_a_rescue_keeps_all_hosts_when_a_resource_does_not_start(tmp_path: Path) -> None:
+    stage, play = with_roles(tmp_path), {"hosts": "all", "gather_facts": False, "vars_files": VARIABLES}
+    rescued = {"block": [{"include_role": {"name": "cluster"}}], "rescue": [{"debug": {}}]}
+    later = {"debug": {"msg": "{{ ansible_play_hosts | join('+') }}"}}
+    stage.write(json.dumps([{**play, "tasks": [task]} for task in (rescued, later)]), "play.yml")
+    drafts = {host: {**one, "trial": {"configuration": {}}} for host, one in World(2).drafted().drafts.items()}
+    _code, output, _asked = stage.play(
+        "play.yml",
+        {"__pacemaker_cib": {"*": {"not_started": ["web does not run"]}}},
+        "db1 db2",
+        cluster_system="pacemaker",
+        __pacemaker_plan={"tasks": ["cib"]},
+        __pacemaker_draft={"drafts": drafts},
+    )
+    assert "web does not run" in output
+    assert "db1+db2" in output
 
 
 def test_a_removed_quorum_device_leaves_no_failed_unit(tmp_path: Path) -> None:
