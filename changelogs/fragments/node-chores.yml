@@ -15,7 +15,11 @@ bugfixes:
   - role node, playbook heartbeat_to_pacemaker - an address on a VLAN interface such as ``eth0.5`` was not found.
   - playbook pacemaker - checks the variables before it installs qnetd.
   - role node - the playbook of one system no longer closes the firewall openings of another system on the same host.
+  - role node - refuses an opening that would close SSH to Ansible. An opening for ICMP no longer drops other ICMP, which IPv6 needs.
+  - role node - keeps the domain of ``hostname -f``, and the SSH trust of a second cluster or of members outside ``--limit``.
 breaking_changes:
+  - The verify playbooks fail for a chore that the inventory asks for and the node has no record of. After the upgrade, run your playbook once.
+  - role node - turning off ``node_manage_firewall`` under a running cluster needs ``node_allow_unsafe_change``.
   - The module ``node_trial`` and the filters ``node_hosts``, ``node_openings``, ``node_authorized_keys`` and ``node_known_hosts`` are removed.
   - Kernel settings, SELinux and time for Redis, Elasticsearch, Pacemaker and mod_jk are made by the role ``node``. In a play of your own, list it
     before the system under ``roles``.
