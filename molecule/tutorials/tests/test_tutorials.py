@@ -21,7 +21,7 @@ from testinfra.host import Host
 
 SCENARIO = Path(__file__).resolve().parents[1]
 INVENTORIES = SCENARIO.parents[1] / "inventories"
-TUTORIALS = yaml.safe_load((SCENARIO / "tutorials.yml").read_text(encoding="utf-8"))
+TUTORIALS = yaml.safe_load((SCENARIO / "files" / "tutorials.yml").read_text(encoding="utf-8"))
 FIREWALL = """table inet filter {
   chain input {
     type filter hook input priority filter; policy drop

@@ -58,7 +58,7 @@ elasticsearch:
   inventory: elasticsearch_tutorial
   has_firewall: true
   replaced: {192.168.1.184: $a1, 192.168.1.185: $a2, 192.168.1.186: $a3, 192.168.1.0/24: $client}
-  # the reasons are in ../elasticsearch/inventory
+  # the reasons are in molecule/elasticsearch/inventory
   variables:
     built: "{{ lookup('ansible.builtin.file', '$folder/elasticsearch.json') | from_json }}"
     elasticsearch_install: archive
