@@ -76,7 +76,7 @@
         names: [ap1]
         activation: stopped
       register: scenario_misspelt
-      failed_when: scenario_misspelt is not failed or 'did you mean 'app1'?' not in scenario_misspelt.msg
+      failed_when: scenario_misspelt is not failed or "did you mean 'app1'?" not in scenario_misspelt.msg
 
 - name: Judge it like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+import jinja2
 import pytest
 import yaml
 
@@ -56,3 +57,12 @@ def test_no_condition_takes_a_switch_as_it_is(project: Path) -> None:
             for condition in conditions(yaml.safe_load(path.read_text(encoding="utf-8"))):
                 found += [f"{path.relative_to(project)}: {name}" for name in bare(condition, names)]
     assert found == []
+
+
+# Ansible doubles backslashes before Jinja sees them
+@pytest.mark.filterwarnings("ignore:.*invalid escape sequence")
+def test_the_conditions_of_scenarios_can_be_parsed(project: Path) -> None:
+    """Ansible parses a condition only when it gets there, and the long lists run seldom."""
+    for path in sorted(project.glob("molecule/**/*.yml")):
+        for condition in conditions(yaml.safe_load(path.read_text(encoding="utf-8"))):
+            jinja2.Environment(autoescape=True).parse(f"{{{{ {condition} }}}}", filename=str(path))
