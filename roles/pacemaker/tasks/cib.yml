@@ -14,12 +14,13 @@
   diff: false
   when: __pacemaker_speaks
 
+# Every host fails, so that a rescue goes on with all of them.
 - name: Stop if a declared resource could not be started
-  ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/refused.yml"
+  ansible.builtin.fail:
+    msg: "The cluster has the new configuration. {{ __pacemaker_not_started | join('. ') }}"
   when: __pacemaker_not_started | length > 0
   vars:
     __pacemaker_not_started: "{{ hostvars[__pacemaker_mine.speaker]['__pacemaker_cib'].not_started | default([]) }}"
-    __cluster_refusal: "The cluster has the new configuration. {{ __pacemaker_not_started | join('. ') }}"
 
 - name: Remove former members from the CIB
   steadfast.ha.pacemaker_node:
