@@ -36,3 +36,6 @@
       register: trust_refused
       changed_when: false
       failed_when: trust_refused.rc != 255 or 'Permission denied' not in trust_refused.stderr
+
+- name: Remove the keys again
+  ansible.builtin.import_playbook: steadfast.ha.pacemaker
