@@ -17,6 +17,7 @@ bugfixes:
   - role node - the playbook of one system no longer closes the firewall openings of another system on the same host.
   - role node - refuses an opening that would close SSH to Ansible. An opening for ICMP no longer drops other ICMP, which IPv6 needs.
   - role node - keeps the domain of ``hostname -f``, and the SSH trust of a second cluster or of members outside ``--limit``.
+  - role pacemaker - fails on every host when a declared resource does not start, and leaves no failed unit when the quorum device is removed.
 breaking_changes:
   - The verify playbooks fail for a chore that the inventory asks for and the node has no record of. After the upgrade, run your playbook once.
   - role node - turning off ``node_manage_firewall`` under a running cluster needs ``node_allow_unsafe_change``.

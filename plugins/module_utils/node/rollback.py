@@ -81,7 +81,10 @@ def prove(run: Run, guard: Told) -> list[str]:
     if not os.path.exists(f"{GUARD}/pending"):
         return [TOO_LATE]
     last = until_healthy(lambda: {"problems": _problems(run, guard)}, guard["seconds"] / 2, 0.3)
-    return list(last["problems"]) or _duplicates(state.links(run), guard)
+    if TOO_LATE in last["problems"]:
+        return [TOO_LATE]
+    # also if an address is missing: NetworkManager may have found the duplicate, too
+    return _duplicates(state.links(run), guard) or list(last["problems"])
 
 
 def _problems(run: Run, guard: Told) -> list[str]:
@@ -101,7 +104,7 @@ def _problems(run: Run, guard: Told) -> list[str]:
 def _duplicates(links: Mapping[str, Told], guard: Told) -> list[str]:
     found = []
     own = [link["mac"] for link in links.values()]
-    for network in guard["coming"]:
+    for network in (one for one in guard["coming"] if links.get(one["name"], {}).get("has_carrier")):
         # of IPv6 the kernel finds duplicates itself
         for address in (one.partition("/")[0] for one in network["addresses"] if ":" not in one):
             mac = _other_holder(network["name"], address, own)
