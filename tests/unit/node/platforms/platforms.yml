@@ -53,7 +53,7 @@ variables:
   stagger_updates: true
 
 # `shows`: words of a rendered plan. `chores`, `guest`, `tutorials`: the test in molecule/*/tests/test_NAME.py that runs it.
-run_on: {chores: [Debian 12], guest: [Debian 12], tutorials: [Debian 12]}
+run_on: {chores: [Debian 12, Debian 13], guest: [Debian 12], tutorials: [Debian 12, Debian 13]}
 rows:
   the tutorials, each in one play: {tutorials: &play test_one_play_sets_it_up}
   packages and services: {shows: === services, tutorials: *play}
