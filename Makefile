@@ -51,11 +51,11 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 # What a person waits for, cheap to dear; and what CI adds. `~`: with the processor time that the others leave.
 # `=`: two at a time, the longest first. Redis runs alone: on a busy machine its probes see outages that are none.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
-REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch pacemaker pacemaker_pair node tomcat_single_host \
-	keepalived heartbeat_interop) scenario:redis_cluster scenario:redis_single_host
+REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch pacemaker pacemaker_pair tomcat_single_host keepalived \
+	heartbeat_interop) scenario:redis_cluster scenario:redis_single_host
 EVERYTHING := $(QUICK:integration=~sanity integration soak+fuzz plays) $(REST)
 # Only in test-all.
-SELDOM := =scenario:heartbeat_devices =scenario:tutorials
+SELDOM := =scenario:heartbeat_devices =scenario:node =scenario:tutorials
 test: ## What a change must pass, cheap to dear; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 
