@@ -273,6 +273,13 @@ def test_two_clusters_on_one_host_do_not_undo_each_other(state: dict[str, Any]) 
     assert trusted() == "ab"
 
 
+def test_a_limit_removes_no_trust_in_a_play_without_a_system(state: dict[str, Any]) -> None:
+    state["files"].update(KEYS)
+    done(state, {"b": copy.deepcopy(state)}, **NAMES)
+    assert done(state, **NAMES, members=["a"], is_limited=True) == {}
+    assert list(done(state, **NAMES, members=["a"])) == ["ssh"]
+
+
 def test_two_openings_with_one_name_are_refused() -> None:
     with pytest.raises(Refused, match="app is listed twice"):
         request_of("a", firewall_openings=[{"name": "app", "port": port, "from": ["a"]} for port in (1, 2)])
