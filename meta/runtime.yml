@@ -5,6 +5,11 @@
 # No upper bound on purpose: one would lock users out of every later ansible-core until the next release of ours.
 requires_ansible: ">=2.16.0"
 
+plugin_routing:
+  # The arguments of these modules may contain secrets.
+  modules:
+    node_files: {action_plugin: steadfast.ha.hide_arguments}
+
 action_groups:
   elasticsearch:
     - elasticsearch_info

@@ -17,6 +17,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+import template_docs
 import yaml
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -121,6 +122,7 @@ def rendered(role: Path) -> str:
     """
     page = page_of(role)
     specs = entry_points(role)
+    templates = template_docs.format_section(role.name)
     if page.exists():
         text = page.read_text(encoding="utf-8")
     else:
@@ -129,7 +131,7 @@ def rendered(role: Path) -> str:
         paragraphs = description if isinstance(description, list) else [description]
         introduction = "\n\n".join(" ".join(str(paragraph).split()) for paragraph in paragraphs)
         text = f"# Role `steadfast.ha.{role.name}`\n\n{introduction}\n\n{BEGIN}\n{END}\n"
-    return between(text, BEGIN, END, tables(specs), page.relative_to(ROOT))
+    return between(text, BEGIN, END, "\n".join([tables(specs), *templates]), page.relative_to(ROOT))
 
 
 def between(text: str, begin: str, end: str, content: str, name: Path) -> str:

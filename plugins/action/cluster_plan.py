@@ -1,106 +1,159 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Action cluster_plan: what has to be seen for the whole cluster at once. Computes, and changes nothing on a node.
+"""Action cluster_plan: check the rendered files of all hosts, and plan the change. Changes nothing on a node.
 
-It runs once, and so it never fails: after a failure that is rescued, Ansible would go on without all other hosts and
-say nothing. It names the task file ``refused`` instead, in which every host fails.
+It runs once, and therefore it never fails: after a rescued failure, Ansible would silently go on without the other
+hosts. It returns ``error`` instead, and the next task fails on every host.
 """
 
 from __future__ import annotations
 
 import dataclasses
-from typing import Any
+from collections.abc import Sequence
 
-from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
-from ansible_collections.steadfast.ha.plugins.module_utils.common.cluster import Cluster, table
-from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import Refused
-from ansible_collections.steadfast.ha.plugins.plugin_utils.cluster import cluster, door, inventory, listed, plain
-from ansible_collections.steadfast.ha.plugins.plugin_utils.node import ends_after_draft, prepared, unmet_needs
 
-#: step -> what the hosts have to have registered for it
-STEPS = {"draft": ("request", "state"), "plan": ("request", "state", "trial")}
-UNCHANGED = "No configuration was changed on any node."
+from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors
+from ..module_utils.pipeline.members import check_all_present
+from ..module_utils.pipeline.plan import Plan, Step, format_steps
+from ..module_utils.pipeline.templates import mask_secrets
+from ..module_utils.pipeline.types import Health
+from ..plugin_utils import prerequisites
+from ..plugin_utils.no_log import Result
+from ..plugin_utils.results import AnyCluster, collect_cluster, raise_host_errors, read_results
+from ..plugin_utils.step import StepAction
+from ..plugin_utils.systems import SYSTEMS
+from ..plugin_utils.variables import to_builtin
 
-
-def _end_of_check(system: str, variables: dict[str, Any]) -> str:
-    """What the nodes have objected to while only the variables were checked; empty if these are valid."""
-    trials = {
-        host: variables["hostvars"][host].get(f"__{system}_trial") or {} for host in variables["ansible_play_hosts"]
-    }
-    objections = [f"{host}: {said}" for host, trial in trials.items() for said in trial.get("objections", ())]
-    if not objections and not variables.get("__node_is_checking"):
-        Display().display(f"The variables of {system} are valid. Its plan needs the chores above first.")
-    return listed(UNCHANGED, objections) if objections else ""
+#: The keys that the role reads from every plan.
+_NOTHING_TO_DO: Result = {"error": "", "install_tasks": [], "tasks": [], "verify": False}
 
 
-class ActionModule(ActionBase):
+class ActionModule(StepAction):
     _requires_connection = False
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        result = super().run(tmp, task_vars)
-        _validated, given = self.validate_argument_spec(
-            argument_spec={
-                "system": {"type": "str", "required": True},
-                "step": {"type": "str", "choices": list(STEPS), "default": "plan"},
-            }
-        )
-        variables = task_vars or {}
-        drafted = variables.get(f"__{given['system']}_draft") or {}
-        if given["step"] == "plan" and drafted.get("tasks"):
-            refusal = drafted["msg"] or _end_of_check(given["system"], variables)
-            return {**result, "tasks": ["refused"] if refusal else [], "msg": refusal}
-        registers = {kind: f"__{given['system']}_{kind}" for kind in STEPS[given["step"]]}
+    def run_step(self) -> Result:
+        self._secrets: list[str] = []
+        is_dry_run, tags = prerequisites.is_dry_run(self.task_vars), self.selected_tags
+        # With the tag config, the plan ends with the health check anyway.
+        result = {**_NOTHING_TO_DO, "verify": "verify" in tags and "config" not in tags and not is_dry_run}
+        if not self.may_change:
+            return result
         try:
-            known = cluster(given["system"], variables, str(self._task.get_play().strategy), registers)
-            if ends_after_draft(variables, self._task.check_mode):
-                return {**result, **self._check(given, variables, prepared(known, variables))}
-            return {**result, **getattr(self, f"_{given['step']}")(given, variables, known)}
-        except Refused as error:
-            return {**result, "tasks": ["refused"], "msg": listed(UNCHANGED, error.args)}
+            cluster = self._collect()
+            warnings = self._check(cluster)
+            plan = self.system.plan_change(cluster)
+            if plan.install_tasks and "install" not in tags and not self._task.check_mode:
+                steps = "; ".join(f"{step.node}: {step.action}" for step in plan.install_steps)
+                raise ValidationError(f"the tag install is left out, but these steps are needed: {steps}. Add that tag")
+        except ValidationError as error:
+            return {
+                **result,
+                "error": mask_secrets(format_list(self._describe_changes(), error.messages), self._secrets),
+            }
+        if is_dry_run:
+            return result
+        health = self.system.check_health(cluster.states)
+        self._show(cluster, plan, health, warnings)
+        return {**result, **self._to_result(plan, health)}
 
-    def _draft(self, given: dict[str, Any], variables: dict[str, Any], known: Cluster) -> dict[str, Any]:
-        """Each node's files, which may have secrets."""
-        seen = dataclasses.replace(known, inventory=inventory(given["system"], variables, known))
-        return {"drafts": door(given["system"], "draft").draft(seen), "tasks": [], "_ansible_no_log": True}
+    def _collect(self) -> AnyCluster:
+        """Return the results of all earlier steps. Raises ValidationError with the errors of the first that has any."""
+        name = self.system.name
+        values = to_builtin(self.task_vars[f"__{name}_values"])
+        raise_errors(values["errors"])
+        rendered = read_results(self, f"__{name}_render")
+        raise_host_errors(rendered)
+        self._secrets = [secret for result in rendered.values() for secret in result["secrets"]]
+        cluster = collect_cluster(self, f"__{name}_state")
+        validations = read_results(self, f"__{name}_validation")
+        raise_errors(check_all_present(name, list(cluster.params), [], list(validations)))
+        return dataclasses.replace(
+            cluster,
+            states={host: prerequisites.predict_state(self, host, state) for host, state in cluster.states.items()},
+            values=values["by_host"],
+            configs={host: rendered[host]["config"] for host in cluster.params},
+            validations={host: validations[host]["validation"] for host in cluster.params},
+            pending_prerequisites=prerequisites.list_pending(self),
+        )
 
-    def _check(self, given: dict[str, Any], variables: dict[str, Any], known: Cluster) -> dict[str, Any]:
-        """A draft that only checks the variables. Its task makes the role skip or shorten the trial."""
-        drafted, room = self._draft(given, variables, known), door(given["system"], "draft")
-        if hasattr(room, "check"):
-            room.check(drafted["drafts"])
-        return {**drafted, "tasks": ["checked"], "msg": ""}
+    def _check(self, cluster: AnyCluster) -> list[str]:
+        """Return the warnings of the rules and of the nodes. Raises ValidationError with their errors."""
+        findings = self.system.check_configs(cluster)
+        raise_errors(findings.errors)
+        errors, warnings = {}, {}
+        for host, validation in cluster.validations.items():
+            errors[host], warnings[host] = list(validation["errors"]), list(validation["warnings"])
+            for unmet in validation["unmet"]:
+                if set(unmet["prerequisites"]).isdisjoint(cluster.pending_prerequisites):
+                    errors[host].append(unmet["message"])
+                else:
+                    warnings[host].append(f"not checked until the role node has prepared the node: {unmet['message']}")
+        raise_errors(group_by_message(errors))
+        return [*findings.warnings, *group_by_message(warnings)]
 
-    def _unmet(self, system: str, variables: dict[str, Any], known: Cluster) -> list[str]:
-        """Only when the whole role is about to start a node: not in a repair or a backup."""
-        entry = getattr(self._task._role, "_from_files", {}).get("tasks", "main")
-        if entry not in ("main", "main.yml") or all(state.get("running") for state in known.states.values()):
-            return []
-        needs = plain(self._templar.template(variables.get(f"__{system}_needs", {})))
-        return unmet_needs(system, needs, self._task.get_play(), variables)
+    @property
+    def _plan_before_install(self) -> Result:
+        """The first plan of this run, if the packages have been installed since. Otherwise empty."""
+        return self.get_result("plan") if self.task_vars.get("__cluster_is_replanning") else {}
 
-    def _plan(self, given: dict[str, Any], variables: dict[str, Any], known: Cluster) -> dict[str, Any]:
-        """The steps, shown before anything is touched."""
-        drafts = plain(variables[f"__{given['system']}_draft"]["drafts"])
-        plan = door(given["system"], "plan").plan(dataclasses.replace(known, drafts=drafts))
-        for sentence in [*plan.warnings, *self._unmet(given["system"], variables, known)]:
-            Display().warning(sentence)
+    def _describe_changes(self) -> str:
+        """Return the headline of a refusal: what this play has changed so far."""
+        name = self.system.name
+        done = prerequisites.list_done(self)
+        for other in SYSTEMS:
+            plan = self.task_vars.get(f"__{other}_plan") or {}
+            if other != name and plan.get("play") == self._play_id and plan.get("steps"):
+                done.append(f"the steps of {other}")
+        done += [f"{step['node']}: {step['action']}" for step in self._plan_before_install.get("install_steps", [])]
+        if not done:
+            return "No configuration was changed on any node."
+        return f"The configuration of {name} was not changed. Before this check, the run has done: {'; '.join(done)}."
+
+    @property
+    def _play_id(self) -> str:
+        return str(self.task_vars["ansible_play_name"])
+
+    def _show(self, cluster: AnyCluster, plan: Plan, health: Health, warnings: Sequence[str]) -> None:
+        """Print warnings, diffs, the health before the run, and the table of steps."""
+        starts_nodes = bool(plan.steps) and not all(state["running"] for state in cluster.states.values())
+        for warning in [*warnings, *plan.warnings, *(prerequisites.check_role_in_play(self) if starts_nodes else ())]:
+            Display().warning(mask_secrets(warning, self._secrets))
+        if first_plan := self._plan_before_install:
+            if [dataclasses.asdict(step) for step in plan.steps] != to_builtin(first_plan["steps"]):
+                self._print_steps(plan.steps)
+            return
+        # In check mode the task before has shown them.
         if self._task.diff and not self._task.check_mode:
-            # in check mode the nodes have shown them already, as what would change
-            for trial in known.trials.values():
-                Display().display("".join(entry["prepared"] for entry in trial["diff"]).rstrip())
-        health = door(given["system"], "health")
-        complaints = health.complaints(known.states, list(known.requests))
+            for host, validation in cluster.validations.items():
+                self._print(f"{host}:\n{''.join(validation['diffs']).rstrip()}" if validation["diffs"] else "")
         if plan.report:
-            Display().display(plan.report)
-        elif complaints and any(state["running"] for state in known.states.values()):
-            Display().display(listed(f"Before this run, the {given['system']} cluster is not healthy.", complaints))
-        if plan.steps:
-            Display().display(table(plan.steps))
-        elif not plan.tasks and not plan.report:
-            Display().display(f"Nothing to do. {health.summary(known.states)}")
-        return {
-            "steps": [dataclasses.asdict(step) for step in plan.steps],
-            "tasks": [] if self._task.check_mode else plan.tasks,
-            **plan.details,
-        }
+            self._print(plan.report)
+        elif health.problems and any(state["running"] for state in cluster.states.values()):
+            self._print(
+                format_list(f"Before this run, the {self.system.name} cluster is not healthy.", health.problems)
+            )
+        elif not (plan.install_steps or plan.steps or plan.tasks or health.problems):
+            self._print(f"Nothing to do. {health.summary}")
+            for message in health.not_checked:
+                Display().warning(message)
+        self._print_steps([*plan.install_steps, *(plan.steps if "config" in self.selected_tags else ())])
+        if plan.steps and "config" not in self.selected_tags:
+            self._print(f"{len(plan.steps)} more steps are left out. They need the tag config.")
+
+    def _print_steps(self, steps: Sequence[Step]) -> None:
+        self._print(format_steps(steps) if steps else "")
+
+    def _print(self, text: str) -> None:
+        if text:
+            Display().display(mask_secrets(text, self._secrets))
+
+    def _to_result(self, plan: Plan, health: Health) -> Result:
+        tasks = list(plan.tasks)
+        if plan.ends_with_health and (plan.install_tasks or tasks or health.problems):
+            tasks.append("health")
+        result = to_builtin(dataclasses.asdict(plan))
+        result.update(tasks=tasks, play=self._play_id, logs=self.system.logs)
+        if self._task.check_mode:
+            result.update(install_tasks=[], tasks=[])
+        return self.hide_result(result)

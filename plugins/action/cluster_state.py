@@ -4,33 +4,37 @@
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import Mapping
+from typing import Any, ClassVar
 
-from ansible.plugins.action import ActionBase
-from ansible_collections.steadfast.ha.plugins.plugin_utils.cluster import SYSTEMS, door, plain
+from ..module_utils.pipeline.types import StateQuery
+from ..plugin_utils.no_log import Result
+from ..plugin_utils.step import SKIPPED, StepAction
+from ..plugin_utils.variables import Option, to_builtin
 
 
-class ActionModule(ActionBase):
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        result = super().run(tmp, task_vars)
-        _validated, given = self.validate_argument_spec(
-            argument_spec={
-                "system": {"type": "str", "required": True, "choices": SYSTEMS},
-                "wait": {"type": "float", "default": 0.0},
-                "absent": {"type": "list", "elements": "str", "default": []},
-                "expected": {"type": "dict", "default": {}},
-            }
-        )
-        system, hostvars = given["system"], (task_vars or {})["hostvars"]
-        arguments = {**plain(given["expected"]), "wait": given["wait"]}
-        if getattr(door(system, "health"), "WATCHES_PEERS", False):
-            names = [hostvars[host].get(f"{system}_node_name") for host in given["absent"] if host in hostvars]
-            every = [*given["absent"], *filter(None, names), *arguments.get("absent", ())]
-            arguments["absent"] = [str(name).lower() for name in every]
-        # in a drill the task is delegated, and only the inventory has the variables of the node
-        known = hostvars[self._task.delegate_to] if self._task.delegate_to else task_vars or {}
-        for name in getattr(door(system, "health"), "VARIABLES", ()):
-            if f"{system}_{name}" in known:
-                arguments[name] = plain(self._templar.template(known[f"{system}_{name}"]))
-        state = self._execute_module(f"steadfast.ha.{system}_info", module_args=arguments, task_vars=task_vars)
-        return {**result, **state}
+class ActionModule(StepAction):
+    options: ClassVar[Mapping[str, Option]] = {
+        "wait": {"type": "float", "default": 0.0},
+        "absent": {"type": "list", "elements": "str"},
+        "expected": {"type": "dict", "default": {}},
+    }
+
+    def run_step(self) -> Result:
+        # A drill delegates the task, and runs without the role.
+        params = None if self._task.delegate_to else to_builtin(self.get_result("params").get("params"))
+        if params is None and not self._task.delegate_to and f"__{self.system.name}_params" in self.task_vars:
+            return SKIPPED
+        absent = self.arguments["absent"]
+        if absent is None:
+            absent = params["absent_members"] if params else []
+        query = StateQuery(params, self._get_variable, str(self._task.delegate_to or self.host), absent)
+        expected, wait = self.arguments["expected"], self.arguments["wait"]
+        arguments = {**self.system.build_state_arguments(query), **expected, "wait": wait}
+        return self.run_module(f"steadfast.ha.{self.system.name}_info", arguments)
+
+    def _get_variable(self, host: str, name: str) -> Any:
+        if host == self.host:
+            return to_builtin(self._templar.template(self.task_vars.get(name)))
+        hostvars = self.task_vars["hostvars"]
+        return to_builtin(hostvars[host].get(name)) if host in hostvars else None

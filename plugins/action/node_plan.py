@@ -62,6 +62,7 @@ class ActionModule(ActionBase):
             "tasks": ["preview"] if planned.steps and self._task.check_mode else list(planned.tasks),
             "systems": _task_file(checks(self._task.get_play())),
             "msg": "",
+            "steps": [{"node": step.node, "action": step.does} for step in planned.steps],
         }
 
 

@@ -97,7 +97,7 @@ import tempfile
 from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.common.files import bytes_of
+from ansible_collections.steadfast.ha.plugins.module_utils.host.files import decode_content
 
 
 def complaint(path: str, error: OSError, user: int, written: list[str]) -> str:
@@ -159,7 +159,7 @@ def brought(module: AnsibleModule, path: str, entry: dict[str, Any]) -> Optional
                 # on a shared file system, another node may be quicker
                 os.makedirs(path, exist_ok=True)
     else:
-        present, content = read(path), bytes_of(entry)
+        present, content = read(path), decode_content(entry)
         if present != content:
             diff = {"before": (present or b"").decode(errors="replace"), "after": content.decode(errors="replace")}
             if not module.check_mode:

@@ -12,4 +12,9 @@ argument_specs:
       cluster_system:
         type: str
         required: true
-        description: Name of the system. Its role, its systemd service and its module C(SYSTEM_info) have this name.
+        description: Name of the system. Its role and its modules C(SYSTEM_info) and C(SYSTEM_validate) have this name.
+      cluster_tasks:
+        type: list
+        elements: str
+        required: true
+        description: The task files to run, from the plan.

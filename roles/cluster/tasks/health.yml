@@ -7,7 +7,7 @@
     system: "{{ cluster_system }}"
     wait: "{{ __cluster_settle_timeout }}"
     absent: "{{ __cluster_absent }}"
-    expected: "{{ cluster_expected | default({}) }}"
+    expected: "{{ cluster_expected | default(__cluster_plan.expected[inventory_hostname] | default({})) }}"
   register: __cluster_state
 
 - name: Check the health of the whole cluster
@@ -20,7 +20,7 @@
 
 - name: Check again, or fail
   ansible.builtin.include_tasks:
-    file: "{{ (__cluster_health.verdict == 'again') | ternary('health', 'refused') }}.yml"
+    file: "{{ __cluster_shared_tasks }}/{{ (__cluster_health.verdict == 'again') | ternary('health', 'fail') }}.yml"
   when: __cluster_health.verdict != 'healthy'
   vars:
-    __cluster_refusal: "{{ __cluster_health.msg }}"
+    cluster_error: "{{ __cluster_health.msg }}"

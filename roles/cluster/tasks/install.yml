@@ -12,6 +12,8 @@
         state: "{{ cluster_package_state | default('present') }}"
         install_recommends: false
         policy_rc_d: 101
+      # Otherwise the first failure would end the play for the hosts that have nothing to install.
+      any_errors_fatal: false
   rescue:
     # Package lists that are some weeks old name files that the archive no longer has.
     - name: Update the package lists, and install packages

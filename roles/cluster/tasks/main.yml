@@ -2,11 +2,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Run the steps, and stop all nodes if one fails
+- name: Run the task files of the plan, and stop all nodes if one fails
   any_errors_fatal: true
   block:
-    - name: Run the steps of the plan
+    - name: Run the task files of the plan
       ansible.builtin.include_tasks: "{{ __cluster_shared_tasks if __cluster_step in __cluster_shared else __cluster_system_tasks }}/{{ __cluster_step }}.yml"
-      loop: "{{ __cluster_plan.tasks }}"
+      loop: "{{ cluster_tasks | default(__cluster_plan.tasks) }}"
       loop_control:
         loop_var: __cluster_step

@@ -3,17 +3,27 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Task files of a plan that are in this role. All others are in the role of the system.
-__cluster_shared: [refused, departed, act, in_turn, health]
-# By way of the folder of all roles, so that both are also right inside the role rolling.
+__cluster_shared: [rolling, load, wait_healthy, replan, remove_members, health, refused, departed, act, in_turn]
+# By way of the directory of all roles, so that both are right in whichever role they are used.
 __cluster_shared_tasks: "{{ role_path | dirname }}/cluster/tasks"
 __cluster_system_tasks: "{{ role_path | dirname }}/{{ cluster_system }}/tasks"
 
 # What the role of the system has registered, and its variables.
-__cluster_requests: "__{{ cluster_system }}_request"
+__cluster_params: "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_params').params }}"
+__cluster_validation: "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_validation').validation }}"
 __cluster_plan: "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_plan') }}"
-__cluster_action: "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_trial').action }}"
 __cluster_absent: "{{ lookup('ansible.builtin.vars', cluster_system ~ '_absent_members') }}"
-__cluster_is_enabled: "{{ lookup('ansible.builtin.vars', cluster_system ~ '_is_enabled') }}"
 __cluster_settle_timeout: "{{ lookup('ansible.builtin.vars', cluster_system ~ '_settle_timeout') }}"
 
+__cluster_turn: "{{ __cluster_plan.turns[__cluster_turn_number] }}"
+__cluster_other_turns: "{{ __cluster_plan.turns | map(attribute='name') | list }}"
+__cluster_progress: >-
+  Done: {{ __cluster_other_turns[:__cluster_turn_number] | reject('eq', __cluster_turn.name) | unique | join(', ') | default('none', true) }}.
+  Not touched: {{ __cluster_other_turns[__cluster_turn_number:] | reject('eq', __cluster_turn.name) | unique | join(', ') | default('none', true) }}.
+  Fix the cause and run this again. It goes on where it has stopped.
+
+# For systems that do not use the typed pipeline yet.
+__cluster_requests: "__{{ cluster_system }}_request"
+__cluster_action: "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_trial').action }}"
+__cluster_is_enabled: "{{ lookup('ansible.builtin.vars', cluster_system ~ '_is_enabled') }}"
 __cluster_refusal: "{{ __cluster_plan.msg }}"

@@ -305,7 +305,7 @@ def test_steps_of_a_plan_include_files_by_their_whole_path(project: Path) -> Non
         for path in sorted(main.parent.glob("*.yml"))
         for task in each(load(path))
         if path != main and "include_tasks" in modules(task)
-        if "{{ __cluster_" not in str(task["ansible.builtin.include_tasks"])
+        if not re.search(r"{{ (__cluster_|role_path)", str(task["ansible.builtin.include_tasks"]))
     ]
     assert found == []
 

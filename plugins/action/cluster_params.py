@@ -1,0 +1,84 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action cluster_params: check the variables of one host. Errors are returned, and the plan shows them."""
+
+from __future__ import annotations
+
+import base64
+from collections.abc import Mapping
+from typing import ClassVar
+
+from ansible.errors import AnsibleActionFail, AnsibleError
+from ansible.utils.display import Display
+from ansible.vars.clean import namespace_facts
+
+from ..module_utils.pipeline.errors import NEEDS_ROOT, ValidationError, raise_errors
+from ..module_utils.pipeline.types import HostInput, Variables
+from ..plugin_utils.no_log import Result
+from ..plugin_utils.step import SKIPPED, StepAction
+from ..plugin_utils.variables import Option, find_misspelt, load_options, resolve_variables, to_builtin
+
+
+class ActionModule(StepAction):
+    _requires_connection = False
+    options: ClassVar[Mapping[str, Option]] = {"members": {"type": "list", "elements": "str", "default": []}}
+
+    def run_step(self) -> Result:
+        if not self.selected_tags:
+            return SKIPPED
+        facts = self._gather_missing_facts()
+        try:
+            variables = self._resolve_variables()
+            own = {name.removeprefix(f"{self.system.name}_"): value for name, value in variables.items()}
+            host_input = HostInput(
+                variables={**own, "host": self.host, "members": own["members"] or self.arguments["members"]},
+                group_names=to_builtin(self.task_vars["group_names"]),
+                read_node_file=self._read_node_file,
+                read_local_file=self._read_local_file,
+            )
+            params = self.system.parse_params(host_input)
+        except ValidationError as error:
+            return {**facts, "errors": error.messages}
+        return self.hide_result({**facts, "params": params, "variables": variables, "errors": []})
+
+    def _resolve_variables(self) -> Variables:
+        """Return the variables of the system's roles by their full names. Raises ValidationError."""
+        roles = [self.system.name, *self.system.other_roles]
+        options = load_options(roles)
+        names = [name for name in self.task_vars if name.startswith(tuple(f"{role}_" for role in roles))]
+        misspelt = find_misspelt(names, options)
+        if self.system.refuses_misspelt:
+            raise_errors(f"{message} A variable of your own needs another name" for message in misspelt)
+        for message in misspelt:
+            Display().warning(message)
+        options["node_cluster_address"] = {"type": "raw"}
+        return resolve_variables(options, self.task_vars, self._templar.template)
+
+    def _gather_missing_facts(self) -> Result:
+        """Gather the facts that the role's defaults use, unless the play has done so."""
+        if not self.system.facts or "interfaces" in self.task_vars["ansible_facts"]:
+            return {}
+        result = self.run_module("ansible.legacy.setup", {"gather_subset": ["!all", "!min", *self.system.facts]})
+        if result.get("failed"):
+            raise AnsibleActionFail(f"cannot gather facts: {result.get('msg')}")
+        self._templar.available_variables = {**self.task_vars, **namespace_facts(result["ansible_facts"])}
+        return {"ansible_facts": result["ansible_facts"]}
+
+    def _read_node_file(self, path: str) -> bytes:
+        result = self.run_module("ansible.legacy.slurp", {"src": path})
+        if not result.get("failed"):
+            return base64.b64decode(result["content"])
+        if "not found" in str(result.get("msg")):
+            return b""
+        raise AnsibleActionFail(f"{result.get('msg')}. {NEEDS_ROOT}")
+
+    def _read_local_file(self, name: str) -> bytes:
+        try:
+            path = self._loader.get_real_file(self._find_needle("files", name))
+        except AnsibleError:
+            raise ValidationError(
+                f"the file {name} was not found on the controller. Put it into files/ beside your playbook, or give "
+                "its absolute path"
+            ) from None
+        with open(path, "rb") as file:
+            return file.read()

@@ -1,0 +1,42 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action cluster_render: render the templates of one host. Errors are returned, and the plan shows them.
+
+It must not run with ``run_once``: a template would then see the variables of the first host only.
+"""
+
+from __future__ import annotations
+
+from ansible.utils.display import Display
+
+from ..module_utils.pipeline.errors import ValidationError
+from ..module_utils.pipeline.templates import mask_secrets
+from ..module_utils.pipeline.types import Host
+from ..plugin_utils import prerequisites
+from ..plugin_utils.no_log import Result
+from ..plugin_utils.step import SKIPPED, StepAction
+from ..plugin_utils.templates import Renderer
+from ..plugin_utils.variables import to_builtin
+
+
+class ActionModule(StepAction):
+    _requires_connection = False
+
+    def run_step(self) -> Result:
+        values = self.get_result("values").get("by_host", {})
+        if not self.may_change or self.host not in values:
+            return SKIPPED
+        params = to_builtin(self.get_result("params"))
+        state = prerequisites.predict_state(self, self.host, to_builtin(self.get_result("state")))
+        host = Host(params["params"], state, to_builtin(values[self.host]))
+        secrets = list(self.system.list_secrets(host))
+        render = Renderer(
+            self._loader, self._templar, self.task_vars, params["variables"], self._task.get_search_path()
+        )
+        try:
+            config = self.system.render_config(host, render)
+        except ValidationError as error:
+            return {"errors": [mask_secrets(message, secrets) for message in error.messages]}
+        for warning in render.warnings:
+            Display().warning(warning)
+        return self.hide_result({"config": config, "secrets": secrets, "errors": []})

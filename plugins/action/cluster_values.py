@@ -1,0 +1,32 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action cluster_values: work out what depends on several hosts. Runs once. Errors are returned."""
+
+from __future__ import annotations
+
+import dataclasses
+
+from ..module_utils.pipeline.errors import ValidationError
+from ..plugin_utils import prerequisites
+from ..plugin_utils.no_log import Result
+from ..plugin_utils.results import collect_cluster, read_inventory
+from ..plugin_utils.step import SKIPPED, StepAction
+
+
+class ActionModule(StepAction):
+    _requires_connection = False
+
+    def run_step(self) -> Result:
+        if not self.selected_tags:
+            return SKIPPED
+        try:
+            cluster = collect_cluster(self, f"__{self.system.name}_state")
+            cluster = dataclasses.replace(
+                cluster,
+                states={host: prerequisites.predict_state(self, host, state) for host, state in cluster.states.items()},
+                inventory=read_inventory(self, excluded=cluster.params),
+                pending_prerequisites=prerequisites.list_pending(self),
+            )
+            return self.hide_result({"by_host": dict(self.system.compute_values(cluster)), "errors": []})
+        except ValidationError as error:
+            return {"errors": error.messages}

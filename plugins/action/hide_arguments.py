@@ -1,0 +1,18 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action hide_arguments: run a module whose arguments contain secrets. ``meta/runtime.yml`` routes modules here."""
+
+from __future__ import annotations
+
+from typing import Optional
+
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.pipeline.types import Variables
+from ..plugin_utils.no_log import Result, run_hidden
+
+
+class ActionModule(ActionBase):
+    def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> Result:
+        result = super().run(tmp, task_vars)
+        return {**result, **run_hidden(self, self._task.action, self._task.args, task_vars or {})}

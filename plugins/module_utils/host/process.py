@@ -1,0 +1,48 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs commands, and waits for states."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Sequence
+from typing import TypeVar
+
+#: Runs a command without a shell, and returns its exit code, output and error output: ``AnsibleModule.run_command``.
+Run = Callable[[Sequence[str]], "tuple[int, str, str]"]
+
+_ResultT = TypeVar("_ResultT")
+
+
+class HostError(Exception):
+    """A change or a question on this node has failed. The message says what failed, and why."""
+
+
+def run_checked(run: Run, command: Sequence[str]) -> str:
+    """Return the output of a command. Raises HostError unless its exit code is 0. The message shows the command."""
+    code, output, error_output = run(command)
+    if code:
+        raise HostError(f"'{' '.join(command)}' failed with exit code {code}: {(error_output or output).strip()}")
+    return output
+
+
+def poll(
+    read: Callable[[], _ResultT], is_done: Callable[[_ResultT], bool], timeout_s: float, interval_s: float
+) -> _ResultT:
+    """Return the first result that is done, or the last one after ``timeout_s`` seconds. Reads at least once."""
+    deadline = time.monotonic() + timeout_s
+    result = read()
+    while not is_done(result) and time.monotonic() < deadline:
+        time.sleep(interval_s)
+        result = read()
+    return result
+
+
+def read_environment(pid: int) -> dict[str, str]:
+    """Return the environment that a process was started with; empty if it cannot be read."""
+    try:
+        with open(f"/proc/{pid:d}/environ", "rb") as file:
+            entries = file.read().decode(errors="replace").split("\0")
+    except OSError:
+        return {}
+    return dict(entry.split("=", 1) for entry in entries if "=" in entry)

@@ -1,0 +1,95 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads and controls systemd units."""
+
+from __future__ import annotations
+
+import datetime
+import hashlib
+import re
+from collections.abc import Mapping, Sequence
+
+from .process import Run, read_environment, run_checked
+
+#: property -> value, as ``systemctl show`` prints them
+Unit = Mapping[str, str]
+
+#: A unit puts a checksum of itself into the environment of its process. So the next run notices a unit that an
+#: interrupted run has written, and that the process has not loaded.
+REVISION = "STEADFAST_REVISION"
+
+_RUNNING_STATES = ("active", "reloading")
+
+
+def systemctl(run: Run, *arguments: str) -> str:
+    """Run systemctl, and return its output. Raises HostError."""
+    return run_checked(run, ["systemctl", *arguments])
+
+
+def read_units(run: Run, names: Sequence[str], *properties: str) -> dict[str, Unit]:
+    """Return the properties of units by their full names. An unknown unit has ``ActiveState=inactive``."""
+    if not names:
+        return {}
+    command = ["systemctl", "show", *names, "--timestamp=us+utc", f"--property={','.join(('Id', *properties))}"]
+    return parse_units(run(command)[1])
+
+
+def read_unit(run: Run, name: str, *properties: str) -> Unit:
+    """Return the properties of one unit, also if the name is an alias; empty if systemd does not answer."""
+    return next(iter(read_units(run, [name], *properties).values()), {})
+
+
+def parse_units(output: str) -> dict[str, Unit]:
+    """Return unit -> property -> value from the output of ``systemctl show``."""
+    units: dict[str, Unit] = {}
+    for block in output.split("\n\n"):
+        properties = dict(line.split("=", 1) for line in block.splitlines() if "=" in line)
+        if properties:
+            units[properties.get("Id", "")] = properties
+    return units
+
+
+def get_main_pid(unit: Unit) -> int:
+    """Return the id of the main process, or 0. Needs the property MainPID."""
+    return int(unit.get("MainPID") or 0)
+
+
+def is_running(unit: Unit) -> bool:
+    """Tell whether the main process exists. Needs the properties ActiveState and MainPID."""
+    return unit.get("ActiveState") in _RUNNING_STATES and get_main_pid(unit) > 0
+
+
+def parse_timestamp(unit: Unit, name: str) -> float:
+    """Return a timestamp property in seconds since 1970, or infinity if systemd has none."""
+    text = unit.get(name, "").split(" ", 1)[-1]
+    for layout in ("%Y-%m-%d %H:%M:%S.%f UTC", "%Y-%m-%d %H:%M:%S UTC"):
+        try:
+            return datetime.datetime.strptime(text, layout).replace(tzinfo=datetime.timezone.utc).timestamp()
+        except ValueError:
+            continue
+    return float("inf")
+
+
+def read_journal(run: Run, unit: str, lines: int = 20) -> str:
+    """Return the last lines that a unit has logged."""
+    return run(["journalctl", f"--unit={unit}", f"--lines={lines}", "--no-pager", "--output=cat"])[1].strip()
+
+
+def add_revision(unit_text: str, other_checksum: str = "") -> str:
+    """Return the text of a unit or drop-in with its revision appended.
+
+    ``other_checksum`` covers what else needs a restart when it changes, such as the program.
+    """
+    revision = hashlib.sha256((other_checksum + unit_text).encode()).hexdigest()
+    return f"{unit_text}\n[Service]\nEnvironment={REVISION}={revision}\n"
+
+
+def parse_revision(unit_text: str) -> str:
+    """Return the revision that a unit gives to its process, or ''."""
+    revisions = re.findall(rf"(?m)^Environment={REVISION}=(\S+)$", unit_text)
+    return revisions[-1] if revisions else ""
+
+
+def read_revision(pid: int) -> str:
+    """Return the revision that a process was started with, or ''."""
+    return read_environment(pid).get(REVISION, "")

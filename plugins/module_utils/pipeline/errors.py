@@ -1,0 +1,106 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Errors for bad input. Each message says what is wrong, where, and what to do next."""
+
+from __future__ import annotations
+
+import difflib
+import re
+from collections import Counter
+from collections.abc import Iterable, Mapping
+
+#: The message of a module that was run without root.
+NEEDS_ROOT = "This needs root on the node: write 'become: true' into the play, or add --become to the command"
+
+_CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0a-\x1f\x7f]")
+#: Lists whose names are only labels: one agent with other arguments, one service on several ports.
+_LISTS_WITH_LABELS = ("services", "firewall_openings")
+
+
+class ValidationError(Exception):
+    """Variables, files or a change that cannot work. Each argument is one message."""
+
+    def __str__(self) -> str:
+        return "; ".join(self.messages)
+
+    @property
+    def messages(self) -> list[str]:
+        """The messages, each once."""
+        return list(dict.fromkeys(str(message) for message in self.args))
+
+
+def raise_errors(errors: Iterable[str]) -> None:
+    """Raise ValidationError if there is at least one message."""
+    messages = list(errors)
+    if messages:
+        raise ValidationError(*messages)
+
+
+def group_by_message(messages_by_host: Mapping[str, Iterable[str]]) -> list[str]:
+    """Return each message once, after the names of the hosts that have it: ``web1, web2: message``."""
+    hosts_by_message: dict[str, list[str]] = {}
+    for host, messages in messages_by_host.items():
+        for message in dict.fromkeys(messages):
+            hosts_by_message.setdefault(message, []).append(host)
+    return [f"{', '.join(hosts)}: {message}" for message, hosts in hosts_by_message.items()]
+
+
+def format_list(headline: str, messages: Iterable[str]) -> str:
+    """Return the headline, followed by one line for each message."""
+    sentences = [message if message.endswith(("?", ".")) else f"{message}." for message in messages]
+    return "\n".join([headline, *(f"- {sentence}" for sentence in sentences)])
+
+
+def find_nearest(word: str, known: Iterable[str], cutoff: float = 0.6) -> str:
+    """Return the most similar known word, or '' if none reaches ``cutoff`` (1 means equal)."""
+    return next(iter(difflib.get_close_matches(word, known, n=1, cutoff=cutoff)), "")
+
+
+def suggest(word: object, known: Iterable[object]) -> str:
+    """Return the end of a message about an unknown word: ``'wbe'; did you mean 'web'?`` or ``'x'; known: a, b``."""
+    names = [str(name) for name in known]
+    nearest = find_nearest(str(word), names)
+    hint = f"did you mean {nearest!r}?" if nearest else f"known: {', '.join(names) or 'none'}"
+    return f"{str(word)!r}; {hint}"
+
+
+def find_duplicates(names: Iterable[object]) -> list[str]:
+    """Return the names that occur more than once, in the order of their first occurrence."""
+    return [name for name, count in Counter(map(str, names)).items() if count > 1]
+
+
+def check_unique(variable: str, names: Iterable[object]) -> list[str]:
+    """Return one error for each name that a variable lists more than once."""
+    return [f"{variable}: {name} is listed twice" for name in find_duplicates(names)]
+
+
+def check_unique_names(variable: str, value: object) -> list[str]:
+    """Return one error for each ``name`` that two entries of a list share, also in nested lists."""
+    if not isinstance(value, list) or variable.endswith(_LISTS_WITH_LABELS):
+        return []
+    entries = [entry for entry in value if isinstance(entry, dict)]
+    duplicates = check_unique(variable, (entry["name"] for entry in entries if entry.get("name")))
+    errors = [f"{error}. Rename one entry, or remove it" for error in duplicates]
+    for number, entry in enumerate(entries, 1):
+        for key, nested in entry.items():
+            errors += check_unique_names(f"{variable} {entry.get('name') or f'entry {number}'}: {key}", nested)
+    return errors
+
+
+def check_single_line(variable: str, value: object) -> list[str]:
+    """Return an error if a value has a line break or a control character. Lists and dictionaries are searched.
+
+    In a configuration file, the text after a line break would be read as another directive. The message does not show
+    the value, which may be a secret.
+    """
+    if isinstance(value, Mapping):
+        names = [error for key in value for error in check_single_line(variable, key)]
+        return names or [
+            error for key, entry in value.items() for error in check_single_line(f"{variable}: {key}", entry)
+        ]
+    if isinstance(value, list):
+        entries = enumerate(value, 1)
+        return [error for number, entry in entries for error in check_single_line(f"{variable} entry {number}", entry)]
+    if isinstance(value, str) and _CONTROL_CHARACTER.search(value):
+        return [f"{variable}: contains a line break or a control character. Write the value on one line"]
+    return []

@@ -1,0 +1,78 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The plan of a run: what operators read, and what the role cluster carries out."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+from .types import Arguments
+
+
+@dataclass(frozen=True)
+class Step:
+    """One row of the printed plan."""
+
+    node: str
+    #: for example "reload", or "install keepalived"
+    action: str
+    reason: str
+    #: what clients will notice
+    clients: str = "nothing"
+
+
+@dataclass(frozen=True)
+class Turn:
+    """One turn of a rolling change. The next turn begins when all hosts of this one have finished."""
+
+    #: for messages: a node, or an instance. Several turns in a row may have the same name.
+    name: str
+    #: Each host that takes part -> its arguments, which the task files read as ``cluster_turn``.
+    hosts: Mapping[str, Arguments]
+    #: names of task files without ``.yml``
+    tasks: Sequence[str]
+
+
+@dataclass(frozen=True)
+class Plan:
+    """What a run does with a cluster.
+
+    Task files are named without ``.yml``. They are in the system's role, except for the shared ones that
+    ``docs/roles/cluster.md`` lists. All hosts go through ``install_tasks`` and then through ``tasks``, together.
+    """
+
+    #: Tag install: what a running daemon does not notice. A later refusal names these steps as already done.
+    install_steps: Sequence[Step] = ()
+    install_tasks: Sequence[str] = ()
+    #: Tag config: all other steps, in their order.
+    steps: Sequence[Step] = ()
+    tasks: Sequence[str] = ()
+    #: for the shared task file ``rolling``
+    turns: Sequence[Turn] = ()
+    #: for the system's own task files, which read it as ``__SYSTEM_plan.details``
+    details: Arguments = field(default_factory=dict)
+    warnings: Sequence[str] = ()
+    #: printed before the steps, in place of the health of the cluster
+    report: str = ""
+    #: Whether the run ends with the health check. That is left out if nothing changes and the cluster is healthy.
+    ends_with_health: bool = True
+    #: host -> more arguments for SYSTEM_info in that health check
+    expected: Mapping[str, Arguments] = field(default_factory=dict)
+
+
+def format_steps(steps: Sequence[Step]) -> str:
+    """Return the steps as a table."""
+    header = ("node", "step", "clients will notice", "reason")
+    return format_table([header, *((step.node, step.action, step.clients, step.reason) for step in steps)])
+
+
+def format_table(rows: Sequence[Sequence[str]]) -> str:
+    """Return rows of equal length as lines with aligned columns."""
+    widths = [max(len(row[column]) for row in rows) for column in range(len(rows[0]) - 1)]
+    return "\n".join("  ".join([cell.ljust(width) for cell, width in zip(row, widths)] + [row[-1]]) for row in rows)
+
+
+def shorten_reasons(reasons: Sequence[str]) -> str:
+    """Return the first three reasons, and the number of the others."""
+    return "; ".join(reasons[:3]) + (f" and {len(reasons) - 3} more" if len(reasons) > 3 else "")

@@ -1,0 +1,71 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The interface of a system: one function for each step of the pipeline.
+
+``docs/roles/cluster.md`` explains the steps. Two of them are modules that run on each node:
+
+* ``SYSTEM_info`` takes ``wait`` (seconds) and the result of ``build_state_arguments``. It returns the state.
+* ``SYSTEM_validate`` takes ``config``, the result of ``render_config``. It returns the validation.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, Generic
+
+from .plan import Plan
+from .templates import Render, Template
+from .types import (
+    Arguments,
+    Cluster,
+    ConfigT,
+    Findings,
+    Health,
+    Host,
+    HostInput,
+    ParamsT,
+    StateQuery,
+    StateT,
+    ValidationT,
+    ValuesT,
+)
+
+
+@dataclass(frozen=True)
+class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
+    """A system. All functions run on the controller, and those up to ``plan_change`` may raise ValidationError."""
+
+    #: the name of its role, the prefix of its variables and of its modules
+    name: str
+    #: the templates that ``render_config`` uses; the documentation is generated from them
+    templates: Sequence[Template[Any]]
+
+    #: params, for each host: check all variables
+    parse_params: Callable[[HostInput], ParamsT]
+    #: state, for each host: return the arguments for the module SYSTEM_info
+    build_state_arguments: Callable[[StateQuery[ParamsT]], Arguments]
+    #: values, once: work out what depends on several hosts, and return it for each host
+    compute_values: Callable[[Cluster[ParamsT, StateT, ValuesT, ConfigT, ValidationT]], Mapping[str, ValuesT]]
+    #: render, for each host: return the files, and all else that the node needs to validate and apply them
+    render_config: Callable[[Host[ParamsT, StateT, ValuesT], Render], ConfigT]
+    #: plan, once: parse the rendered files of all hosts, and apply the rules to them
+    check_configs: Callable[[Cluster[ParamsT, StateT, ValuesT, ConfigT, ValidationT]], Findings]
+    #: plan, once: decide the steps. Only called if the rules and the validations have found no error.
+    plan_change: Callable[[Cluster[ParamsT, StateT, ValuesT, ConfigT, ValidationT]], Plan]
+    #: verify, once: judge the states of all nodes
+    check_health: Callable[[Mapping[str, StateT]], Health]
+
+    #: Return what this node serves to clients: addresses, or the ports or names of its masters. Drills use this.
+    list_served: Callable[[StateT], Sequence[str]]
+    #: Return the secrets of a host. The pipeline replaces them with *** in messages and diffs.
+    list_secrets: Callable[[Host[ParamsT, StateT, ValuesT]], Sequence[str]]
+
+    #: where the operator finds the logs, as in "See ... on these nodes"
+    logs: str
+    #: other roles whose variables belong to this system; they keep their prefix
+    other_roles: Sequence[str] = ()
+    #: subsets of facts that the role's defaults use; they are gathered if the play has not done so
+    facts: Sequence[str] = ()
+    #: whether a variable that looks like a misspelt one is an error, and not only a warning
+    refuses_misspelt: bool = False

@@ -1,0 +1,87 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Templates, and the files that are rendered from them."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from typing import Generic, Literal, Protocol, TypedDict, TypeVar
+
+ComputedT = TypeVar("ComputedT")
+#: how a file format writes a comment; "none" for a format without comments
+CommentStyle = Literal["hash", "xml", "none"]
+
+#: A line that has to stay the first one of its file.
+_FIRST_LINE = re.compile(r"#!.*\n|<\?xml\s[^>]*\?>\n?")
+#: Shorter secrets are not masked: they would match ordinary words and numbers.
+_SHORTEST_SECRET = 4
+
+
+class NoValues(TypedDict):
+    """For a template that needs only the variables of its role."""
+
+
+@dataclass(frozen=True)
+class Template(Generic[ComputedT]):
+    """A template in ``roles/ROLE/templates``. It sees all variables of its host, and ``computed``."""
+
+    role: str
+    #: the name of the role's own template, such as ``keepalived.conf.j2``
+    name: str
+    #: The TypedDict of ``computed``. Document each key with a ``#:`` comment: ``make docs`` reads them.
+    computed: type[ComputedT]
+    #: the variable that names the user's template; empty for a file that cannot be replaced
+    variable: str = ""
+    comment_style: CommentStyle = "hash"
+
+
+class RenderedFile(TypedDict):
+    """A file as it will be on a node."""
+
+    path: str
+    #: the name of the template that was used
+    template: str
+    #: The output of the template. Parse this, so that line numbers are those of the user's file.
+    text: str
+    #: the text with header and checksum, as it is written
+    content: str
+
+
+class Render(Protocol):
+    """Renders a template for the current host."""
+
+    def __call__(self, template: Template[ComputedT], computed: ComputedT, path: str) -> RenderedFile:
+        """Return the file for ``path`` on the node. Raises ValidationError, which names the template and the line."""
+
+
+def format_mark(role: str) -> str:
+    """Return the words by which a role recognises its own files."""
+    return f"Ansible managed: role steadfast.ha.{role}"
+
+
+def add_header(content: str, lines: Sequence[str], style: CommentStyle = "hash") -> str:
+    """Return the content with comment lines on top, but below a ``#!`` line or an XML declaration."""
+    if style == "none":
+        return content
+    header = "".join(f"<!-- {line} -->\n" if style == "xml" else f"# {line}\n" for line in lines)
+    first_line = _FIRST_LINE.match(content)
+    if first_line is None:
+        return header + content
+    return f"{first_line.group(0).rstrip()}\n{header}{content[first_line.end() :]}"
+
+
+def format_location(file: RenderedFile, line: int = 0) -> str:
+    """Return the start of a message about a file: ``ha.cf:12 (rendered from my.j2)``. Line 0 means the whole file."""
+    name = os.path.basename(file["path"])
+    return f"{name}{f':{line}' if line else ''} (rendered from {file['template']})"
+
+
+def mask_secrets(text: str, secrets: Iterable[str]) -> str:
+    """Return the text with *** in place of each secret."""
+    for secret in sorted(secrets, key=len, reverse=True):
+        if len(secret) >= _SHORTEST_SECRET:
+            text = text.replace(secret, "***")
+    return text

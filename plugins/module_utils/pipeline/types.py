@@ -1,0 +1,158 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The data that travels between the steps. Each system extends the ``Common*`` types with its own keys.
+
+Ansible registers the result of each step, so all of it is plain data: TypedDict, list, str, int, float, bool, None.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any, Generic, Literal, Optional, TypedDict, TypeVar
+
+#: Variables of the inventory and of a role, as Ansible delivers them.
+Variables = Mapping[str, Any]
+#: Arguments for a module or a task file. Every TypedDict fits.
+Arguments = Mapping[str, object]
+
+#: What the daemon of a node needs in order to run the new files.
+Action = Literal["none", "reload", "restart", "start"]
+#: What the role node can provide.
+Prerequisite = Literal["network", "watchdog", "disks", "packages", "services", "hosts", "firewall", "sysctl", "time"]
+
+
+class CommonParams(TypedDict):
+    """The checked variables of one host. The keys are the role's variables without the role's prefix."""
+
+    #: the name of the host in the inventory
+    host: str
+    members: list[str]
+    absent_members: list[str]
+    #: seconds to wait until a changed node is healthy
+    settle_timeout: int
+
+
+class CommonState(TypedDict):
+    """What the module SYSTEM_info returns."""
+
+    running: bool
+    #: what is wrong with this node, judged without the other nodes
+    problems: list[str]
+
+
+class Unmet(TypedDict):
+    """An error that the role node may still remove in this run, for example a missing interface."""
+
+    #: While one of these is pending, the error does not stop the run. It is checked again afterwards.
+    prerequisites: list[Prerequisite]
+    message: str
+
+
+class CommonValidation(TypedDict):
+    """What the module SYSTEM_validate returns. It must not contain secrets."""
+
+    #: why this node cannot run the new files; any error stops the run before the plan
+    errors: list[str]
+    unmet: list[Unmet]
+    warnings: list[str]
+    #: whether the run would change this node; in check mode the task reports this as "changed"
+    is_pending: bool
+    #: one unified diff for each file that differs
+    diffs: list[str]
+
+
+ParamsT = TypeVar("ParamsT", bound=CommonParams)
+StateT = TypeVar("StateT", bound=CommonState)
+ValuesT = TypeVar("ValuesT")
+ConfigT = TypeVar("ConfigT")
+ValidationT = TypeVar("ValidationT", bound=CommonValidation)
+_ShapeT = TypeVar("_ShapeT")
+
+
+@dataclass(frozen=True)
+class HostInput:
+    """What the step params gets for one host.
+
+    ``variables`` has every variable of the argument spec, converted to its type, with the defaults of sub-options
+    filled in. The system's own prefix is removed: ``heartbeat_deadtime`` is ``deadtime``. The key ``host`` is added.
+    """
+
+    variables: Variables
+    group_names: Sequence[str]
+    #: Returns the content of a file on the node, or b"" if it does not exist. Costs one module call.
+    read_node_file: Callable[[str], bytes]
+    #: Returns the content of a file on the controller, searched like ``src`` of ansible.builtin.copy.
+    read_local_file: Callable[[str], bytes]
+
+
+def select_keys(shape: type[_ShapeT], data: Variables) -> _ShapeT:
+    """Return the entries of ``data`` that the TypedDict ``shape`` declares. Raises KeyError if one is missing."""
+    return shape(**{key: data[key] for key in shape.__annotations__})
+
+
+@dataclass(frozen=True)
+class StateQuery(Generic[ParamsT]):
+    """What is known when the state of a node is read."""
+
+    #: None in a drill, which runs without the role and its defaults
+    params: Optional[ParamsT]
+    #: Returns a variable of a host by its full name, or None if it is not set: ``get_variable(host, name)``.
+    get_variable: Callable[[str, str], Any]
+    #: the host whose state is read
+    host: str
+    #: members that are down on purpose
+    absent: Sequence[str]
+
+
+@dataclass(frozen=True)
+class Host(Generic[ParamsT, StateT, ValuesT]):
+    """What the step render gets for one host."""
+
+    params: ParamsT
+    state: StateT
+    values: ValuesT
+
+
+@dataclass(frozen=True)
+class Cluster(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
+    """The results of the steps so far, by the inventory name of each host in this run."""
+
+    #: all members, also those that are absent
+    members: Sequence[str]
+    params: Mapping[str, ParamsT]
+    states: Mapping[str, StateT] = field(default_factory=dict)
+    values: Mapping[str, ValuesT] = field(default_factory=dict)
+    configs: Mapping[str, ConfigT] = field(default_factory=dict)
+    validations: Mapping[str, ValidationT] = field(default_factory=dict)
+    #: Only for the step values: the system's inventory variables of all hosts outside of this run, without the prefix.
+    #: Also ``group_names``, ``ansible_host`` and ``node_cluster_address``. Role defaults are not included.
+    inventory: Mapping[str, Variables] = field(default_factory=dict)
+    #: What the role node has yet to do. Not empty in check mode, and when the plan is tried before that role's changes.
+    pending_prerequisites: Sequence[str] = ()
+
+    @property
+    def shared_params(self) -> ParamsT:
+        """The params of the first host, for variables that apply to the whole run."""
+        return next(iter(self.params.values()))
+
+
+@dataclass(frozen=True)
+class Findings:
+    """What the rules find in the parsed files of all hosts."""
+
+    errors: Sequence[str] = ()
+    #: also what could not be checked, with the reason
+    warnings: Sequence[str] = ()
+
+
+@dataclass(frozen=True)
+class Health:
+    """The verdict on a cluster. It is healthy if there are no problems."""
+
+    #: also what could not be checked, if that hides whether clients are served
+    problems: Sequence[str]
+    #: one sentence that says who serves
+    summary: str
+    #: other checks that could not be made, with the reason; shown as warnings
+    not_checked: Sequence[str] = ()

@@ -1,0 +1,89 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for systems whose nodes hand virtual addresses (VIPs) to each other: heartbeat and keepalived."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+
+from ..host.network import AddressProbe, Interfaces
+from .plan import shorten_reasons
+from .types import Action, Findings
+
+#: node -> the addresses or groups that it holds
+Held = Mapping[str, Sequence[str]]
+
+
+def order_nodes(members: Sequence[str], actions: Mapping[str, Action], held: Held) -> list[str]:
+    """Return the nodes that change, in the order of a rolling change.
+
+    Nodes that hold nothing come first, so that a mistake costs least. Of the holders, the first member comes last: it
+    takes over from most others, and what it took would move once more. New nodes start at the very end: a node that the
+    others do not talk to yet would take the addresses beside the holder.
+    """
+    changing = [member for member in members if actions.get(member, "none") != "none"]
+    holders = [member for member in changing if held[member]]
+    order = [member for member in changing if member not in holders] + holders[::-1]
+    return sorted(order, key=lambda member: actions[member] == "start")
+
+
+def check_takeover(system: str, restarts: Mapping[str, Sequence[str]], held: Held, ready: Sequence[str]) -> list[str]:
+    """Return an error for each holder that has to restart while no other node is ``ready`` to take over.
+
+    ``restarts``: each node that restarts -> the reasons.
+    """
+    return [
+        f"{node} holds {', '.join(held[node])} and has to restart ({shorten_reasons(reasons)}), but no other node is "
+        f"ready to take over. Bring one back first, or accept the interruption with {system}_allow_unsafe_change=true"
+        for node, reasons in restarts.items()
+        if held[node] and not set(ready) - {node}
+    ]
+
+
+def check_not_emptied(system: str, source: str, held: Held) -> list[str]:
+    """Return an error if a cluster serves and its new files have no address. Most likely variables were not loaded.
+
+    Call it only for such files. ``source`` is the variable or the template that should have the addresses.
+    """
+    removed = [name for names in held.values() for name in names]
+    if not removed:
+        return []
+    return [
+        f"{source} is empty, so this run would remove {', '.join(removed)}. Check that Ansible finds your group_vars. "
+        f"To remove all addresses on purpose, set {system}_allow_unsafe_change=true"
+    ]
+
+
+def check_new_addresses(source: str, probes: Iterable[AddressProbe], members: Iterable[Interfaces]) -> Findings:
+    """Find typing errors in new VIPs: an address that answers although no member has it.
+
+    Only the router's address is an error. With proxy ARP, free addresses answer too.
+    """
+    own = {entry["address"] for interfaces in members for entries in interfaces.values() for entry in entries}
+    taken = {probe["address"]: probe for probe in probes if probe["mac"] and probe["address"] not in own}
+    return Findings(
+        errors=[
+            f"{source}: {address} is the default gateway of the nodes. Choose a free address"
+            for address, probe in taken.items()
+            if probe["is_gateway"]
+        ],
+        warnings=[
+            f"{source}: another machine ({probe['mac']}) answers at {address}. "
+            "Choose a free address, or remove it there"
+            for address, probe in taken.items()
+        ],
+    )
+
+
+def describe_holders(held: Held, drained: Sequence[str] = ()) -> str:
+    """Return one sentence that says which node holds what, and which nodes are ready to take over.
+
+    ``held`` has all nodes that serve or could serve. ``drained`` are those of them that take nothing.
+    """
+    parts = [f"{node} holds {', '.join(names)}" for node, names in held.items() if names]
+    ready = [node for node, names in held.items() if not names and node not in drained]
+    if ready:
+        parts.append(f"{', '.join(ready)} {'is' if len(ready) == 1 else 'are'} ready to take over")
+    if drained:
+        parts.append(f"{', '.join(drained)} {'is' if len(drained) == 1 else 'are'} drained")
+    return "; ".join(parts) + "."

@@ -1,0 +1,41 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Documentation of the action plugin cluster_validate."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: cluster_validate
+short_description: Validate the rendered files on the node
+version_added: 0.2.0
+description:
+  - Internal. The roles of this collection use it.
+  - Runs the module C(SYSTEM_validate). In check mode it reports a change if the run would make one.
+author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: steadfast.ha.reading
+attributes:
+  action:
+    description: Runs on the controller.
+    support: full
+options:
+  system:
+    description: Name of the system, which is that of its role.
+    type: str
+    required: true
+"""
+
+EXAMPLES = r"""
+- name: Validate the rendered files on the node
+  steadfast.ha.cluster_validate:
+    system: keepalived
+  register: __keepalived_validation
+"""
+
+RETURN = r"""
+validation:
+  description: Errors, warnings and diffs, and what the change takes on this node.
+  type: dict
+  returned: success
+"""

@@ -1,0 +1,47 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Documentation of the action plugin cluster_values."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: cluster_values
+short_description: Compute the values that depend on several hosts
+version_added: 0.2.0
+description:
+  - Internal. The roles of this collection use it.
+  - Needs all members in the play. Refuses C(serial) and C(strategy=free). The result is not printed.
+author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: steadfast.ha.reading
+attributes:
+  action:
+    description: Runs on the controller. Use it with C(run_once).
+    support: full
+options:
+  system:
+    description: Name of the system, which is that of its role.
+    type: str
+    required: true
+"""
+
+EXAMPLES = r"""
+- name: Compute the values that depend on several hosts
+  steadfast.ha.cluster_values:
+    system: keepalived
+  register: __keepalived_values
+  run_once: true
+"""
+
+RETURN = r"""
+by_host:
+  description: The values of each host.
+  type: dict
+  returned: success
+errors:
+  description: Why the run cannot go on. M(steadfast.ha.cluster_plan) shows the errors of all hosts.
+  type: list
+  elements: str
+  returned: always
+"""

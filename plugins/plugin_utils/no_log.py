@@ -1,0 +1,30 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs a module so that its arguments show nowhere, while its errors stay readable."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.pipeline.types import Arguments, Variables
+
+#: What an action or a module returns to Ansible.
+Result = dict[str, Any]
+
+
+def run_hidden(action: ActionBase, module: str, arguments: Arguments, task_vars: Variables) -> Result:
+    """Return the result of a module without its ``invocation``.
+
+    The node does not log the arguments, and ``-vvv`` does not show the module's raw output. ``no_log`` on the task
+    would do the same, but it would also hide the reason of a failure.
+    """
+    before = action._task.no_log, action._play_context.no_log
+    action._task.no_log = action._play_context.no_log = True
+    try:
+        result: Result = action._execute_module(module, module_args=dict(arguments), task_vars=task_vars)
+    finally:
+        action._task.no_log, action._play_context.no_log = before
+    result.pop("invocation", None)
+    return result

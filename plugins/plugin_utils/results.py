@@ -1,0 +1,80 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Collects what the hosts of a play have registered, for the steps that see the whole cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from ..module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
+from ..module_utils.pipeline.members import check_all_present
+from ..module_utils.pipeline.types import Cluster, Variables
+from .no_log import Result
+from .step import StepAction
+from .variables import to_builtin
+
+AnyCluster = Cluster[Any, Any, Any, Any, Any]
+
+#: With these strategies, hosts do not reach a task together.
+_FREE_STRATEGIES = ("free", "host_pinned")
+#: What the inventory may say about the address of a host that is down.
+_ADDRESS_VARIABLES = ("ansible_host", "node_cluster_address")
+
+
+def read_results(action: StepAction, variable: str) -> dict[str, Result]:
+    """Return host -> registered result, for the hosts of the play on which that task has succeeded."""
+    hostvars = action.task_vars["hostvars"]
+    results = {str(host): hostvars[host].get(variable) for host in action.task_vars["ansible_play_hosts"]}
+    return {
+        host: to_builtin(result)
+        for host, result in results.items()
+        if result and not any(result.get(key) for key in ("failed", "skipped", "unreachable"))
+    }
+
+
+def raise_host_errors(results: Mapping[str, Result]) -> None:
+    """Raise ValidationError if a result has ``errors``. Equal messages of several hosts are shown once."""
+    raise_errors(group_by_message({host: result["errors"] for host, result in results.items()}))
+
+
+def collect_cluster(action: StepAction, state_variable: str) -> AnyCluster:
+    """Return the cluster with params and states.
+
+    Raises ValidationError if a host has invalid variables, or if a member is missing without being declared absent.
+    """
+    name, task_vars = action.system.name, action.task_vars
+    strategy = str(action._task.get_play().strategy)
+    if strategy.rpartition(".")[2] in _FREE_STRATEGIES:
+        raise ValidationError(
+            f"strategy: remove '{strategy}' from the play, since the plan needs all hosts at the same task"
+        )
+    if set(task_vars["ansible_play_hosts"]) - set(task_vars["ansible_play_batch"]):
+        raise ValidationError(
+            "serial: remove it from the play. The role changes one node at a time where that is needed"
+        )
+    results = read_results(action, f"__{name}_params")
+    raise_host_errors(results)
+    states = read_results(action, state_variable)
+    params = {host: result["params"] for host, result in results.items() if host in states}
+    members = results[action.host]["params"]["members"]
+    # If the members are in several inventory groups, each group may name its own absent ones.
+    absent = [member for host_params in params.values() for member in host_params["absent_members"]]
+    raise_errors(check_all_present(name, members, absent, list(params)))
+    return Cluster(members, params, {host: states[host] for host in params})
+
+
+def read_inventory(action: StepAction, excluded: Collection[str]) -> dict[str, Variables]:
+    """Return ``Cluster.inventory``: the system's variables of all hosts except those ``excluded``."""
+    hostvars, prefix = action.task_vars["hostvars"], f"{action.system.name}_"
+    inventory: dict[str, Variables] = {}
+    for host in (host for host in hostvars if host not in excluded):
+        host_variables = hostvars[host]
+        variables = {"group_names": to_builtin(host_variables.get("group_names", []))}
+        for name in [name for name in host_variables if name.startswith(prefix) or name in _ADDRESS_VARIABLES]:
+            try:
+                variables[name.removeprefix(prefix)] = to_builtin(host_variables[name])
+            except Exception:  # It may need facts or results that this host does not have.
+                continue
+        inventory[str(host)] = variables
+    return inventory

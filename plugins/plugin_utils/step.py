@@ -1,0 +1,76 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The base class of the actions that run the steps of the pipeline."""
+
+from __future__ import annotations
+
+import abc
+from collections.abc import Mapping
+from typing import ClassVar, Optional
+
+from ansible.module_utils.parsing.convert_bool import boolean
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.pipeline.types import Arguments, Variables
+from . import legacy
+from .no_log import Result, run_hidden
+from .systems import SYSTEMS, AnySystem
+from .tags import select_tags
+from .variables import Option, to_builtin
+
+#: The result of a step that cannot run, because an earlier one has errors or the tags leave it out.
+SKIPPED: Result = {"skipped": True}
+
+
+class StepAction(ActionBase):
+    """An action with the argument ``system``. The role registers its result as ``__SYSTEM_STEP``."""
+
+    #: the arguments beside ``system``
+    options: ClassVar[Mapping[str, Option]] = {}
+
+    system: AnySystem
+    arguments: Variables
+    task_vars: Variables
+
+    def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> Result:
+        """Check the arguments, and run the step."""
+        if self._task.args.get("system") not in SYSTEMS and (old := legacy.find_action(self)):
+            return dict(old.run(tmp, task_vars))
+        result = super().run(tmp, task_vars)
+        spec = {"system": {"type": "str", "required": True, "choices": list(SYSTEMS)}, **self.options}
+        self.arguments = to_builtin(self.validate_argument_spec(argument_spec=spec)[1])
+        self.system = SYSTEMS[self.arguments["system"]]
+        self.task_vars = task_vars or {}
+        return {**result, **self.run_step()}
+
+    @abc.abstractmethod
+    def run_step(self) -> Result:
+        """Return the result of the task."""
+
+    @property
+    def host(self) -> str:
+        """The host that the task runs for."""
+        return str(self.task_vars["inventory_hostname"])
+
+    @property
+    def selected_tags(self) -> list[str]:
+        """Those of the tags install, config and verify that this run includes."""
+        return select_tags(self._task.tags, self.task_vars["ansible_run_tags"], self.task_vars["ansible_skip_tags"])
+
+    @property
+    def may_change(self) -> bool:
+        """Whether the tags include a change. If not, nothing needs to be read or planned."""
+        return not {"install", "config"}.isdisjoint(self.selected_tags)
+
+    def get_result(self, step: str) -> Result:
+        """Return what this host has registered for an earlier step; empty if that was skipped or has errors."""
+        result = self.task_vars.get(f"__{self.system.name}_{step}") or {}
+        return {} if result.get("skipped") or result.get("failed") or result.get("errors") else result
+
+    def run_module(self, name: str, arguments: Arguments) -> Result:
+        """Run a module on the node. Its arguments may contain secrets."""
+        return run_hidden(self, name, arguments, self.task_vars)
+
+    def hide_result(self, result: Result) -> Result:
+        """Return a result that is registered but not printed, unless the user has set ``ha_no_log`` to false."""
+        return {**result, "_ansible_no_log": boolean(self._templar.template(self.task_vars.get("ha_no_log", True)))}

@@ -1,0 +1,16 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The table of all systems. To add one, write its System object and its role, and list it here."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ..module_utils.pipeline.system import System
+
+#: A system of any type. The actions pass the data between its steps without looking at the system's own keys.
+AnySystem = System[Any, Any, Any, Any, Any]
+
+_ALL: list[AnySystem] = []
+
+SYSTEMS = {system.name: system for system in _ALL}

@@ -1,0 +1,29 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# For all nodes together, or for one node in its turn.
+- name: Reload or restart the daemon
+  when: __cluster_validation.action != 'none'
+  block:
+    - name: Load the configuration into {{ cluster_system }}
+      ansible.builtin.systemd_service:
+        name: "{{ __cluster_params.service_name }}"
+        enabled: "{{ __cluster_params.enabled }}"
+        # Always, because an interrupted run may have written the unit.
+        daemon_reload: true
+        # Not "started": systemd may be about to restart a crashed daemon with its old unit.
+        state: "{{ (__cluster_validation.action == 'reload') | ternary('reloaded', 'restarted') }}"
+      throttle: "{{ (__cluster_validation.action == 'start' and __cluster_plan.details.starts_in_order | default(false)) | ternary(1, 0) }}"
+      register: __cluster_loaded
+  rescue:
+    - name: Read the log of the daemon
+      ansible.builtin.command:
+        argv: [journalctl, "--unit={{ __cluster_params.service_name }}", --lines=20, --no-pager, --output=cat]
+      register: __cluster_journal
+      changed_when: false
+      failed_when: false
+
+    - name: Fail with the log of the daemon
+      ansible.builtin.fail:
+        msg: "{{ __cluster_loaded.msg | default('no message') }} End of its log: {{ __cluster_journal.stdout | default('none') }}"

@@ -1,0 +1,12 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# All hosts join every include, so that the linear strategy keeps the turns in order.
+# The loop has numbers, because Ansible prints its items and a turn may carry secrets.
+- name: Change one node at a time
+  ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/turn.yml"
+  loop: "{{ range(__cluster_plan.turns | length) | list }}"
+  loop_control:
+    loop_var: __cluster_turn_number
+    label: "{{ __cluster_turn.name }}"

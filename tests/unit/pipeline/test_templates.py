@@ -1,0 +1,89 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Templates are rendered by Ansible itself. Whatever goes wrong names the template and the line."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+from module_utils.pipeline.templates import NoValues, Template, add_header, mask_secrets
+from pipeline_run import DataLoader, Renderer, Templar, collection_errors
+
+UNIT = Template("heartbeat", "hbctl.j2", NoValues, "my_template")
+
+
+def make_renderer(directory: Path, name: str, **variables: Any) -> Any:
+    loader, task_vars = DataLoader(), {"inventory_dir": str(directory), **variables}
+    return Renderer(loader, Templar(loader, task_vars), task_vars, {"my_template": name}, [])
+
+
+def render(directory: Path, text: str, computed: Any = None, **variables: Any) -> Any:
+    (directory / "templates").mkdir(exist_ok=True)
+    (directory / "templates" / "mine.j2").write_text(text)
+    return make_renderer(directory, "mine.j2", **variables)(UNIT, computed or {}, "/etc/x.conf")
+
+
+def test_a_template_beside_the_inventory_sees_variables_and_computed_values(tmp_path: Path) -> None:
+    file = render(tmp_path, "a {{ port }}\nb {{ computed.password }}", {"password": "{{ 1 + 1 }}"}, port=1)
+    assert file["text"] == "a 1\nb {{ 1 + 1 }}\n"
+    assert file["content"] == f"# Ansible managed: role steadfast.ha.heartbeat\n{file['text']}"
+
+
+@pytest.mark.parametrize("text", ["plain 1\n", "[1, 2]\n", "{'a': 1}\n", "", "{% if false %}x{% endif %}"])
+def test_output_stays_text(tmp_path: Path, text: str) -> None:
+    assert render(tmp_path, text)["text"] == ("" if "{%" in text else text)
+
+
+@pytest.mark.parametrize("first_line", ["one", "#jinja2: lstrip_blocks: True"])
+@pytest.mark.parametrize(
+    ("line", "cause"),
+    [
+        ("port {{ prot }}", "'prot' is undefined"),
+        ("port {{ prot | int }}", "'prot' is undefined"),
+        ("{% for x in prot %}{% endfor %}", "'prot' is undefined"),
+        ("port {{ computed.prot }}", "prot"),
+        ("port {{ 1 | nofilter }}", "nofilter"),
+        ("port {{ 1 + }}", "unexpected"),
+        ("{% endfor %}", "endfor"),
+        ("port {{ 1 / 0 }}", "zero"),
+        ("{% include 'missing.j2' %}", "missing.j2"),
+    ],
+)
+def test_an_error_names_template_line_and_cause(tmp_path: Path, first_line: str, line: str, cause: str) -> None:
+    with pytest.raises(collection_errors.ValidationError) as caught:
+        render(tmp_path, f"{first_line}\nprot hush\n{line}\nfour\n")
+    assert str(caught.value).startswith("template mine.j2, line 3: ")
+    assert cause in str(caught.value)
+    assert "hush" not in str(caught.value)
+
+
+def test_a_missing_template_names_its_variable(tmp_path: Path) -> None:
+    with pytest.raises(collection_errors.ValidationError, match=r"my_template: the template other\.j2 was not found"):
+        make_renderer(tmp_path, "other.j2")(UNIT, {}, "/etc/x.conf")
+
+
+def test_a_template_that_the_role_hides_is_named(tmp_path: Path) -> None:
+    (tmp_path / "templates").mkdir()
+    (tmp_path / "templates" / "hardening.j2").write_text("mine\n")
+    renderer = make_renderer(tmp_path, "hardening.j2")
+    file = renderer(Template("cluster", "hardening.j2", NoValues, "my_template"), {}, "/etc/x.conf")
+    assert "mine" not in file["text"]
+    assert f"{tmp_path}/templates/hardening.j2 is not used" in renderer.warnings[0]
+
+
+@pytest.mark.parametrize(
+    ("content", "style", "expected"),
+    [
+        ("#!/bin/sh\ntrue\n", "hash", "#!/bin/sh\n# mark\ntrue\n"),
+        ('<?xml version="1.0"?><a/>\n', "xml", '<?xml version="1.0"?>\n<!-- mark -->\n<a/>\n'),
+        ("user a\n", "none", "user a\n"),
+    ],
+)
+def test_the_header_leaves_a_file_valid(content: str, style: Any, expected: str) -> None:
+    assert add_header(content, ["mark"], style) == expected
+
+
+def test_a_secret_that_contains_another_is_masked_whole() -> None:
+    assert mask_secrets("a hush-long b hush 1", ["hush", "hush-long", "1"]) == "a *** b *** 1"

@@ -1,0 +1,41 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Variables reach params and templates with the types and the nested defaults of the argument spec."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from pipeline_run import collection_errors, resolve_variables
+
+LINK = {"type": {"type": "str", "default": "ucast"}, "port": {"type": "int"}}
+OPTIONS = {
+    "x_enabled": {"type": "bool", "default": "{{ a template }}"},
+    "x_dir": {"type": "path"},
+    "x_links": {"type": "list", "elements": "dict", "options": {**LINK, "name": {"type": "str"}}},
+    "x_device": {"type": "dict", "options": LINK},
+}
+
+
+def resolve(**variables: Any) -> Any:
+    return resolve_variables(OPTIONS, variables, lambda value: value)
+
+
+def test_strings_from_the_command_line_get_their_types() -> None:
+    variables = resolve(x_enabled="false", x_dir="~/$HOME", x_links=[{"port": "694"}, {}], x_device={}, other=1)
+    links = [{"type": "ucast", "port": 694}, {"type": "ucast"}]
+    assert variables == {"x_enabled": False, "x_dir": "~/$HOME", "x_links": links, "x_device": {}}
+
+
+@pytest.mark.parametrize(
+    ("variables", "error"),
+    [
+        ({"x_enabled": "maybe"}, "x_enabled: .*maybe"),
+        ({"x_links": [{"prot": 1}]}, "x_links: .*prot"),
+        ({"x_links": [{"name": "a"}, {"name": "a"}]}, "x_links: a is listed twice"),
+    ],
+)
+def test_an_error_names_the_variable(variables: dict[str, Any], error: str) -> None:
+    with pytest.raises(collection_errors.ValidationError, match=error):
+        resolve(**variables)

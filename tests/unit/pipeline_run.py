@@ -1,0 +1,159 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs the controller's steps of a system without a playbook: real defaults, argument specs, templates and Ansible."""
+
+from __future__ import annotations
+
+import dataclasses
+import warnings
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from functools import cache
+from pathlib import Path
+from typing import Any, Optional
+
+from module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
+from module_utils.pipeline.system import System
+from module_utils.pipeline.types import Cluster, Host, HostInput
+
+ROOT = Path(__file__).resolve().parents[2]
+
+with warnings.catch_warnings():
+    warnings.simplefilter("ignore")
+    from ansible.parsing.dataloader import DataLoader
+    from ansible.plugins.loader import init_plugin_loader
+    from ansible.template import Templar
+
+    init_plugin_loader([str(ROOT / "collection")])
+    from ansible_collections.steadfast.ha.plugins.module_utils.pipeline import errors as collection_errors
+    from ansible_collections.steadfast.ha.plugins.plugin_utils.templates import Renderer
+    from ansible_collections.steadfast.ha.plugins.plugin_utils.variables import (
+        load_options,
+        resolve_variables,
+        to_builtin,
+    )
+
+AnyCluster = Cluster[Any, Any, Any, Any, Any]
+ByHost = Mapping[str, Mapping[str, Any]]
+_LOADER = DataLoader()
+
+
+@contextmanager
+def _convert_errors() -> Iterator[None]:
+    """Tests import module_utils by a shorter name than Ansible does, so there are two classes ValidationError."""
+    try:
+        yield
+    except collection_errors.ValidationError as error:
+        raise ValidationError(*error.args) from None
+
+
+@cache
+def _load_role(role: str) -> tuple[dict[str, Any], dict[str, Any]]:
+    """Return the variables of a role (defaults and vars), and the options of its argument spec."""
+    variables: dict[str, Any] = {}
+    for path in (ROOT / "roles" / role / name / "main.yml" for name in ("defaults", "vars")):
+        if path.exists():
+            variables.update(_LOADER.load_from_file(str(path), trusted_as_template=True) or {})
+    return variables, load_options([role])
+
+
+@dataclasses.dataclass
+class PipelineRun:
+    """A cluster in an inventory. Each method runs the steps before it, and raises ValidationError as the plan would."""
+
+    system: System[Any, Any, Any, Any, Any]
+    #: host -> its inventory variables, by their full names. They are data: ``{{`` in them is not rendered.
+    hosts: ByHost
+    states: ByHost
+    #: inventory groups; by default one that has the system's name and all hosts
+    groups: Optional[Mapping[str, Sequence[str]]] = None
+    #: host -> path -> content
+    node_files: Mapping[str, Mapping[str, bytes]] = dataclasses.field(default_factory=dict)
+    #: see ``Cluster.inventory``
+    inventory: ByHost = dataclasses.field(default_factory=dict)
+    #: where the user's playbook, templates/ and files/ are
+    playbook_dir: Path = Path("/nonexistent")
+
+    def __post_init__(self) -> None:
+        self.warnings: list[str] = []
+        self._variables: dict[str, Mapping[str, Any]] = {}
+
+    def _make_task_vars(self, host: str) -> dict[str, Any]:
+        groups = self.groups or {self.system.name: list(self.hosts)}
+        task_vars: dict[str, Any] = {}
+        for role in (*self.system.other_roles, self.system.name):
+            task_vars.update(_load_role(role)[0])
+        return {
+            **task_vars,
+            "inventory_hostname": host,
+            "groups": {name: list(members) for name, members in groups.items()},
+            "group_names": [name for name, members in groups.items() if host in members],
+            "hostvars": self.hosts,
+            "ansible_facts": {},
+            "playbook_dir": str(self.playbook_dir),
+            "role_path": str(ROOT / "roles" / self.system.name),
+            **self.hosts[host],
+        }
+
+    def parse_params(self, host: str) -> Any:
+        """Return the params of one host."""
+        task_vars = self._make_task_vars(host)
+        options = {"node_cluster_address": {"type": "raw"}}
+        for role in (self.system.name, *self.system.other_roles):
+            options.update(_load_role(role)[1])
+        with _convert_errors():
+            self._variables[host] = resolve_variables(options, task_vars, Templar(_LOADER, task_vars).template)
+        own = {name.removeprefix(f"{self.system.name}_"): value for name, value in self._variables[host].items()}
+        host_input = HostInput(
+            variables={**own, "host": host},
+            group_names=task_vars["group_names"],
+            read_node_file=lambda path: self.node_files.get(host, {}).get(path, b""),
+            read_local_file=lambda name: (self.playbook_dir / "files" / name).read_bytes(),
+        )
+        return to_builtin(self.system.parse_params(host_input))
+
+    def compute_values(self) -> AnyCluster:
+        """Return the cluster with params, states and values."""
+        params = self._for_each_host(self.parse_params)
+        cluster: AnyCluster = Cluster(
+            next(iter(params.values()))["members"], params, self.states, inventory=self.inventory
+        )
+        return dataclasses.replace(cluster, values=to_builtin(self.system.compute_values(cluster)), inventory={})
+
+    def render(self) -> AnyCluster:
+        """Return the cluster with its configs. The rules have not seen them yet."""
+        cluster = self.compute_values()
+
+        def render_host(host: str) -> Any:
+            task_vars = self._make_task_vars(host)
+            renderer = Renderer(_LOADER, Templar(_LOADER, task_vars), task_vars, self._variables[host], [])
+
+            def render(*arguments: Any, **keywords: Any) -> Any:
+                with _convert_errors():
+                    return renderer(*arguments, **keywords)
+
+            config = self.system.render_config(
+                Host(cluster.params[host], self.states[host], cluster.values[host]), render
+            )
+            self.warnings += renderer.warnings
+            return to_builtin(config)
+
+        return dataclasses.replace(cluster, configs=self._for_each_host(render_host))
+
+    def check(self, validations: Optional[ByHost] = None) -> AnyCluster:
+        """Return the cluster after the rules have passed it: the argument for ``plan_change``."""
+        cluster = dataclasses.replace(self.render(), validations=validations or {})
+        findings = self.system.check_configs(cluster)
+        raise_errors(findings.errors)
+        self.warnings += findings.warnings
+        return cluster
+
+    def _for_each_host(self, step: Any) -> dict[str, Any]:
+        results, errors = {}, {}
+        for host in self.hosts:
+            try:
+                results[host] = step(host)
+            except ValidationError as error:
+                errors[host] = error.messages
+        raise_errors(group_by_message(errors))
+        return results
