@@ -206,7 +206,8 @@ def main() -> None:
             module.fail_json(msg=complaint(path, error, os.geteuid(), list(diffs)))
         if diff:
             diffs[path] = {**diff, "before_header": path, "after_header": path}
-    module.exit_json(changed=bool(diffs), paths=list(diffs), diff=list(diffs.values()))
+    # With --diff, Ansible prints every diff that it gets, even from a task with "diff: false".
+    module.exit_json(changed=bool(diffs), paths=list(diffs), diff=list(diffs.values()) if module._diff else [])
 
 
 if __name__ == "__main__":

@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, get_args
 
 from ..module_utils.node.networks import expected
-from ..module_utils.pipeline.types import Variables
+from ..module_utils.pipeline.types import Prerequisite, Variables
 from .node import unmet_needs
 from .step import StepAction
 from .variables import to_builtin
@@ -30,7 +30,19 @@ def _is_planned_only(action: StepAction) -> bool:
 def list_pending(action: StepAction) -> list[str]:
     """Return the prerequisites that the role node has planned and not carried out."""
     changes = _read_changes(action.task_vars) if _is_planned_only(action) else {}
-    return sorted({str(name) for names in changes.values() for name in names})
+    pending = {str(name) for names in changes.values() for name in names}
+    if is_dry_run(action.task_vars) and _has_roles_between(action):
+        pending.update(get_args(Prerequisite))
+    return sorted(pending)
+
+
+def _has_roles_between(action: StepAction) -> bool:
+    """Tell whether other roles run between node and this system. They may provide anything that is missing now."""
+    names = [role.get_name() for role in action._task.get_play().get_roles() if not role.from_include]
+    own_names = [f"steadfast.ha.{name}" for name in (action.system.name, *action.system.other_roles)]
+    after_node = names[names.index("steadfast.ha.node") + 1 :] if "steadfast.ha.node" in names else names
+    last = max((number for number, name in enumerate(after_node) if name in own_names), default=0)
+    return any(name not in own_names for name in after_node[:last])
 
 
 def list_done(action: StepAction) -> list[str]:

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, Optional
 
+from ansible import context
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import lookup_loader
@@ -44,9 +45,7 @@ class Renderer:
         self._templar = templar
         self._role_variables = role_variables
         self._variables = {**task_vars, **_mark_as_data(role_variables)}
-        # The collection's own playbooks are not beside the user's files, but the inventory is.
-        user_directories = [*search_path, task_vars.get("playbook_dir"), task_vars.get("inventory_dir")]
-        self._search_path = list(dict.fromkeys(str(directory) for directory in user_directories if directory))
+        self._search_path = list(dict.fromkeys([*map(str, search_path), *_list_user_directories(task_vars)]))
         #: what the user should know, although the files were rendered
         self.warnings: list[str] = []
 
@@ -92,6 +91,18 @@ class Renderer:
                 f"set {template.variable} to the new name"
             )
         return paths[0]
+
+
+def _list_user_directories(task_vars: Variables) -> list[str]:
+    """Return the directories of the playbooks and the inventories on the command line.
+
+    In a playbook of this collection, ``playbook_dir`` is not where the user's files are.
+    """
+    paths = [*context.CLIARGS.get("args", ()), *task_vars.get("ansible_inventory_sources", ())]
+    directories = [task_vars.get("playbook_dir")]
+    for path in (os.path.abspath(path) for path in paths if os.path.exists(path)):
+        directories += [path, os.path.dirname(path)] if os.path.isdir(path) else [os.path.dirname(path)]
+    return [str(directory) for directory in directories if directory]
 
 
 def _mark_as_data(value: Any) -> Any:

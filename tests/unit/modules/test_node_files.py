@@ -19,7 +19,9 @@ ME = {"owner": str(os.getuid()), "group": str(os.getgid())}
 
 def run(*files: dict[str, Any], check: bool = False) -> dict[str, Any]:
     """What the module answers for files of this user."""
-    return answer_of("node_files", {"files": [{**ME, **file} for file in files], "_ansible_check_mode": check})
+    return answer_of(
+        "node_files", {"files": [{**ME, **file} for file in files], "_ansible_diff": True, "_ansible_check_mode": check}
+    )
 
 
 def mode(path: Path) -> int:

@@ -15,7 +15,7 @@ UNIT = Template("heartbeat", "hbctl.j2", NoValues, "my_template")
 
 
 def make_renderer(directory: Path, name: str, **variables: Any) -> Any:
-    loader, task_vars = DataLoader(), {"inventory_dir": str(directory), **variables}
+    loader, task_vars = DataLoader(), {"ansible_inventory_sources": [str(directory)], **variables}
     return Renderer(loader, Templar(loader, task_vars), task_vars, {"my_template": name}, [])
 
 
