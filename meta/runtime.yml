@@ -8,6 +8,7 @@ requires_ansible: ">=2.16.0"
 plugin_routing:
   # The arguments of these modules may contain secrets.
   modules:
+    heartbeat_validate: {action_plugin: steadfast.ha.hide_arguments}
     node_files: {action_plugin: steadfast.ha.hide_arguments}
 
 action_groups:

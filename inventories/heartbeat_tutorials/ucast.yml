@@ -38,7 +38,7 @@ all:
             device: eth0
         heartbeat_auto_failback: true
         heartbeat_pings: [192.168.0.250]
-        heartbeat_use_ipfail: true
+        heartbeat_ipfail_enabled: true
         heartbeat_vip_groups:
           - node: master
             addresses:

@@ -79,6 +79,29 @@
   ansible.builtin.import_playbook: ../lab/gameday.yml
   when: scenario_is_full | bool
 
+- name: Try a template that gives node2 another deadtime
+  hosts: heartbeat
+  gather_facts: false
+  tasks:
+    - name: Expect a refusal
+      block:
+        - name: Run the role
+          ansible.builtin.include_role:
+            name: steadfast.ha.heartbeat
+          vars:
+            heartbeat_config_template: my-ha.cf.j2
+            scenario_deadtime: "{{ '700ms' if inventory_hostname == 'node2' else '500ms' }}"
+      rescue:
+        - name: Note the refusal
+          ansible.builtin.set_fact:
+            scenario_refusal: "{{ ansible_failed_result.msg }}"
+
+    - name: Check that the refusal names host, file and line
+      ansible.builtin.assert:
+        that: "'node2: ha.cf:3 (rendered from my-ha.cf.j2): differs' in hostvars.node1.scenario_refusal | default('')"
+        quiet: true
+
+# From here on, ha.cf comes from the user's own template.
 # Until here a node that came back got nothing back. From here on groups go home: a reload that moves nothing, then a stop
 # of the node whose home it is, and its return, which costs the client nothing either.
 - name: Let groups go home
@@ -87,6 +110,7 @@
     scenario_has_third_address: false
     heartbeat_unit_extra: Environment=STEADFAST_SCENARIO=changed
     heartbeat_auto_failback: true
+    heartbeat_config_template: my-ha.cf.j2
 
 - name: Bring the first group home
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_switch

@@ -13,7 +13,7 @@
           - {type: mcast, device: "{{ lab_interfaces.service }}", group: "ff12::694"}
           - {type: serial, device: /dev/lab-serial, baud: 115200}
         heartbeat_pings: ["{{ lab_networks.service.router6 }}"]
-        heartbeat_use_ipfail: true
+        heartbeat_ipfail_enabled: true
         heartbeat_auto_failback: false
         heartbeat_initdead: "120"
         heartbeat_watchdog: /dev/lab-watchdog

@@ -16,7 +16,7 @@ from ..module_utils.pipeline.errors import NEEDS_ROOT, ValidationError, raise_er
 from ..module_utils.pipeline.types import HostInput, Variables
 from ..plugin_utils.no_log import Result
 from ..plugin_utils.step import SKIPPED, StepAction
-from ..plugin_utils.variables import Option, find_misspelt, load_options, resolve_variables, to_builtin
+from ..plugin_utils.variables import NODE_OPTIONS, Option, find_misspelt, load_options, resolve_variables, to_builtin
 
 
 class ActionModule(StepAction):
@@ -51,8 +51,7 @@ class ActionModule(StepAction):
             raise_errors(f"{message} A variable of your own needs another name" for message in misspelt)
         for message in misspelt:
             Display().warning(message)
-        options["node_cluster_address"] = {"type": "raw"}
-        return resolve_variables(options, self.task_vars, self._templar.template)
+        return resolve_variables({**options, **NODE_OPTIONS}, self.task_vars, self._templar.template)
 
     def _gather_missing_facts(self) -> Result:
         """Gather the facts that the role's defaults use, unless the play has done so."""

@@ -17,7 +17,7 @@ author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 options:
   runtime_dir:
-    description: Folder of the daemon's control socket.
+    description: Directory of the daemon's control socket.
     type: path
     default: /run/heartbeat
   timeout:
@@ -52,7 +52,7 @@ EXAMPLES = r"""
   steadfast.ha.heartbeat_info:
   register: heartbeat
 
-- name: Stop when this node does not think that all is well
+- name: Fail if this node has problems
   ansible.builtin.assert:
     that: heartbeat.problems | length == 0
     fail_msg: "{{ heartbeat.problems | join('; ') }}"
@@ -105,7 +105,7 @@ default_interface:
   returned: always
   sample: eth0
 problems:
-  description: What keeps this node from being healthy in its own eyes, one sentence each.
+  description: What is wrong from the view of this node, one sentence each.
   type: list
   elements: str
   returned: always
@@ -122,9 +122,10 @@ status:
 import os
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat.control.client import ask
-from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat_cluster.state import read
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.health import Expected
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.state import read_state
 
 
 def main() -> None:
@@ -140,19 +141,19 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    expected = {name: given[name] for name in ("absent", "groups", "configuration_hash")}
+    arguments = module.params
+    expected = Expected(arguments["absent"], arguments["groups"], arguments["configuration_hash"])
     try:
-        found = read(
+        state = read_state(
             lambda command: module.run_command(list(command)),
-            lambda: ask({"command": "status"}, given["runtime_dir"], given["timeout"]),
-            given["wait"],
-            **expected,
+            lambda request: ask(request, arguments["runtime_dir"], arguments["timeout"]),
+            expected,
+            arguments["wait"],
         )
     except PermissionError as error:
         module.fail_json(msg=f"{error}. {NEEDS_ROOT}" if os.geteuid() else str(error))
     else:
-        module.exit_json(changed=False, **found)
+        module.exit_json(changed=False, **state)
 
 
 if __name__ == "__main__":

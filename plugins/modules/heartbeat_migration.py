@@ -43,7 +43,7 @@ options:
     elements: str
     default: []
   config_dir:
-    description: Folder of ha.cf, authkeys and haresources.
+    description: Directory of ha.cf, authkeys and haresources.
     type: path
     default: /etc/ha.d
   timeout:
@@ -75,21 +75,20 @@ from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat.settings.lo
     load_directory,
     local_node_name,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat_cluster.migrant import Migrant
-from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat_cluster.switching import NotInTime
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.migration.node import Node
 
 
-def carry_out(node: Migrant, step: str, holds: list[str], lacks: list[str]) -> tuple[bool, list[str]]:
+def run_step(node: Node, step: str, holds: list[str], lacks: list[str]) -> tuple[bool, list[str]]:
     """Do the step; return whether it changed the node, and the groups to report."""
     if step == "hand_over":
-        given = node.hand_over()
-        return bool(given), given
+        groups = node.hand_over()
+        return bool(groups), groups
     if step == "stop":
-        ran = bool(node.view().daemon)
+        was_running = bool(node.read_view().daemon)
         node.stop()
-        return ran, []
-    waits = {"alone": node.alone, "join": node.join, "wait": lambda: node.wait(holds, lacks)}
-    return False, waits[step]().held()
+        return was_running, []
+    waits = {"alone": node.wait_alone, "join": node.wait_joined, "wait": lambda: node.wait(holds, lacks)}
+    return False, waits[step]().list_held()
 
 
 def main() -> None:
@@ -103,22 +102,22 @@ def main() -> None:
             "timeout": {"type": "float", "default": 120.0},
         }
     )
-    given = module.params
-    name = local_node_name(given["config_dir"])
-    loaded = load_directory(given["config_dir"], name)
+    arguments = module.params
+    name = local_node_name(arguments["config_dir"])
+    loaded = load_directory(arguments["config_dir"], name)
     if loaded.configuration is None:
         module.fail_json(msg="; ".join(map(str, loaded.errors())))
         return
-    node = Migrant(
+    node = Node(
         lambda command: module.run_command(list(command)),
-        lambda request: ask(dict(request), "/run/heartbeat", given["timeout"]),
+        lambda request: ask(request, "/run/heartbeat", arguments["timeout"]),
         loaded.configuration,
         name,
-        given["timeout"],
+        arguments["timeout"],
     )
     try:
-        changed, groups = carry_out(node, given["step"], given["holds"], given["lacks"])
-    except (OSError, NotInTime) as error:
+        changed, groups = run_step(node, arguments["step"], arguments["holds"], arguments["lacks"])
+    except OSError as error:
         module.fail_json(msg=f"{name}: {error}. See 'journalctl -u heartbeat' and the log files on both nodes.")
     else:
         module.exit_json(changed=changed, groups=groups)

@@ -39,7 +39,7 @@ options:
     type: float
     default: 30.0
   runtime_dir:
-    description: Folder of the daemon's control socket.
+    description: Directory of the daemon's control socket.
     type: path
     default: /run/heartbeat
 notes:
@@ -79,7 +79,7 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat.control.client import ask
-from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat_cluster import answers, switching
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat import switching
 
 
 def main() -> None:
@@ -94,8 +94,8 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        outcome = switching.switch(
-            lambda request: ask(dict(request), module.params["runtime_dir"], module.params["timeout"]),
+        outcome = switching.switch_groups(
+            lambda request: ask(request, module.params["runtime_dir"], module.params["timeout"]),
             module.params["group"],
             module.params["node"],
             timeout_s=module.params["timeout"],
@@ -103,7 +103,7 @@ def main() -> None:
             clock=time.monotonic,
             sleep=time.sleep,
         )
-    except (OSError, ValueError, answers.BadAnswer, switching.CannotSwitch, switching.NotInTime) as error:
+    except (OSError, ValueError, switching.CannotSwitch) as error:
         module.fail_json(msg=str(error))
     else:
         module.exit_json(

@@ -36,9 +36,13 @@ options:
     elements: str
     default: [/usr/bin/python3, /usr/local/lib/steadfast/heartbeat.pyz]
   config_dir:
-    description: Folder of C(ha.cf).
+    description: Directory of C(ha.cf).
     type: path
     default: /etc/ha.d
+  unit:
+    description: The unit of the daemon. Without this file, the commands call the originals.
+    type: path
+    default: /etc/systemd/system/heartbeat.service
 """
 
 EXAMPLES = r"""
@@ -59,7 +63,8 @@ paths:
 import os
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat_cluster.tools import Tools
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.tools import Tools
 
 
 def main() -> None:
@@ -70,16 +75,17 @@ def main() -> None:
             "state": {"type": "str", "choices": ["auto", "present", "absent"], "default": "present"},
             "program": {"type": "list", "elements": "str", "default": program},
             "config_dir": {"type": "path", "default": "/etc/ha.d"},
+            "unit": {"type": "path", "default": "/etc/systemd/system/heartbeat.service"},
         },
         supports_check_mode=True,
     )
     os.umask(0o022)  # every user may call cl_status
     try:
         tools = Tools(module.run_command, module.params)
-        paths = tools.pending()
+        paths = tools.list_pending()
         if paths and not module.check_mode:
             tools.apply()
-    except OSError as error:
+    except (OSError, HostError) as error:
         module.fail_json(msg=f"The tools of heartbeat could not be changed: {error}")
     else:
         module.exit_json(changed=bool(paths), paths=paths)

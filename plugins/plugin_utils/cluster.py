@@ -16,15 +16,13 @@ OVERTAKING = ("free", "host_pinned")
 
 #: the systems that have a health.py and a module SYSTEM_info that can wait
 SYSTEMS = ["elasticsearch", "heartbeat", "keepalived", "pacemaker", "redis_cluster", "tomcat"]
-#: where the doors of a system are, when module_utils has the daemon itself under its name
-ROOMS = {"heartbeat": "heartbeat_cluster"}
 #: what the inventory may say about the address of a host that is down
 ADDRESSES = ("ansible_host", "node_cluster_address")
 
 
 def door(system: str, name: str) -> Any:
     """Return module_utils/SYSTEM/NAME.py."""
-    return importlib.import_module(f"..module_utils.{ROOMS.get(system, system)}.{name}", __package__)
+    return importlib.import_module(f"..module_utils.{system}.{name}", __package__)
 
 
 def plain(value: Any) -> Any:

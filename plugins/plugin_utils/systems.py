@@ -7,10 +7,13 @@ from __future__ import annotations
 from typing import Any
 
 from ..module_utils.pipeline.system import System
+from ..module_utils.systems.heartbeat.system import HEARTBEAT
 
 #: A system of any type. The actions pass the data between its steps without looking at the system's own keys.
 AnySystem = System[Any, Any, Any, Any, Any]
 
-_ALL: list[AnySystem] = []
+_ALL: list[AnySystem] = [
+    HEARTBEAT,
+]
 
 SYSTEMS = {system.name: system for system in _ALL}

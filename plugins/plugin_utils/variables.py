@@ -27,6 +27,10 @@ class Option(TypedDict, total=False):
     options: dict[str, Option]
 
 
+#: The variables of the role node that the systems read, if they are set.
+NODE_OPTIONS: dict[str, Option] = {"node_cluster_address": {"type": "raw"}, "node_manage_firewall": {"type": "bool"}}
+
+
 def to_builtin(value: Any) -> Any:
     """Return a value as dict, list, str, int, float, bool or None. Ansible's vaulted and tagged strings become str."""
     if value is None or isinstance(value, (bool, int, float)):

@@ -28,6 +28,7 @@ with warnings.catch_warnings():
     from ansible_collections.steadfast.ha.plugins.module_utils.pipeline import errors as collection_errors
     from ansible_collections.steadfast.ha.plugins.plugin_utils.templates import Renderer
     from ansible_collections.steadfast.ha.plugins.plugin_utils.variables import (
+        NODE_OPTIONS,
         load_options,
         resolve_variables,
         to_builtin,
@@ -98,7 +99,7 @@ class PipelineRun:
     def parse_params(self, host: str) -> Any:
         """Return the params of one host."""
         task_vars = self._make_task_vars(host)
-        options = {"node_cluster_address": {"type": "raw"}}
+        options = dict(NODE_OPTIONS)
         for role in (self.system.name, *self.system.other_roles):
             options.update(_load_role(role)[1])
         with _convert_errors():

@@ -30,7 +30,7 @@ heartbeat_auto_failback: false
 # The router tells who is cut off: when web1 can't reach it and web2 can, web2 gets the address.
 heartbeat_pings:
   - 192.0.2.1
-heartbeat_use_ipfail: true
+heartbeat_ipfail_enabled: true
 
 # Heartbeats are let in from the members only. (nftables; leave it false where something else manages the firewall.)
 node_manage_firewall: true

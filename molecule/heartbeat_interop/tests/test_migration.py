@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import json
+from pathlib import Path
 
 import pytest
 from interop_pair import KEY, NODES, OURS, C, Pair
@@ -80,7 +81,7 @@ def test_a_service_that_fails_on_the_new_daemon_stays_with_the_old_one(pair: Pai
     pair.held_by("node1")
 
 
-def test_lost_messages_and_the_days_after(pair: Pair) -> None:
+def test_lost_messages_and_the_days_after(pair: Pair, tmp_path: Path) -> None:
     pair.running(C, C)
     # the C daemon loses the report of its takeover script, and then the order to hand over
     pair.sh("node1", "touch /run/lose-mach_down /run/lose-me")
@@ -104,8 +105,9 @@ def test_lost_messages_and_the_days_after(pair: Pair) -> None:
         "heartbeat_key_method": "sha1",
         "heartbeat_logfile": "/var/log/ha-log",
         **LINKS,
-        "heartbeat_haresources_content": pair.sh("node1", "cat /etc/ha.d/haresources"),
+        "heartbeat_haresources_template": str(tmp_path / "haresources"),
     }
+    (tmp_path / "haresources").write_text(pair.sh("node1", "cat /etc/ha.d/haresources"))
     pair.play("heartbeat", "-e", json.dumps(variables))
     assert "written by hand" in pair.sh("node1", "cat /etc/ha.d/ha.cf.*~")
     assert set(pair.sh("node1", "stat -c %a /etc/ha.d/authkeys.*~").split()) == {"600"}

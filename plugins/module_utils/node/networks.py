@@ -22,7 +22,10 @@ CONFIGURATIONS = {
     "corosync.service": "/etc/corosync/corosync.conf",
     "keepalived.service": "/etc/keepalived/keepalived.conf",
 }
-_LEAVES = {"heartbeat.service": "heartbeat_use_cluster_network", "corosync.service": "pacemaker_use_cluster_network"}
+_LEAVES = {
+    "heartbeat.service": "heartbeat_cluster_network_enabled",
+    "corosync.service": "pacemaker_use_cluster_network",
+}
 
 
 def named_in(text: str, links: Mapping[str, Told]) -> list[str]:

@@ -2,37 +2,37 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Who belongs together
+# Members
 heartbeat_group: heartbeat
 heartbeat_members: "{{ groups[heartbeat_group] | default([]) }}"
 heartbeat_absent_members: []
 heartbeat_node_name: "{{ inventory_hostname }}"
 
-# How they hear each other
+# Links between the nodes
 heartbeat_links:
   - type: ucast
 heartbeat_link_addresses: {}
-heartbeat_use_cluster_network: true
+heartbeat_cluster_network_enabled: true
 heartbeat_udpport: 694
 
-# What they hand to each other
+# Addresses and services
 heartbeat_vip_groups: []
 heartbeat_service_units: []
 heartbeat_auto_failback: true
 
-# When
+# Timers
 heartbeat_keepalive: 500ms
 heartbeat_deadtime: "5"
 heartbeat_warntime: ""
 heartbeat_initdead: "30"
 heartbeat_deadping: ""
 
-# Who arbitrates
+# Ping nodes
 heartbeat_pings: []
 heartbeat_ping_groups: []
-heartbeat_use_ipfail: false
+heartbeat_ipfail_enabled: false
 
-# Who resets a node that is silent, or hangs
+# Fencing and watchdog
 heartbeat_fence_devices: []
 heartbeat_watchdog: ""
 
@@ -58,45 +58,48 @@ heartbeat_env: {}
 heartbeat_directives: {}
 heartbeat_ha_cf_extra: ""
 
-# How they know each other
+# Keys
 heartbeat_key: ""
 heartbeat_key_id: 1
 heartbeat_key_method: sha256
 heartbeat_extra_keys: []
-heartbeat_no_log: "{{ steadfast_no_log | default(true) }}"
 
-# Files as they are, instead of the variables above
-heartbeat_ha_cf_content: ""
-heartbeat_authkeys_content: ""
-heartbeat_haresources_content: ""
+# Templates. Name your own to replace a file.
+heartbeat_config_template: ha.cf.j2
+heartbeat_haresources_template: haresources.j2
+heartbeat_authkeys_template: authkeys.j2
+heartbeat_unit_template: heartbeat.service.j2
+heartbeat_metrics_unit_template: heartbeat-metrics.service.j2
 
 # Files that this role did not write
 heartbeat_keep_config: false
 heartbeat_replace_config: false
 heartbeat_migration: ""
 
-# Where it lives
+# Installation
 heartbeat_config_dir: /etc/ha.d
-heartbeat_artefact_path: /usr/local/lib/steadfast/heartbeat.pyz
+heartbeat_unit_dir: /etc/systemd/system
+heartbeat_service_name: heartbeat
+heartbeat_zipapp_path: /usr/local/lib/steadfast/heartbeat.pyz
 heartbeat_hbctl_path: /usr/local/sbin/hbctl
 heartbeat_classic_tools: auto
-heartbeat_python: ""
+heartbeat_python: /usr/bin/python3
 heartbeat_user: hacluster
 heartbeat_client_group: haclient
-heartbeat_is_enabled: true
+heartbeat_enabled: true
 heartbeat_unit_extra: ""
 
-# Who observes it
+# Notifications and metrics
 heartbeat_notify_hooks: []
 heartbeat_notify_files: []
 heartbeat_metrics_textfile_directory: ""
 heartbeat_metrics_interval: 15
 
-# How it is changed
+# Changes of a running cluster
 heartbeat_allow_unsafe_change: false
 heartbeat_settle_timeout: 120
 
-# What it asks of the firewall; the role node carries it out
+# The ports that the role node opens
 heartbeat_firewall_openings:
   - name: heartbeat
     protocol: udp

@@ -21,7 +21,7 @@ argument_specs:
         elements: str
         description:
           - Inventory names of all nodes of the cluster, in the order of the C(node) lines.
-          - No member is special.
+          - The order has no effect.
       heartbeat_absent_members:
         type: list
         default: []
@@ -87,7 +87,7 @@ argument_specs:
         description:
           - Device or network to the address at which this very host is reached there, set per host in the inventory.
           - Needed only for a member that is down, or where a device has several addresses.
-      heartbeat_use_cluster_network:
+      heartbeat_cluster_network_enabled:
         type: bool
         default: true
         description: Add a ucast link over the cluster network, where C(node_cluster_address) is set and no link uses its interface?
@@ -182,7 +182,7 @@ argument_specs:
             required: true
             description: Its addresses.
         description: Groups of such addresses; a group is lost when all its members are.
-      heartbeat_use_ipfail:
+      heartbeat_ipfail_enabled:
         type: bool
         default: false
         description: Move everything to the node that reaches more ping nodes.
@@ -348,7 +348,7 @@ argument_specs:
           - crc
         description:
           - Digest of the key that signs. V(sha256) is known to this daemon only; a cluster with a Linux-HA 3.0.6 node needs V(sha1).
-          - V(crc) detects damage and protects against nobody.
+          - V(crc) detects damage and gives no protection.
       heartbeat_extra_keys:
         type: list
         default: []
@@ -375,24 +375,27 @@ argument_specs:
         description:
           - 'More keys that are accepted but do not sign. A key is changed on a running cluster in three runs: add the new one here, sign with it and keep
             the old one here, drop the old one.'
-          - A run that would make nodes deaf to each other is refused.
-      heartbeat_no_log:
-        type: bool
-        default: "{{ steadfast_no_log | default(true) }}"
-        description: Hides the checked variables, which have the key, from verbose output. Errors are always shown.
-      heartbeat_ha_cf_content:
+          - A change after which nodes cannot hear each other is refused.
+      heartbeat_config_template:
         type: str
-        default: ""
-        description: Complete ha.cf, instead of the one that is put together from variables.
-      heartbeat_authkeys_content:
+        default: ha.cf.j2
+        description: Template of ha.cf. Searched beside the playbook and beside the inventory. A file without Jinja works, too.
+      heartbeat_haresources_template:
         type: str
-        default: ""
-        description: Complete authkeys, instead of the one that is put together from variables.
-        no_log: true
-      heartbeat_haresources_content:
+        default: haresources.j2
+        description: Template of haresources.
+      heartbeat_authkeys_template:
         type: str
-        default: ""
-        description: Complete haresources, instead of the one that is put together from variables.
+        default: authkeys.j2
+        description: Template of authkeys.
+      heartbeat_unit_template:
+        type: str
+        default: heartbeat.service.j2
+        description: Template of the daemon's systemd unit.
+      heartbeat_metrics_unit_template:
+        type: str
+        default: heartbeat-metrics.service.j2
+        description: Template of the unit that writes metrics.
       heartbeat_keep_config:
         type: bool
         default: false
@@ -411,8 +414,16 @@ argument_specs:
       heartbeat_config_dir:
         type: path
         default: /etc/ha.d
-        description: Folder of the three files.
-      heartbeat_artefact_path:
+        description: Directory of the three files.
+      heartbeat_unit_dir:
+        type: path
+        default: /etc/systemd/system
+        description: Directory of the systemd units.
+      heartbeat_service_name:
+        type: str
+        default: heartbeat
+        description: Name of the daemon's unit, without C(.service). Another name needs O(heartbeat_classic_tools=absent).
+      heartbeat_zipapp_path:
         type: path
         default: /usr/local/lib/steadfast/heartbeat.pyz
         description: Where the daemon goes.
@@ -429,8 +440,8 @@ argument_specs:
           - V(auto) installs them on a node that has this package or these commands. V(absent) removes them and puts the package's files back.
       heartbeat_python:
         type: str
-        default: ""
-        description: Python interpreter that runs the daemon, 3.9 or newer. Empty means the one that the platform has.
+        default: /usr/bin/python3
+        description: Python interpreter that runs the daemon, 3.9 or newer.
       heartbeat_user:
         type: str
         default: hacluster
@@ -439,7 +450,7 @@ argument_specs:
         type: str
         default: haclient
         description: Group whose members may ask the daemon.
-      heartbeat_is_enabled:
+      heartbeat_enabled:
         type: bool
         default: true
         description: Whether the daemon starts at boot.
@@ -478,7 +489,7 @@ argument_specs:
           name:
             type: str
             required: true
-            description: File name in the folder C(notify) beside C(notify.d).
+            description: File name in the directory C(notify) beside C(notify.d).
           content:
             type: str
             required: true
@@ -487,7 +498,7 @@ argument_specs:
       heartbeat_metrics_textfile_directory:
         type: str
         default: ""
-        description: Folder of node_exporter's textfile collector, C(/var/lib/prometheus/node-exporter) on Debian. A service of its own then writes
+        description: Directory of node_exporter's textfile collector, C(/var/lib/prometheus/node-exporter) on Debian. A service of its own then writes
           C(heartbeat.prom) there. Empty means no metrics; what an earlier run set up is removed.
       heartbeat_metrics_interval:
         type: int
@@ -496,7 +507,7 @@ argument_specs:
       heartbeat_allow_unsafe_change:
         type: bool
         default: false
-        description: Carry out a change that interrupts the service or makes nodes deaf to each other for a moment. All nodes are then changed at the same
+        description: Carry out a change that interrupts the service or keeps nodes from hearing each other. All nodes are then changed at the same
           time.
       heartbeat_settle_timeout:
         type: int
@@ -526,7 +537,7 @@ argument_specs:
         elements: str
         description:
           - Inventory names of all nodes of the cluster, in the order of the C(node) lines.
-          - No member is special.
+          - The order has no effect.
       heartbeat_absent_members:
         type: list
         default: []

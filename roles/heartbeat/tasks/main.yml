@@ -2,47 +2,37 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Read the state of the node
-  steadfast.ha.cluster_state:
-    system: heartbeat
-    absent: "{{ heartbeat_absent_members }}"
-  register: __heartbeat_state
+# This file and plan.yml are alike in the roles of all systems. See docs/roles/cluster.md.
+- name: Check the cluster, and plan the change
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/plan.yml"
+  # No tag can skip these checks.
+  tags: [always]
 
-- name: Check the variables
-  steadfast.ha.cluster_request:
-    system: heartbeat
-    files: "{{ __heartbeat_files }}"
-    programs: "{{ heartbeat_notify_hooks | selectattr('src', 'defined') | map(attribute='src') | list }}"
-    reads: ["{{ heartbeat_config_dir }}/{{ 'ha.cf' if heartbeat_keep_config | bool or heartbeat_migration else 'authkeys' }}"]
-  register: __heartbeat_request
-
-- name: Draft the configuration of every node
-  steadfast.ha.cluster_plan:
-    system: heartbeat
-    step: draft
-  register: __heartbeat_draft
-  run_once: true
-
-- name: Compare the node with its draft
-  steadfast.ha.heartbeat_trial:
-    authkeys: "{{ __heartbeat_mine.authkeys }}"
-    secret_ha_cf: "{{ __heartbeat_mine.secret_ha_cf }}"
-    secrets: "{{ __heartbeat_mine.secrets }}"
-    draft: "{{ __heartbeat_mine.draft }}"
-  register: __heartbeat_trial
-  when: __heartbeat_draft.tasks | length == 0
-
-- name: Plan the change of the cluster
-  steadfast.ha.cluster_plan:
-    system: heartbeat
-  register: __heartbeat_plan
-  run_once: true
-
-# In check mode the plan has no tasks, unless it refuses: each node that would change has said so above.
-- name: Carry out the plan
+- name: Install packages, users and support files
   ansible.builtin.include_role:
     name: steadfast.ha.cluster
     rolespec_validate: false
+    apply: {tags: [always]}
   vars:
     cluster_system: heartbeat
+    cluster_tasks: "{{ __heartbeat_plan.install_tasks }}"
+  when: __heartbeat_plan.install_tasks | length > 0
+  tags: [install]
+
+- name: Apply the configuration, and check the health of the cluster
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    rolespec_validate: false
+    apply: {tags: [always]}
+  vars:
+    cluster_system: heartbeat
+    cluster_tasks: "{{ __heartbeat_plan.tasks }}"
   when: __heartbeat_plan.tasks | length > 0
+  tags: [config]
+
+- name: Verify the cluster without applying the configuration
+  ansible.builtin.include_tasks:
+    file: "{{ role_path }}/tasks/verify.yml"
+    apply: {tags: [always]}
+  when: __heartbeat_plan.verify
+  tags: [verify]

@@ -2,37 +2,37 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# After the daemon was replaced: this service runs the same program, from which it must not read meanwhile.
+# This comes after the daemon was replaced, because the metrics service runs the same program.
 - name: Change the service that writes metrics
-  when: __heartbeat_trial.metrics | length > 0
+  when: __heartbeat_node.metrics_reasons | length > 0
   block:
-    - name: Stop the metrics
+    - name: Stop the metrics service
       ansible.builtin.systemd_service:
-        name: heartbeat-metrics.service
+        name: "{{ heartbeat_service_name }}-metrics.service"
         state: stopped
         enabled: false
       when: heartbeat_metrics_textfile_directory | length == 0
 
-    - name: Create the folder of the metrics
+    - name: Create the directory of the metrics
       ansible.builtin.file:
         path: "{{ heartbeat_metrics_textfile_directory }}"
         state: directory
-        # node_exporter's package may have made it for its own user
+        # The package of node_exporter may have created it for its own user.
         mode: u+rwx,go+rx
       when: heartbeat_metrics_textfile_directory | length > 0
 
-    - name: Write or remove the unit of the metrics, and remove old metrics
+    - name: Write or remove the unit, and remove stale metrics
       steadfast.ha.node_files:
-        files: "{{ [__heartbeat_mine.draft.metrics, {'path': __heartbeat_trial.left, 'state': 'absent'}] }}"
+        files: "{{ [__heartbeat_config.metrics_unit, {'path': __heartbeat_node.stale_metrics, 'state': 'absent'}] }}"
       diff: false
 
-    - name: Have systemd read the units
+    - name: Reload systemd
       ansible.builtin.systemd_service:
         daemon_reload: true
 
-    - name: Start the metrics
+    - name: Start the metrics service
       ansible.builtin.systemd_service:
-        name: heartbeat-metrics.service
+        name: "{{ heartbeat_service_name }}-metrics.service"
         state: restarted
-        enabled: "{{ heartbeat_is_enabled }}"
+        enabled: "{{ heartbeat_enabled }}"
       when: heartbeat_metrics_textfile_directory | length > 0

@@ -2,23 +2,23 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Runs in the role rolling, on a node whose daemon is stopped. Each task may be repeated; the start comes last.
+# Part of a turn, on a node whose daemon is stopped. Each task may be repeated; the start comes last.
 - name: Stop and disable the units of this role
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     state: stopped
     enabled: false
-  loop: "{{ __heartbeat_trial.migration.units }}"
+  loop: "{{ __heartbeat_node.migration.units }}"
 
 - name: Remove the units of this role
   steadfast.ha.node_files:
     files:
-      - {path: "{{ __heartbeat_trial.migration.unit_files }}", state: absent}
+      - {path: "{{ __heartbeat_node.migration.unit_files }}", state: absent}
       # our unit has closed it to other users
       - {path: /var/lib/heartbeat, state: directory}
 
 # The package does this at boot only, and systemd has removed /run/heartbeat with our daemon.
-- name: Create the folders of Linux-HA heartbeat
+- name: Create the directories of Linux-HA heartbeat
   ansible.builtin.command:
     argv: [systemd-tmpfiles, --create, heartbeat.conf]
   changed_when: true
@@ -27,5 +27,5 @@
   ansible.builtin.systemd_service:
     name: heartbeat.service
     state: started
-    enabled: "{{ heartbeat_is_enabled }}"
+    enabled: "{{ heartbeat_enabled }}"
     daemon_reload: true

@@ -10,4 +10,4 @@
 - name: Remove the daemon and hbctl
   steadfast.ha.node_files:
     files:
-      - {path: "{{ __heartbeat_trial.migration.leftovers }}", state: absent}
+      - {path: "{{ __heartbeat_node.migration.leftovers }}", state: absent}

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Runs in the role rolling, in both directions of a migration.
+# Part of a turn, in both directions of a migration.
 - name: Empty this node and stop its daemon
   module_defaults:
     steadfast.ha.heartbeat_migration:
@@ -18,7 +18,7 @@
       steadfast.ha.heartbeat_migration:
         step: wait
         holds: "{{ __heartbeat_given.groups }}"
-      delegate_to: "{{ __heartbeat_plan.peer[inventory_hostname] }}"
+      delegate_to: "{{ cluster_turn.peer }}"
 
     - name: Stop heartbeat
       steadfast.ha.heartbeat_migration:
@@ -27,9 +27,4 @@
     - name: Wait until the peer has settled
       steadfast.ha.heartbeat_migration:
         step: alone
-      delegate_to: "{{ __heartbeat_plan.peer[inventory_hostname] }}"
-
-# Not earlier: 'heartbeat -s' and '-k' do not find a running C daemon whose program has been moved.
-- name: Prepare this node for the new daemon
-  ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/prepare.yml"
-  when: heartbeat_migration == 'forward'
+      delegate_to: "{{ cluster_turn.peer }}"

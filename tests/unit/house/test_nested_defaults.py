@@ -14,7 +14,6 @@ from xml.etree.ElementTree import Element, tostring
 import pytest
 import role_docs
 from module_utils.elasticsearch.settings import _tls
-from module_utils.heartbeat_cluster import lines, links
 from module_utils.pacemaker import compose, corosync_conf
 from module_utils.redis_cluster import draft as redis
 from node import openings
@@ -25,11 +24,6 @@ SUM = "sha256:" + "0" * 64
 #: role -> variable without the role's name -> entries with nothing but what they need
 ENTRIES: dict[str, Entries] = {
     "elasticsearch": {"transport_tls": {"cert_file": "/c"}},
-    "heartbeat": {
-        "links": [{}, {"type": "mcast"}, {"type": "serial", "device": "/dev/ttyS0"}],
-        "vip_groups": [{"node": "a", "services": ["x"]}, {"node": "a", "addresses": [{"ip": "192.0.2.9"}]}],
-        "extra_keys": [{"id": 2, "secret": "x"}],
-    },
     "mod_jk": {"sites": [{"name": "shop"}]},
     "node": {"firewall_openings": [{"name": "x", "port": 1, "from": ["192.0.2.1"]}]},
     "pacemaker": {
@@ -59,7 +53,7 @@ ENTRIES: dict[str, Entries] = {
     },
 }
 #: read by tasks alone, where a word for the missing one has to stand beside each
-IN_TASKS = {"heartbeat_notify_hooks", "mod_jk_status", "mod_jk_verify_pages"}
+IN_TASKS = {"mod_jk_status", "mod_jk_verify_pages"}
 
 
 def options_of(role: str) -> Mapping[str, Any]:
@@ -70,13 +64,6 @@ def options_of(role: str) -> Mapping[str, Any]:
 def of_role(role: str, entries: Entries) -> Entries:
     """All variables of a role without its name, as they are by default but for these."""
     return {name[len(role) + 1 :]: option.get("default") for name, option in options_of(role).items()} | entries
-
-
-def of_heartbeat(entries: Entries) -> Any:
-    own = {"eth0": [{"address": "192.0.2.2", "label": "eth0"}]}
-    nodes = {name: {"default_interface": "eth0", "interfaces": own} for name in "ab"}
-    media = links.media(entries["links"], "a", nodes, [])
-    return media, lines.haresources(entries["vip_groups"]), lines.authkeys(entries["extra_keys"], 2)
 
 
 def of_pacemaker(entries: Entries) -> Any:
@@ -101,7 +88,6 @@ def of_mod_jk(entries: Entries) -> Any:
 
 READERS: dict[str, Callable[[Entries], Any]] = {
     "elasticsearch": lambda entries: _tls("transport", entries["transport_tls"]),
-    "heartbeat": of_heartbeat,
     "mod_jk": of_mod_jk,
     "node": lambda entries: openings.resolved(entries["firewall_openings"], {}),
     "pacemaker": of_pacemaker,
@@ -137,7 +123,7 @@ def variables() -> Iterator[str]:
     """Those of all roles that have entries with documented defaults."""
     for role in role_docs.roles():
         # its request is composed and tested as a whole
-        if role.name != "keepalived":
+        if role.name not in ("keepalived", "heartbeat"):
             yield from (name for name, option in options_of(role.name).items() if has_defaults(option))
 
 

@@ -15,7 +15,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 from module_utils.common.cluster import Cluster, Plan
 from module_utils.common.refusal import Refused
-from module_utils.heartbeat_cluster import links
 from module_utils.node import apply, chores, health, managers, members, networks, plan, updates
 from module_utils.node.chore import BEGIN, END, original, split, with_block
 from node_platforms import GIVEN, generated, request_of, state_of
@@ -369,10 +368,3 @@ def test_an_interrupted_change_is_repeated(
     with pytest.raises(apply.Failed, match="failed: no"):
         apply.carry_out(lambda _command: (1, "", "no"), change, {})
     assert "apply" in planned({**state, "record": apply.record()}, stagger_updates=True).tasks
-
-
-def test_heartbeat_gets_one_link_over_the_cluster_network_also_to_a_member_that_is_down() -> None:
-    here = {"cluster_address": "10.0.0.1/24", "interfaces": {"eth1": [{"address": "10.0.0.1", "label": ""}]}}
-    nodes = {"a": here, "b": {"cluster_address": "10.0.0.2/24"}}
-    assert links.second([("bcast", "eth0")], "a", nodes) == [("ucast", "eth1 10.0.0.2")]
-    assert links.second([("bcast", "eth1")], "a", nodes) == []

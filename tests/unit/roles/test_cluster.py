@@ -8,6 +8,7 @@ Roles, playbooks, actions, drafts, trials and health rules are the real ones.
 from __future__ import annotations
 
 import json
+import os
 import re
 import shutil
 import sys
@@ -17,7 +18,7 @@ from typing import Any
 import pytest
 from staged import ROOT, conftest
 
-ROOMS = {"heartbeat": "heartbeat_cluster", "keepalived": "keepalived"}
+ROOMS = {"heartbeat": "systems/heartbeat", "keepalived": "keepalived"}
 VIP = "192.0.2.100"
 NETWORK = {
     "default_interface": "eth0",
@@ -35,7 +36,7 @@ MASTER = {
 }  # fmt: skip
 #: what state.read returns: a healthy node that holds the VIP
 STATES = {
-    "heartbeat": f"{{**_answer(lambda: {STATUS}, {{}}), **{NETWORK}}}",
+    "heartbeat": f"{{**ask_daemon(lambda _request: {STATUS}, Expected()), **{NETWORK}}}",
     "keepalived": f"{{**{MASTER}, 'problems': health.problems({MASTER})}}",
 }
 #: The real trial, but no command is run, and this machine need not have the node's interfaces.
@@ -46,9 +47,14 @@ def compare(run, *given, **more):
 def _tested(run, draft):
     return []
 """
+VALIDATE = """
+_validate_node = validate_node
+def validate_node(run, *given, **more):
+    return {**_validate_node(lambda command: (0, "", ""), *given, **more), "errors": [], "unmet": []}
+"""
 TOUCHING = (
     r"(?:ansible\.builtin\.(?:apt|command|dnf|group|package|systemd_service|user)"
-    r"|steadfast\.ha\.(?:node_files|heartbeat_(?!trial)\w+)):"
+    r"|steadfast\.ha\.(?:node_files|heartbeat_(?!validate)\w+)):"
 )
 #: Prints its arguments, as a module does with -vvv.
 STAND_IN = """
@@ -100,13 +106,22 @@ class Copy:
         (self.etc / "notify").mkdir(parents=True)
         (self.root / "plugins/action/stand_in.py").write_text(STAND_IN)
         for path in self.root.glob("roles/*/tasks/*.yml"):
-            text = re.sub(TOUCHING, "steadfast.ha.stand_in:", path.read_text())
+            # heartbeat writes with the real node_files, all of it below etc
+            touching = TOUCHING.replace("node_files|", "") if system == "heartbeat" else TOUCHING
+            text = re.sub(touching, "steadfast.ha.stand_in:", path.read_text())
             text = re.sub(r'stand_in: (".*")', r"stand_in: {cmd: \1}", text)
             path.write_text(re.sub(r" +(owner|group): root\n", "", text))
         for path in self.root.glob(f"plugins/modules/{system}_*.py"):
             path.write_text(path.read_text().replace("os.geteuid()", "0"))
-        self.append("state.py", f"def read(*given, **more):\n    return {STATES[system]}\n")
-        self.append("trial.py", TRIAL)
+        node_files = self.root / "plugins/modules/node_files.py"
+        owners = iter((os.getuid(), os.getgid()))
+        node_files.write_text(re.sub('"root"', lambda _match: f'"{next(owners)}"', node_files.read_text()))
+        if system == "heartbeat":
+            self.append("state.py", f"def read_state(*given, **more):\n    return {STATES[system]}\n")
+            self.append("validate.py", VALIDATE)
+        else:
+            self.append("state.py", f"def read(*given, **more):\n    return {STATES[system]}\n")
+            self.append("trial.py", TRIAL)
 
     def append(self, name: str, code: str) -> None:
         """Add code to a file of the system."""
@@ -121,6 +136,8 @@ class Copy:
     def run(self, plays: list[dict[str, Any]], *options: str) -> str:
         """Return all that Ansible prints."""
         variables = {**VARIABLES, "ha_system": self.system, f"{self.system}_config_dir": str(self.etc)}
+        variables.update({f"heartbeat_{name}_path": str(self.etc / name) for name in ("zipapp", "hbctl")})
+        variables["heartbeat_unit_dir"] = str(self.etc)
         inventory = {"all": {"vars": variables, "children": {self.system: {"hosts": {"n1": {}}}}}}
         (self.folder / "hosts.json").write_text(json.dumps(inventory))
         (self.folder / "plays.json").write_text(json.dumps(plays))
@@ -133,7 +150,8 @@ class Copy:
 @pytest.mark.parametrize(
     ("system", "rules"),
     [
-        *((system, ["problems", "complaints"]) for system in ROOMS),
+        ("keepalived", ["problems", "complaints"]),
+        ("heartbeat", ["find_node_problems", "_check_holder"]),
         # alone, a rule that compares nodes is tried several times
         pytest.param("keepalived", ["complaints"], marks=pytest.mark.slow),
     ],

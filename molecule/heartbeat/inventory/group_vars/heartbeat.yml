@@ -31,7 +31,7 @@ heartbeat_vip_groups:
 heartbeat_service_units: [steadfast-page.service]
 # who cannot reach the router hands over to who can
 heartbeat_pings: ["{{ lab_networks.service.router }}"]
-heartbeat_use_ipfail: true
+heartbeat_ipfail_enabled: true
 heartbeat_deadping: "1"
 node_addresses: ["{{ lab_addresses.cluster }}", "{{ lab_addresses6.cluster }}"]
 node_manage_firewall: true

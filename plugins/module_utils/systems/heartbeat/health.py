@@ -1,0 +1,120 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The health rules of heartbeat. The plan prints what they find; verify and drills fail on it.
+
+``find_node_problems`` has the rules that one node has to meet at all times: also after its turn in a rolling change,
+and while a drill has taken another node out. ``check_health`` has the rules for the whole cluster at rest.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Optional
+
+from ...pipeline.types import Health
+from ...pipeline.vips import describe_holders
+from .status import GroupStatus, Status, get_holders, get_peer_states, list_addresses, list_held_groups
+from .types import State
+
+
+@dataclass(frozen=True)
+class Expected:
+    """What is expected of a node."""
+
+    #: peers that need not be active
+    absent: Container[str] = ()
+    #: the keys of the groups that need a holder; None means all
+    groups: Optional[Container[str]] = None
+    #: the configuration that the daemon has to run; '' means any
+    configuration_hash: str = ""
+
+
+def find_node_problems(status: Status, expected: Expected) -> list[str]:
+    """Return what is wrong from the view of one daemon."""
+    me, problems = status["node"], []
+    if status["state"] != "active":
+        problems.append(f"{me} is {status['state']}, not active")
+    if expected.configuration_hash and status["configuration_hash"] != expected.configuration_hash:
+        problems.append(f"{me} does not run the configuration that is in its files")
+    for name, state in get_peer_states(status).items():
+        if state != "active" and name not in expected.absent:
+            problems.append(f"{me} sees {name} as {state}, not active")
+    for group in status["groups"]:
+        if expected.groups is not None and group["key"] not in expected.groups:
+            continue
+        if group["state"] == "failed":
+            problems.append(f"{me} failed to start group {group['key']}")
+        if group.get("holder") is None:
+            problems.append(f"{me} knows no holder of group {group['key']}")
+        elif group["state"] not in ("held", "idle"):
+            problems.append(f"{me} is still {group['state']} group {group['key']}")
+    # Not in the middle of a change, because that change may be the one that ends the conflict.
+    if expected.groups is None:
+        problems += [entry["why"] for entry in status.get("duplicates", ()) if entry["at"] not in expected.absent]
+    return problems
+
+
+def check_health(states: Mapping[str, State]) -> Health:
+    """Judge a cluster.
+
+    Beside the problems of each node: every group has exactly one holder, all nodes name that holder, and all run the
+    same configuration.
+    """
+    problems = [
+        problem if problem.startswith(f"{host} ") else f"{host}: {problem}"
+        for host, state in states.items()
+        for problem in state["problems"]
+    ]
+    statuses = [state["status"] for state in states.values() if state["running"]]
+    for key in dict.fromkeys(key for status in statuses for key in get_holders(status)):
+        problems += _check_holder(key, statuses)
+    running = [status["node"] for status in statuses]
+    if any(get_peer_states(status).get(name) == "dead" for status in statuses for name in running):
+        problems.append(
+            "heartbeat runs on nodes that do not hear each other. Check the cables, and that firewalls let its UDP "
+            "port through (694 by default)"
+        )
+    nodes_by_hash = _group_nodes((status["cluster_hash"], status["node"]) for status in statuses)
+    if len(nodes_by_hash) > 1:
+        groups = "; ".join(", ".join(nodes) for nodes in nodes_by_hash.values())
+        problems.append(f"the nodes run different configurations: {groups}")
+    held = {host: list_served(state) for host, state in states.items() if state["running"]}
+    return Health(problems, describe_holders(held))
+
+
+def _check_holder(key: str, statuses: Sequence[Status]) -> list[str]:
+    """Return what is wrong with the holder of one group. The holder may be a node that was not asked."""
+    problems = []
+    asked = [status["node"] for status in statuses]
+    views = _group_nodes(
+        (get_holders(status)[key], status["node"]) for status in statuses if key in get_holders(status)
+    )
+    holders = [status["node"] for status in statuses if any(group["key"] == key for group in list_held_groups(status))]
+    if len(holders) > 1:
+        problems.append(f"group {key} is held by {len(holders)} nodes at once: {', '.join(holders)}")
+    elif not holders and all(holder is None or holder in asked for holder in views):
+        problems.append(f"group {key} is held by none of the nodes asked")
+    if len(views) > 1:
+        details = "; ".join(f"{', '.join(nodes)} say {holder or 'none'}" for holder, nodes in views.items())
+        problems.append(f"the nodes disagree about the holder of group {key}: {details}")
+    return problems
+
+
+def _group_nodes(answers: Iterable[tuple[Optional[str], str]]) -> dict[Optional[str], list[str]]:
+    """Return answer -> the nodes that give it, from pairs of answer and node."""
+    nodes_by_answer: dict[Optional[str], list[str]] = {}
+    for answer, node in answers:
+        nodes_by_answer.setdefault(answer, []).append(node)
+    return nodes_by_answer
+
+
+def describe_group(group: GroupStatus) -> list[str]:
+    """Return what clients know of a group: its addresses, or its key if it has none."""
+    return list_addresses(group) or [group["key"]]
+
+
+def list_served(state: State) -> list[str]:
+    """Return the addresses of the groups that this node holds."""
+    groups = list_held_groups(state["status"]) if state["running"] else []
+    return [name for group in groups for name in describe_group(group)]

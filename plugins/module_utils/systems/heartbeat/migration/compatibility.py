@@ -1,0 +1,104 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What our daemon makes of the files of Linux-HA heartbeat, and what Linux-HA cannot run of ours."""
+
+from __future__ import annotations
+
+from ....heartbeat.settings.directives import DIRECTIVES, Effect
+from ....heartbeat.settings.load import LoadResult
+from ....heartbeat.settings.machine import Machine
+from ....heartbeat.settings.model import Address, Configuration, Method, Resource
+from ....heartbeat.settings.resolve import INIT_D, RESOURCE_D
+from ....heartbeat.settings.text import lines
+from ....heartbeat.settings.values import crm
+from ..types import ConversionRow
+
+_SAME = "works as before"
+#: directives that Linux-HA does not know
+_OUR_OWN = ("dialect", "address_in_use", "resource_timeout")
+#: directive -> number of its words that are shown; the others may be passwords
+_SHOWN = {"stonith_host": 3, "respawn": 3, "failfast": 3, "env": 1}
+
+
+def _list_directives(ha_cf: str) -> list[tuple[int, list[str]]]:
+    return [(line.number, [word.text for word in line.words()]) for line in lines(ha_cf)]
+
+
+def describe_conversion(ha_cf: str, loaded: LoadResult) -> list[ConversionRow]:
+    """Return what becomes of each directive, key and resource of files that have no errors. Shows no secrets."""
+    rows, is_crm_on = [], ("crm",) in loaded.places
+    for number, words in _list_directives(ha_cf):
+        shown = words[: _SHOWN.get(words[0])]
+        text = " ".join(shown if shown == words else [*shown, "..."])
+        rows.append(_make_row("ha.cf", number, text, *_convert_directive(words, is_crm_on)))
+    for key in loaded.configuration.keyring.keys if loaded.configuration else ():
+        number = loaded.places["key", str(key.id)][1]
+        rows.append(_make_row("authkeys", number, f"{key.id} {key.method.value}", "kept", _SAME))
+    for group in loaded.groups:
+        for resource in group.resources:
+            place = ("haresources", loaded.places["resource", group.key, resource.text][1])
+            if isinstance(resource, Address):
+                reason = f"the daemon adds the address itself; the script {resource.agent} is not run"
+                rows.append(_make_row(*place, resource.text, "mapped", reason))
+            else:
+                rows.append(_make_row(*place, resource.name, "kept", f"{_SAME}, with a time limit (resource_timeout)"))
+    return rows
+
+
+def _make_row(file: str, line: int, text: str, result: str, reason: str) -> ConversionRow:
+    return {"file": file, "line": line, "text": text, "result": result, "reason": reason}
+
+
+def _convert_directive(words: list[str], is_crm_on: bool) -> tuple[str, str]:
+    """Return the result (kept, mapped or dropped) and its reason."""
+    directive = DIRECTIVES[words[0]]
+    if directive.effect is Effect.NONE:
+        return "dropped", directive.here
+    if words[0] in ("crm", "pacemaker") and is_crm_on:
+        return "dropped", "Pacemaker is not started; the resources come from haresources"
+    if words[0] in ("respawn", "failfast") and "".join(words[2:3]).rpartition("/")[2] == "ipfail":
+        return "mapped", "the daemon compares the ping nodes itself; the program ipfail is not run"
+    if words[0] in ("failfast", "log_badpack", "nice_failback") or words[:2] == ["auto_failback", "legacy"]:
+        return "mapped", f"{directive.meaning} {directive.here}".replace("`", "'").rstrip(".")
+    return "kept", _SAME
+
+
+def check_way_back(ha_cf: str, configuration: Configuration, machine: Machine, config_dir: str) -> list[str]:
+    """Return what Linux-HA heartbeat 3.0.6 would refuse or misread in files that our daemon runs."""
+    errors = []
+    if config_dir != "/etc/ha.d":
+        errors.append(f"{config_dir}: Linux-HA reads /etc/ha.d only. Move the files there")
+    for number, words in _list_directives(ha_cf):
+        where = f"{config_dir}/ha.cf:{number}: Linux-HA"
+        if words[0] in _OUR_OWN:
+            errors.append(f"{where} does not know '{words[0]}'. Remove the line")
+        elif words[0] in ("crm", "pacemaker") and crm(configuration.settings.parameters[words[0]]):
+            errors.append(f"{where} ignores haresources with this line. Remove the line")
+        elif words[0] in ("respawn", "failfast") and words[2:] and not machine.is_executable(words[2]):
+            errors.append(f"{where} needs the program {words[2]}, which is not there. Correct the path")
+        elif words[0] not in _SHOWN and any(word.startswith("//") for word in words[2:]):
+            errors.append(f"{where} does not take '//' as a comment. Write '#'")
+    errors += [
+        f"{config_dir}/ha.cf: Linux-HA cannot run the fence agent {device.type}. Use a plugin of cluster-glue"
+        for device in configuration.settings.fences
+        if device.is_agent()
+    ]
+    errors += [
+        f"{config_dir}/authkeys: Linux-HA does not know sha256 (key {key.id}). Change to a key with sha1 first"
+        for key in configuration.keyring.keys
+        if key.method is Method.SHA256
+    ]
+    remedies = [
+        _find_remedy(resource, machine, config_dir) for group in configuration.groups for resource in group.resources
+    ]
+    return errors + [f"{config_dir}/haresources: Linux-HA cannot start {remedy}" for remedy in remedies if remedy]
+
+
+def _find_remedy(resource: Resource, machine: Machine, config_dir: str) -> str:
+    """Return the resource and what to do, if Linux-HA cannot start it."""
+    if isinstance(resource, Address):
+        is_known = ":" not in resource.ip or resource.text.startswith("IPv6addr::")
+        return "" if is_known else f"{resource.text}. Write IPv6addr:: before an IPv6 address"
+    if any(machine.is_executable(f"{place}/{resource.name}") for place in (f"{config_dir}/{RESOURCE_D}", INIT_D)):
+        return ""
+    return f"{resource.name}. It needs a script of this name in {config_dir}/{RESOURCE_D} or {INIT_D}"

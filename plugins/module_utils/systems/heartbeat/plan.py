@@ -1,0 +1,188 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step plan: decides which node does what, and in which order."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TypedDict
+
+from ...heartbeat.settings.haresources import parse_haresources
+from ...pipeline import vips
+from ...pipeline.errors import group_by_message, raise_errors
+from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
+from .config import HARESOURCES, describe_foreign_files
+from .health import describe_group
+from .migration.plan import is_migration, plan_migration
+from .types import FormerMember, HeartbeatCluster
+
+
+class Details(TypedDict):
+    """What the task files read from the plan."""
+
+    former_members: list[FormerMember]
+
+
+class ExpectedArguments(TypedDict):
+    """Arguments of the module heartbeat_info."""
+
+    absent: list[str]
+    groups: list[str]
+    configuration_hash: str
+
+
+class TurnArguments(TypedDict):
+    """What the task files of a turn read."""
+
+    expected: ExpectedArguments
+
+
+def plan_change(cluster: HeartbeatCluster) -> Plan:
+    """Return what the run does. Raises ValidationError with every reason against it."""
+    if is_migration(cluster):
+        return plan_migration(cluster)
+    raise_errors(_check_foreign_files(cluster))
+    validations = cluster.validations
+    is_unsafe_allowed = cluster.shared_params["allow_unsafe_change"]
+    new_addresses = vips.check_new_addresses(
+        _name_vip_source(cluster),
+        [probe for validation in validations.values() for probe in validation["new_addresses"]],
+        [state["interfaces"] for state in cluster.states.values()],
+    )
+    raise_errors([*new_addresses.errors, *([] if is_unsafe_allowed else _check_outages(cluster))])
+
+    is_all_at_once = is_unsafe_allowed or not any(validation["is_running"] for validation in validations.values())
+    actions = {host: validation["action"] for host, validation in validations.items()}
+    order = vips.order_nodes(cluster.members, actions, _get_held(cluster))
+    former_members = _find_former_members(cluster)
+    install_steps = [
+        Step(host, "install support files", shorten_reasons(validation["missing"]))
+        for host, validation in validations.items()
+        if validation["missing"]
+    ]
+    removal_steps = [
+        Step(name, "stop heartbeat", "it is no longer a member", _describe_effect(_list_held_by(cluster, name), []))
+        for name in (member["name"] for member in former_members)
+    ]
+    metrics_steps = [
+        Step(host, "change metrics", shorten_reasons(validation["metrics_reasons"]))
+        for host, validation in validations.items()
+        if validation["metrics_reasons"]
+    ]
+    tasks = ["remove_members"] if former_members else []
+    if order:
+        tasks += ["apply", "load"] if is_all_at_once else ["rolling"]
+    if metrics_steps:
+        tasks.append("metrics")
+    return Plan(
+        install_steps=install_steps,
+        install_tasks=["install"] if install_steps else [],
+        steps=[*removal_steps, *(_describe_step(cluster, host, is_all_at_once) for host in order), *metrics_steps],
+        tasks=tasks,
+        turns=[] if is_all_at_once else [_build_turn(cluster, host) for host in order],
+        details=Details(former_members=former_members),
+        warnings=new_addresses.warnings,
+    )
+
+
+def _check_foreign_files(cluster: HeartbeatCluster) -> list[str]:
+    return group_by_message(
+        {
+            host: [describe_foreign_files(validation["foreign_files"])]
+            for host, validation in cluster.validations.items()
+            if validation["foreign_files"] and not cluster.params[host]["replace_config"]
+        }
+    )
+
+
+def _name_vip_source(cluster: HeartbeatCluster) -> str:
+    """Return where the user has written the VIPs."""
+    rendered = next(iter(cluster.configs.values()))["rendered"]
+    if not rendered:
+        return "haresources"
+    template = rendered["haresources"]["template"]
+    return "heartbeat_vip_groups" if template == HARESOURCES.name else f"haresources (rendered from {template})"
+
+
+def _get_held(cluster: HeartbeatCluster) -> vips.Held:
+    return {host: state["held_here"] for host, state in cluster.states.items()}
+
+
+def _check_outages(cluster: HeartbeatCluster) -> list[str]:
+    """Return the changes that would interrupt the service, or give two holders for a time."""
+    validations = cluster.validations
+    risks = dict.fromkeys(risk for validation in validations.values() for risk in validation["split_brain_risks"])
+    if risks:
+        return [
+            "While this change goes through the nodes one at a time, they do not hear each other, and two take the "
+            f"same address: {'; '.join(risks)}. To change all nodes at once, with a short interruption, set "
+            "heartbeat_allow_unsafe_change=true"
+        ]
+    # A node on which a group has failed cannot take it, unless this run changes that node first.
+    ready = [
+        host
+        for host, state in cluster.states.items()
+        if state.get("state") == "active"
+        and (validations[host]["action"] != "none" or all(g["state"] != "failed" for g in state["status"]["groups"]))
+    ]
+    restarts = {host: entry["reasons"] for host, entry in validations.items() if entry["action"] == "restart"}
+    errors = vips.check_takeover("heartbeat", restarts, _get_held(cluster), ready)
+    texts = [config["rendered"]["haresources"]["text"] for config in cluster.configs.values() if config["rendered"]]
+    if texts and not any(parse_haresources(text, ()).groups for text in texts):
+        errors += vips.check_not_emptied("heartbeat", _name_vip_source(cluster), _get_held(cluster))
+    return errors
+
+
+def _find_former_members(cluster: HeartbeatCluster) -> list[FormerMember]:
+    """Return the nodes that a daemon knows, and that the new configuration does not have."""
+    states: dict[str, str] = {}
+    for validation in cluster.validations.values():
+        for name, state in validation["former_members"].items():
+            states[name] = "active" if "active" in (state, states.get(name)) else state
+    hosts = next(iter(cluster.values.values()))["other_hosts"]
+    return [{"name": name, "state": state, "host": hosts.get(name, name)} for name, state in states.items()]
+
+
+def _build_turn(cluster: HeartbeatCluster, host: str) -> Turn:
+    """New nodes and new groups come up only when all nodes know them, so a turn does not wait for these."""
+    validation = cluster.validations[host]
+    not_running = [
+        cluster.params[other]["node_name"] for other, entry in cluster.validations.items() if not entry["is_running"]
+    ]
+    other_names = {other: name for name, other in cluster.values[host]["other_hosts"].items()}
+    absent = [other_names.get(member, member).lower() for member in cluster.params[host]["absent_members"]]
+    holders = [pair for state in cluster.states.values() for pair in state.get("holders", {}).items()]
+    expected = ExpectedArguments(
+        absent=[*absent, *not_running],
+        groups=sorted({key for key, holder in holders if holder}),
+        configuration_hash=validation["configuration_hash"],
+    )
+    # A reload moves nothing, and needs no drain.
+    drain = ["drain"] if validation["action"] == "restart" and cluster.states[host]["running"] else []
+    return Turn(host, {host: TurnArguments(expected=expected)}, [*drain, "apply", "load", "wait_healthy"])
+
+
+def _list_held_by(cluster: HeartbeatCluster, node_name: str) -> list[str]:
+    """Return the addresses that a node holds, according to any daemon."""
+    groups = [group for state in cluster.states.values() if state["running"] for group in state["status"]["groups"]]
+    return list(
+        dict.fromkeys(name for group in groups if group["holder"] == node_name for name in describe_group(group))
+    )
+
+
+def _describe_effect(moved: Sequence[str], removed: Sequence[str], how: str = "handed over") -> str:
+    """Return what clients will notice."""
+    remaining = [name for name in moved if name not in removed]
+    parts = [f"{', '.join(names)} {effect}" for names, effect in ((remaining, how), (removed, "ends")) if names]
+    return "; ".join(parts) or "nothing"
+
+
+def _describe_step(cluster: HeartbeatCluster, host: str, is_all_at_once: bool) -> Step:
+    state, validation = cluster.states[host], cluster.validations[host]
+    action = validation["action"]
+    moved = _list_held_by(cluster, state["node"]) if action == "restart" and state["running"] else []
+    clients = _describe_effect(
+        moved, validation["removed_addresses"], "interrupted" if is_all_at_once else "handed over"
+    )
+    title = f"{action}, all at once" if is_all_at_once and action != "start" else action
+    return Step(host, title, shorten_reasons(validation["reasons"]), clients)

@@ -1,0 +1,77 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step state: reads what is true about heartbeat on this node. Changes nothing, and needs no variable of the role."""
+
+from __future__ import annotations
+
+import os
+from typing import Optional, TypedDict
+
+from ...host import network
+from ...host.files import read_text
+from ...host.process import Run, poll
+from ...pipeline.types import StateQuery
+from .health import Expected, find_node_problems
+from .status import Ask, get_holders, get_peer_states, list_held_groups, read_status
+from .types import Params, RunningState, State
+
+LINUX_HA_RUNS = (
+    "the distribution's Linux-HA heartbeat is running. To replace it and keep its files, run the playbook "
+    "steadfast.ha.heartbeat_migrate"
+)
+_POLL_INTERVAL_S = 0.2
+
+
+class StateArguments(TypedDict):
+    """The arguments of the module heartbeat_info."""
+
+    absent: list[str]
+
+
+def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
+    """Name the members that are down on purpose. The daemon knows them by their node names."""
+    names: list[Optional[str]] = [query.get_variable(host, "heartbeat_node_name") for host in query.absent]
+    return {"absent": [name.lower() for name in (*query.absent, *names) if name]}
+
+
+def read_state(run: Run, ask: Ask, expected: Expected, wait_s: float = 0.0) -> State:
+    """Return the state of this node. Waits up to ``wait_s`` seconds until it has no problems.
+
+    Raises PermissionError if this user may not ask the daemon.
+    """
+    daemon = poll(lambda: ask_daemon(ask, expected), lambda state: not state["problems"], wait_s, _POLL_INTERVAL_S)
+    return {
+        **daemon,
+        "interfaces": network.read_interfaces(run),
+        "default_interface": network.read_default_interface(run),
+    }
+
+
+def ask_daemon(ask: Ask, expected: Expected) -> RunningState:
+    """Return what the daemon reports, or why it does not answer."""
+    try:
+        status = read_status(ask)
+    except PermissionError:
+        raise
+    except (OSError, ValueError) as error:
+        return {"running": False, "held_here": [], "problems": [LINUX_HA_RUNS if find_linux_ha_pid() else str(error)]}
+    return {
+        "running": True,
+        "node": status["node"],
+        "state": status["state"],
+        "holders": get_holders(status),
+        "held_here": [group["key"] for group in list_held_groups(status)],
+        "peers": get_peer_states(status),
+        "problems": find_node_problems(status, expected),
+        "status": status,
+    }
+
+
+def find_linux_ha_pid() -> int:
+    """Return the process id of the C daemon, even if systemd has not started it; 0 if it does not run."""
+    try:
+        pid = int(read_text("/run/heartbeat.pid"))
+        program = os.readlink(f"/proc/{pid}/exe")
+    except (OSError, ValueError):
+        return 0
+    return pid if os.path.basename(program) in ("heartbeat", "heartbeat (deleted)") else 0

@@ -1,0 +1,263 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The data that travels between the steps of the role heartbeat."""
+
+from __future__ import annotations
+
+from typing import Literal, Optional, TypedDict
+
+from ...host.files import FileEntry
+from ...host.network import AddressProbe, Interfaces
+from ...pipeline.templates import RenderedFile
+from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Host
+from .status import Status
+
+Direction = Literal["", "forward", "back"]
+
+
+class Link(TypedDict, total=False):
+    """An entry of ``heartbeat_links``, as far as the role needs it to find devices and addresses."""
+
+    type: Literal["ucast", "bcast", "mcast", "serial"]
+    device: str
+    network: str
+    peer_addresses: list[str]
+    baud: int
+
+
+class Params(CommonParams):
+    """The checked variables of one host. Templates read the other variables directly."""
+
+    #: in lower case
+    node_name: str
+    links: list[Link]
+    link_addresses: dict[str, str]
+    cluster_network_enabled: bool
+    #: ``node_cluster_address`` without its prefix length, or ''
+    cluster_address: str
+    #: the addresses of ``heartbeat_vip_groups``
+    vips: list[str]
+    #: the UDP ports that the role node opens; None if it does not manage the firewall
+    open_ports: Optional[list[str]]
+    key: str
+    #: the signing key in the node's authkeys, or ''
+    present_key: str
+    #: keys, fence parameters and the files of hooks
+    secrets: list[str]
+    #: with ``keep_config``: the node's ha.cf
+    present_ha_cf: str
+    #: whether the node has an authkeys that the role did not write
+    has_foreign_authkeys: bool
+    #: also true during a migration
+    keep_config: bool
+    replace_config: bool
+    migration: Direction
+    allow_unsafe_change: bool
+    #: the programs in notify.d, also those to remove
+    hooks: list[FileEntry]
+    #: the files that hooks read
+    hook_files: list[FileEntry]
+    metrics_textfile_directory: str
+    service_units: list[str]
+    config_dir: str
+    unit_dir: str
+    service_name: str
+    zipapp_path: str
+    hbctl_path: str
+    classic_tools: Literal["auto", "present", "absent"]
+    python: str
+    user: str
+    client_group: str
+    enabled: bool
+
+
+class DaemonState(CommonState):
+    """What every node reports, whether or not its daemon runs."""
+
+    held_here: list[str]
+
+
+class RunningState(DaemonState, total=False):
+    """What a node reports if its daemon answers."""
+
+    node: str
+    state: str
+    holders: dict[str, Optional[str]]
+    peers: dict[str, str]
+    status: Status
+
+
+class State(RunningState):
+    """The result of the module heartbeat_info."""
+
+    interfaces: Interfaces
+    default_interface: str
+
+
+class ComputedLink(TypedDict):
+    """Where a link is on this node."""
+
+    #: the interface or serial port
+    device: str
+    #: for a ucast link, the address of each other member; otherwise empty
+    peer_addresses: list[str]
+
+
+class _NodeNames(TypedDict):
+    #: the node name of each member, in lower case, in the order of ``heartbeat_members``
+    node_names: list[str]
+
+
+class HaCfValues(_NodeNames, total=False):
+    """``computed`` of ha.cf.j2."""
+
+    #: One entry for each entry of ``heartbeat_links``, in the same order.
+    links: list[ComputedLink]
+    #: The ucast link over the cluster network of the role node. None without one, or if another link uses it.
+    cluster_link: Optional[ComputedLink]
+
+
+class AuthkeysValues(TypedDict, total=False):
+    """``computed`` of authkeys.j2."""
+
+    #: ``heartbeat_key`` if it is set. Otherwise the key that any member has, or a new random key.
+    key: str
+
+
+class FormerMember(TypedDict):
+    """A node that the daemons know, and that the new configuration does not have."""
+
+    name: str
+    #: where Ansible reaches it
+    host: str
+    #: 'active' if it is known to run
+    state: str
+
+
+class Values(TypedDict):
+    """What depends on other hosts. A value that cannot be worked out is missing, and ``*_errors`` says why."""
+
+    ha_cf: HaCfValues
+    ha_cf_errors: list[str]
+    authkeys: AuthkeysValues
+    authkeys_errors: list[str]
+    zipapp_sha256: str
+    #: node name -> inventory name, for hosts outside of this run whose two names differ
+    other_hosts: dict[str, str]
+
+
+class ToolsConfig(TypedDict):
+    """The arguments of the module heartbeat_tools."""
+
+    state: Literal["auto", "present", "absent"]
+    #: Python, and the zipapp of the daemon
+    program: list[str]
+    config_dir: str
+    #: the path of the daemon's unit
+    unit: str
+
+
+class Config(TypedDict):
+    """What a node is to have: the argument of the module heartbeat_validate."""
+
+    #: ha.cf, authkeys and haresources by these names; empty if the node keeps its own
+    rendered: dict[str, RenderedFile]
+    #: the rendered files, nodeinfo and the unit; writing them takes a reload or a restart
+    daemon_files: list[FileEntry]
+    #: directories, hbctl and hooks; a running daemon does not notice them
+    support_files: list[FileEntry]
+    #: the files that hooks read; they are in no diff
+    hook_files: list[FileEntry]
+    #: the unit of the metrics, or an entry that removes it
+    metrics_unit: FileEntry
+    #: hook name -> whether the daemon has to call it
+    hooks: dict[str, bool]
+    unit_path: str
+    #: the checksum that the unit gives to its daemon
+    revision: str
+    config_dir: str
+    node_name: str
+    migration: Direction
+    zipapp_path: str
+    zipapp_sha256: str
+    hbctl_path: str
+    python: str
+    tools: ToolsConfig
+    user: str
+    group: str
+    service_units: list[str]
+    enabled: bool
+
+
+class MigrationGroup(TypedDict):
+    """A line of haresources."""
+
+    key: str
+    preferred: str
+    addresses: list[str]
+    services: list[str]
+
+
+class ConversionRow(TypedDict):
+    """What our daemon makes of one line of Linux-HA's files."""
+
+    file: str
+    line: int
+    text: str
+    result: str
+    reason: str
+
+
+class MigrationNode(TypedDict):
+    """One node before or during a migration."""
+
+    #: whether it runs the daemon that the migration leads to
+    is_done: bool
+    #: the daemon that runs, or ''
+    daemon: str
+    node: str
+    nodes: list[str]
+    file_hashes: dict[str, str]
+    fails_back: bool
+    groups: list[MigrationGroup]
+    sees_peer: bool
+    held: list[str]
+    problems: list[str]
+    #: files that were changed after the daemon had read them
+    edited: list[str]
+    #: what the way back removes: ``units`` and ``unit_files`` in the node's turn, ``leftovers`` at the end
+    units: list[str]
+    unit_files: list[str]
+    leftovers: list[str]
+    conversion: list[ConversionRow]
+
+
+class Validation(CommonValidation):
+    """The result of the module heartbeat_validate."""
+
+    action: Action
+    reasons: list[str]
+    #: whether a daemon runs, even if it does not answer
+    is_running: bool
+    #: what the daemon will report when it runs the new files; '' if they have errors
+    configuration_hash: str
+    #: what has to be installed beside the daemon
+    missing: list[str]
+    #: why the service that writes metrics has to change
+    metrics_reasons: list[str]
+    #: files with metrics that are no longer written
+    stale_metrics: list[str]
+    #: why nodes with the running and with the new configuration would not hear each other
+    split_brain_risks: list[str]
+    #: nodes that the new configuration no longer has -> their state, as this daemon sees it
+    former_members: dict[str, str]
+    #: addresses that this node holds, and that the new configuration no longer has
+    removed_addresses: list[str]
+    new_addresses: list[AddressProbe]
+    #: files that would be replaced, and that the role did not write
+    foreign_files: list[str]
+    migration: Optional[MigrationNode]
+
+
+HeartbeatHost = Host[Params, State, Values]
+HeartbeatCluster = Cluster[Params, State, Values, Config, Validation]

@@ -1,0 +1,29 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# Part of a turn, in both directions of a migration.
+- name: Wait until each group has one holder
+  module_defaults:
+    steadfast.ha.heartbeat_migration:
+      config_dir: "{{ heartbeat_config_dir }}"
+      timeout: "{{ heartbeat_settle_timeout }}"
+  block:
+    - name: Wait until this node has joined its peer
+      steadfast.ha.heartbeat_migration:
+        step: join
+      register: __heartbeat_joined
+
+    # A failback does not show on this node while the peer still stops the services.
+    - name: Wait until the peer has finished its hand-over
+      steadfast.ha.heartbeat_migration:
+        step: wait
+        lacks: "{{ __heartbeat_joined.groups }}"
+      delegate_to: "{{ cluster_turn.peer }}"
+      register: __heartbeat_kept
+
+    - name: Wait until this node holds all other groups
+      steadfast.ha.heartbeat_migration:
+        step: wait
+        holds: "{{ cluster_turn.held | reject('in', __heartbeat_kept.groups) | list }}"
+        lacks: "{{ __heartbeat_kept.groups }}"

@@ -1,0 +1,97 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A heartbeat cluster on plain data, from its variables to the plan. The templates are rendered by Ansible."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.plan import Plan
+from module_utils.systems.heartbeat import health, state
+from module_utils.systems.heartbeat.system import HEARTBEAT
+from pipeline_run import NODE_OPTIONS, PipelineRun
+
+VIP, KEY = "192.0.2.100", "IPaddr::192.0.2.100"
+GROUP = {"node": "n1", "addresses": [{"ip": VIP}]}
+_LISTS = ("reasons", "missing", "metrics_reasons", "split_brain_risks", "removed_addresses", "foreign_files")
+UNCHANGED = {
+    **{name: [] for name in (*_LISTS, "new_addresses")},
+    "action": "none", "former_members": {}, "configuration_hash": "2", "migration": None,
+}  # fmt: skip
+
+
+class Pair:
+    """Nodes n1, n2, ... that run heartbeat as the role has left them. n1 is the holder."""
+
+    def __init__(self, size: int = 2, directory: Path = Path("/nonexistent"), **variables: Any) -> None:
+        """``directory`` has the user's templates/ and files/."""
+        self.members = [f"n{number}" for number in range(1, size + 1)]
+        self.states = {name: self.make_running(name) for name in self.members}
+        #: host -> how its validation differs from that of an unchanged node
+        self.validations: dict[str, dict[str, Any]] = {name: {} for name in self.members}
+        self.inventory: dict[str, dict[str, Any]] = {}
+        self.node_files: dict[str, dict[str, bytes]] = {}
+        self.directory = directory
+        self.set_variables(**variables)
+
+    @staticmethod
+    def make_idle(name: str) -> dict[str, Any]:
+        """Return the state of a node where heartbeat does not run."""
+        own = {"address": f"192.0.2.1{name[1:]}", "prefix": 24, "scope": "global", "label": "eth0"}
+        network = {"interfaces": {"lo": [], "eth0": [own]}, "default_interface": "eth0"}
+        return {"running": False, "held_here": [], "problems": ["heartbeat is not running here"], **network}
+
+    def make_running(self, name: str, holder: str = "n1") -> dict[str, Any]:
+        """Return the state of a member, as the module heartbeat_info reports it."""
+        group = {
+            "key": KEY,
+            "state": "held" if name == holder else "idle",
+            "holder": holder,
+            "addresses": [f"{VIP}/24"],
+        }
+        status = {
+            "schema_version": 1, "node": name, "state": "active", "cluster_hash": "1", "configuration_hash": "2",
+            "peers": [{"name": peer, "state": "active"} for peer in self.members if peer != name], "groups": [group],
+        }  # fmt: skip
+        return {**self.make_idle(name), **state.ask_daemon(lambda _request: status, health.Expected())}
+
+    def set_variables(self, *, by_host: dict[str, dict[str, Any]] | None = None, **variables: Any) -> None:
+        """Replace all variables. Their names are without ``heartbeat_``."""
+        self.variables = {}
+        for name in (name for name in self.members if name not in variables.get("absent_members", ())):
+            own = {"vip_groups": [GROUP], **variables, **(by_host or {}).get(name, {})}
+            self.variables[name] = {
+                key if key in NODE_OPTIONS else f"heartbeat_{key}": value for key, value in own.items()
+            }
+
+    def start_run(self) -> PipelineRun:
+        """Return a new run of the role."""
+        states = {name: self.states[name] for name in self.variables}
+        groups = {"heartbeat": self.members}
+        return PipelineRun(HEARTBEAT, self.variables, states, groups, self.node_files, self.inventory, self.directory)
+
+    def render(self, host: str = "n1", file: str = "ha.cf") -> str:
+        """Return the text of one file."""
+        return str(self.start_run().render().configs[host]["rendered"][file]["text"])
+
+    def plan(self) -> Plan:
+        """Return what the next run would do."""
+        validations = {
+            name: {**UNCHANGED, "is_running": self.states[name]["running"], **self.validations[name]}
+            for name in self.variables
+        }
+        return HEARTBEAT.plan_change(self.start_run().check(validations))
+
+    def list_steps(self) -> list[tuple[str, str, str]]:
+        """Return node, step and what clients will notice."""
+        plan = self.plan()
+        return [(step.node, step.action, step.clients) for step in (*plan.install_steps, *plan.steps)]
+
+    def get_refusal(self) -> str:
+        """Return why the next run is refused."""
+        with pytest.raises(ValidationError) as caught:
+            self.plan()
+        return str(caught.value)

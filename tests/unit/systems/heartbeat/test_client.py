@@ -1,0 +1,352 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reading a daemon's answers, planning a node's change, switching groups: plain functions on recorded answers."""
+
+from __future__ import annotations
+
+import copy
+import json
+import shutil
+import subprocess
+import sys
+from dataclasses import astuple, replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+from module_utils.heartbeat import __version__
+from module_utils.heartbeat.settings.ha_cf import parse_ha_cf
+from module_utils.heartbeat.settings.model import Address, Configuration, Group, Key, KeyRing, Method
+from module_utils.host.systemd import add_revision, parse_revision
+from module_utils.systems.heartbeat import changes, health, switching, validate, zipapp
+from module_utils.systems.heartbeat.health import Expected
+from module_utils.systems.heartbeat.status import get_holders, list_active_peers, list_held_groups, read_status
+
+RECORDED = Path(__file__).resolve().parent / "recorded"
+WEB, PAGE = "IPaddr::10.81.244.200/24/eth0", "IPaddr::10.81.244.201/24/eth0"
+
+
+@pytest.fixture
+def status() -> dict[str, Any]:
+    """Answer of node1, recorded from a live pair: it holds WEB, node2 holds PAGE."""
+    loaded: dict[str, Any] = json.loads((RECORDED / "node1.json").read_text())
+    return loaded
+
+
+@pytest.fixture
+def other() -> dict[str, Any]:
+    """Answer of node2, recorded at the same time."""
+    loaded: dict[str, Any] = json.loads((RECORDED / "node2.json").read_text())
+    return loaded
+
+
+def test_a_recorded_answer_is_read(status: dict[str, Any]) -> None:
+    assert read_status(lambda _request: status) is status
+    assert get_holders(status) == {WEB: "node1", PAGE: "node2"}
+    assert [group["key"] for group in list_held_groups(status)] == [WEB]
+    assert list_active_peers(status) == ["node2"]
+    assert health.find_node_problems(status, Expected()) == []
+
+
+def test_another_schema_is_refused(status: dict[str, Any]) -> None:
+    with pytest.raises(ValueError, match="schema version 2"):
+        read_status(lambda _request: {**status, "schema_version": 2})
+
+
+def test_problems_are_named_and_absent_peers_excused(status: dict[str, Any]) -> None:
+    status["peers"][0]["state"] = "dead"
+    status["groups"][1]["holder"] = None
+    assert health.find_node_problems(status, Expected()) == [
+        "node1 sees node2 as dead, not active",
+        f"node1 knows no holder of group {PAGE}",
+    ]
+    assert health.find_node_problems(status, Expected(["node2"])) == [f"node1 knows no holder of group {PAGE}"]
+
+
+def complaints(*statuses: dict[str, Any]) -> list[str]:
+    """What is wrong with a cluster of nodes that are well by themselves."""
+    states = {status["node"]: {"running": True, "status": status, "problems": []} for status in statuses}
+    return list(health.check_health(states).problems)
+
+
+def test_a_healthy_pair_has_no_disagreement(status: dict[str, Any], other: dict[str, Any]) -> None:
+    assert complaints(status, other) == []
+
+
+def test_two_holders_are_found(status: dict[str, Any], other: dict[str, Any]) -> None:
+    other["groups"][0].update(state="held", holder="node2")
+    found = complaints(status, other)
+    assert f"group {WEB} is held by 2 nodes at once: node1, node2" in found
+    assert any("disagree about the holder" in sentence for sentence in found)
+
+
+def test_no_holder_and_different_configurations_are_found(status: dict[str, Any], other: dict[str, Any]) -> None:
+    status["groups"][0]["state"] = "idle"
+    other["cluster_hash"] = "another"
+    found = complaints(status, other)
+    assert f"group {WEB} is held by none of the nodes asked" in found
+    assert any("different configurations" in sentence for sentence in found)
+
+
+def test_the_holder_may_be_an_absent_member(status: dict[str, Any]) -> None:
+    status["peers"][0]["state"] = "dead"
+    assert complaints(status) == []
+
+
+class Daemon:
+    """Answers like the daemon of node1; moves a group some looks after it was asked to."""
+
+    def __init__(self, status: dict[str, Any], looks: int = 2, refusal: str = "") -> None:
+        self.status, self.looks, self.refusal = copy.deepcopy(status), looks, refusal
+        self.asked: list[dict[str, Any]] = []
+        self.now = 0.0
+
+    def ask(self, request: Any) -> dict[str, Any]:
+        self.asked.append(dict(request))
+        if request["command"] != "status":
+            return {"ok": not self.refusal, "text": self.refusal or "under way"}
+        if len(self.asked) > 1:
+            self.looks -= 1
+        if self.looks == 0:
+            for group in self.status["groups"]:
+                if group["key"] == self.asked[1].get("key"):
+                    group.update(holder="node2" if self.asked[1]["command"] == "standby" else "node1")
+                    group["state"] = "idle" if group["holder"] == "node2" else "held"
+        return copy.deepcopy(self.status)
+
+    def sleep(self, seconds: float) -> None:
+        self.now += seconds
+
+    def switch(self, group: str, node: str, *, dry_run: bool = False) -> switching.Outcome:
+        return switching.switch_groups(
+            self.ask, group, node, timeout_s=5, dry_run=dry_run, clock=lambda: self.now, sleep=self.sleep
+        )
+
+
+@pytest.mark.parametrize(
+    ("group", "node", "command", "holders"),
+    [
+        (WEB, "node2", {"command": "standby", "scope": "group", "key": WEB}, ("node1", "node2")),
+        (PAGE, "node1", {"command": "takeover", "scope": "group", "key": PAGE}, ("node2", "node1")),
+        (PAGE, "NODE1", {"command": "takeover", "scope": "group", "key": PAGE}, ("node2", "node1")),
+    ],
+)
+def test_a_group_is_moved_with_exactly_these_requests(
+    status: dict[str, Any], group: str, node: str, command: dict[str, str], holders: tuple[str, str]
+) -> None:
+    daemon = Daemon(status)
+    outcome = daemon.switch(group, node)
+    assert daemon.asked == [{"command": "status"}, command, {"command": "status"}, {"command": "status"}]
+    assert (outcome.changed, outcome.before, outcome.after) == (True, {group: holders[0]}, {group: holders[1]})
+
+
+def test_a_group_that_is_there_already_is_left_alone(status: dict[str, Any]) -> None:
+    daemon = Daemon(status)
+    assert daemon.switch(WEB, "node1") == switching.Outcome(False, {WEB: "node1"}, {WEB: "node1"})
+    assert daemon.asked == [{"command": "status"}]
+
+
+def test_a_dry_run_only_looks(status: dict[str, Any]) -> None:
+    daemon = Daemon(status)
+    outcome = daemon.switch("all", "node2", dry_run=True)
+    assert outcome == switching.Outcome(True, {WEB: "node1", PAGE: "node2"}, {WEB: "node2", PAGE: "node2"})
+    assert daemon.asked == [{"command": "status"}]
+
+
+def test_a_move_that_takes_too_long_says_what_to_do(status: dict[str, Any]) -> None:
+    daemon = Daemon(status, looks=1000)
+    with pytest.raises(TimeoutError, match=r"not at node2 after 5 s.*hbctl status"):
+        daemon.switch(WEB, "node2")
+    assert 5 <= daemon.now < 5 + 2 * switching.INTERVAL_S
+
+
+def test_a_group_that_still_starts_is_waited_for(status: dict[str, Any]) -> None:
+    (web,) = [group for group in status["groups"] if group["key"] == WEB]
+    web.update(holder="node2", state="taking")
+    assert switching.list_unfinished(status, [WEB], "node2") == [f"group {WEB} is with node2 (taking here)"]
+    assert switching.list_unfinished(status, [PAGE], "node2") == []
+
+
+def test_with_three_nodes_nobody_gives_a_group_to_one_of_two(status: dict[str, Any]) -> None:
+    """Heartbeat's standby says only who leaves: the third node could get it."""
+    status["peers"].append({**status["peers"][0], "name": "node3"})
+    with pytest.raises(switching.CannotSwitch, match="with more than two nodes, node1 can't choose who gets group"):
+        Daemon(status).switch(WEB, "node2")
+
+
+def test_a_node_is_emptied_whoever_gets_what_it_holds(status: dict[str, Any]) -> None:
+    """With three nodes, too, and also when the others know the group by another name."""
+    status["peers"].append({**status["peers"][0], "name": "node3"})
+    daemon = Daemon(status)
+    outcome = daemon.switch("all", "")
+    assert daemon.asked[1:3] == [{"command": "standby", "scope": "group", "key": WEB}, {"command": "status"}]
+    assert (outcome.changed, outcome.after[WEB]) == (True, "node2")
+    assert Daemon(status).switch("all", "", dry_run=True).after == {WEB: None, PAGE: "node2"}
+    for peer in status["peers"]:
+        peer["state"] = "dead"
+    with pytest.raises(switching.CannotSwitch, match="sees no other node as active"):
+        Daemon(status).switch("all", "")
+
+
+@pytest.mark.parametrize("target", ["", "node2"])
+@pytest.mark.parametrize("seen_as", ["active", "up", "dead"])
+def test_a_peer_that_has_just_started_is_waited_for(status: dict[str, Any], seen_as: str, target: str) -> None:
+    """It is active by its own word up to a keepalive before the holder knows that."""
+
+    class Late(Daemon):
+        def sleep(self, seconds: float) -> None:
+            super().sleep(seconds)
+            if self.refusal and self.now >= 1:
+                self.status["peers"][0]["state"], self.refusal, self.asked, self.looks = "active", "", [], 2
+
+    status["peers"][0]["state"] = seen_as
+    daemon = Late(status, looks=1000, refusal=f"{WEB}: no peer is able to take it")
+    assert daemon.switch(WEB, target).after == {WEB: "node2"}
+
+
+def test_a_refusal_is_passed_on(status: dict[str, Any]) -> None:
+    with pytest.raises(switching.CannotSwitch, match="peer is busy"):
+        Daemon(status, refusal="peer is busy").switch(WEB, "node2")
+
+
+@pytest.mark.parametrize(
+    ("group", "node", "peer", "complaint"),
+    [
+        ("IPaddr::1.2.3.4", "node2", "active", "has no group"),
+        (WEB, "node3", "active", "not a node of this cluster"),
+        (WEB, "node2", "dead", "does not see node2 as active"),
+    ],
+)
+def test_an_impossible_move_is_refused(
+    status: dict[str, Any], group: str, node: str, peer: str, complaint: str
+) -> None:
+    status["peers"][0]["state"] = peer
+    with pytest.raises(switching.CannotSwitch, match=complaint):
+        Daemon(status).switch(group, node)
+
+
+NONE, RELOAD, RESTART = "none", "reload", "restart"
+
+
+@pytest.mark.parametrize(
+    ("found", "action"),
+    [
+        (validate.Daemon(True, {}, "r", "h"), NONE),
+        (validate.Daemon(False, {}, None, None), "start"),
+        (validate.Daemon(True, {"ha.cf": RELOAD}, "r", "h"), RELOAD),
+        (validate.Daemon(True, {"ha.cf": RELOAD, "unit": RESTART}, "r", "h"), RESTART),
+        # written earlier, never loaded
+        (validate.Daemon(True, {}, "r", "old"), RELOAD),
+        (validate.Daemon(True, {}, "old", "h"), RESTART),
+        (validate.Daemon(True, {}, "r", None), RESTART),
+        (validate.Daemon(True, {}, "r", "h", ["it does not call the hook x"]), RELOAD),
+    ],
+)
+def test_what_a_node_needs(found: validate.Daemon, action: str) -> None:
+    decided, reasons = validate.decide_action(found, "r", "h")
+    assert decided == action
+    assert bool(reasons) is (action != NONE)
+
+
+def configuration(media: str, active: int, *keys: tuple[int, str]) -> Configuration:
+    parsed = parse_ha_cf(f"node a b\nkeepalive 1\ndeadtime 5\n{media}\n", file="ha.cf", node_name="a")
+    assert parsed.settings is not None
+    ring = KeyRing(active, tuple(Key(number, Method.SHA1, secret.encode()) for number, secret in keys))
+    return Configuration(parsed.settings, ring, ())
+
+
+ETH0, ETH1, PORT = "ucast eth0 192.0.2.2", "ucast eth1 192.0.2.2", "udpport 700\nucast eth0 192.0.2.2"
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "hazards"),
+    [
+        ((ETH0, 1, (1, "secretx")), (ETH0, 1, (1, "secretx")), 0),
+        # the three steps of a key change, and the jump that would make nodes deaf
+        ((ETH0, 1, (1, "secretx")), (ETH0, 1, (1, "secretx"), (2, "secrety")), 0),
+        ((ETH0, 1, (1, "secretx"), (2, "secrety")), (ETH0, 2, (1, "secretx"), (2, "secrety")), 0),
+        ((ETH0, 2, (1, "secretx"), (2, "secrety")), (ETH0, 2, (2, "secrety")), 0),
+        ((ETH0, 1, (1, "secretx")), (ETH0, 1, (1, "secrety")), 2),
+        ((ETH0, 1, (1, "secretx")), (ETH0, 2, (1, "secretx"), (2, "secrety")), 1),
+        # links: adding is fine, replacing is not
+        ((ETH0, 1, (1, "secretx")), (f"{ETH0}\n{ETH1}", 1, (1, "secretx")), 0),
+        ((ETH0, 1, (1, "secretx")), (ETH1, 1, (1, "secretx")), 1),
+        ((ETH0, 1, (1, "secretx")), (PORT, 1, (1, "secretx")), 1),
+        (("mcast eth0 225.0.0.1 694 1 0", 1, (1, "secretx")), ("mcast eth0 225.0.0.2 694 1 0", 1, (1, "secretx")), 1),
+    ],
+)
+def test_changes_that_would_make_nodes_deaf(old: Any, new: Any, hazards: int) -> None:
+    found = changes.find_split_brain_risks(configuration(*old), configuration(*new))
+    assert len(found) == hazards
+    assert not any("secret" in sentence for sentence in found)
+
+
+def test_with_daemons_of_the_last_version_a_line_must_not_change_its_name() -> None:
+    group = Group("10.0.0.9/25", "a", (Address("10.0.0.9", 25),))
+    old = replace(configuration(ETH0, 1, (1, "secretx")), groups=(group,))
+    new = replace(old, groups=(replace(group, key="10.0.0.9/24"),))
+    assert changes.find_split_brain_risks(old, new, {"differences": []}) == []
+    assert changes.find_split_brain_risks(old, old, {}) == []
+    (hazard,) = changes.find_split_brain_risks(old, new, {})
+    assert "upgrade them first" in hazard
+
+
+def test_the_revision_tells_units_and_daemons_apart() -> None:
+    unit = "[Service]\nRestart=always\n"
+    told = {parse_revision(add_revision(text, sha)) for text in (unit, unit + "x") for sha in ("1", "2")}
+    assert len(told) == 4
+    assert "" not in told
+    assert parse_revision("[Service]") == ""
+    assert add_revision(unit, "1").startswith(unit)
+
+
+def test_the_zipapp_depends_on_nothing_but_the_sources(tmp_path: Path) -> None:
+    for number, order in enumerate((("a.py", "b.py"), ("b.py", "a.py"))):
+        package = tmp_path / str(number) / "heartbeat"
+        (package / "sub").mkdir(parents=True)
+        for name in (*order, "__init__.py", "__main__.py", "sub/__init__.py"):
+            (package / name).write_text(f"# {name}\n")
+        (package / "__pycache__").mkdir()
+        (package / "__pycache__" / f"a.{number}.pyc").write_bytes(bytes(number))
+        (package / "notes.txt").write_text(str(number))
+    first, second = (zipapp.build_zipapp(tmp_path / str(number) / "heartbeat") for number in range(2))
+    assert first == second
+    assert first.content.startswith(b"#!/usr/bin/env python3\n")
+    (tmp_path / "0" / "heartbeat" / "a.py").write_text("# changed\n")
+    assert zipapp.build_zipapp(tmp_path / "0" / "heartbeat") != first
+
+
+def test_two_daemons_have_two_versions_and_tell_them(tmp_path: Path, project: Path) -> None:
+    package = tmp_path / "heartbeat"
+    shutil.copytree(project / "plugins" / "module_utils" / "heartbeat", package)
+    versions = []
+    for number in range(2):
+        content, version = astuple(zipapp.build_zipapp(package))
+        (tmp_path / "heartbeat.pyz").write_bytes(content)
+        told = subprocess.run(
+            [sys.executable, tmp_path / "heartbeat.pyz", "version"], capture_output=True, text=True, check=True
+        )
+        assert told.stdout == f"heartbeat (steadfast.ha) {version}\n"
+        versions.append(version)
+        (package / "daemon.py").write_text(f"# {number}\n")
+    assert [version.split("+")[0] for version in versions] == [__version__] * 2
+    assert versions[0] != versions[1]
+
+
+def test_no_sources_is_said(tmp_path: Path) -> None:
+    with pytest.raises(FileNotFoundError, match="installed completely"):
+        zipapp.find_sources(tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "is_safe"),
+    [
+        ("serial /dev/ttyS0", "serial /dev/ttyS0", True),
+        ("serial /dev/ttyS0", "baud 9600\nserial /dev/ttyS0", False),
+        ("ucast eth0 192.0.2.2", "ucast6 eth0 2001:db8::2", False),
+    ],
+)
+def test_serial_and_ipv6_links_are_compared_too(before: str, after: str, is_safe: bool) -> None:
+    ring = KeyRing(1, (Key(1, Method.SHA256, b"x"),))
+    old, new = (Configuration(parse_ha_cf(f"node a b\n{links}\n").draft, ring, ()) for links in (before, after))
+    assert bool(changes.find_split_brain_risks(old, new)) is not is_safe

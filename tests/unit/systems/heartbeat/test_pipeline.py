@@ -1,0 +1,276 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A cluster from its variables to the plan of its change, and its health."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+import pytest
+from heartbeat_pair import GROUP, KEY, VIP, Pair
+from module_utils.host import network
+from module_utils.systems.heartbeat import health, state
+from module_utils.systems.heartbeat.health import Expected
+
+RESTART = {"action": "restart", "reasons": ["x"]}
+
+
+def test_a_cluster_that_is_as_wanted_needs_nothing() -> None:
+    plan = Pair().plan()
+    assert (plan.install_tasks, plan.steps, plan.tasks) == ([], [], [])
+
+
+def test_a_vip_that_another_machine_has_too_is_not_healthy() -> None:
+    status: Any = {**Pair().states["n1"]["status"], "duplicates": [{"at": "n2", "why": f"{VIP} is also on n2"}]}
+    assert health.find_node_problems(status, Expected()) == [f"{VIP} is also on n2"]
+    assert health.find_node_problems(status, Expected(absent=["n2"])) == []
+    assert health.find_node_problems(status, Expected(groups=[KEY])) == []
+
+
+def test_the_holder_is_not_restarted_when_its_group_has_failed_on_the_other_node() -> None:
+    pair = Pair()
+    pair.states["n2"]["status"]["groups"][0]["state"] = "failed"
+    pair.validations["n1"] = RESTART
+    assert "no other node is ready to take over" in pair.get_refusal()
+    pair.validations["n2"] = RESTART  # this may be the change that repairs it
+    assert [step[0] for step in pair.list_steps()] == ["n2", "n1"]
+
+
+def test_new_nodes_start_together() -> None:
+    pair = Pair()
+    pair.states = {name: pair.make_idle(name) for name in pair.members}
+    pair.validations = {name: {"action": "start", "missing": ["user x"]} for name in pair.members}
+    assert [step[1] for step in pair.list_steps()] == ["install support files"] * 2 + ["start"] * 2
+    assert (pair.plan().install_tasks, pair.plan().tasks) == (["install"], ["apply", "load"])
+
+
+def test_the_holder_comes_last_and_hands_over() -> None:
+    pair = Pair()
+    pair.validations = dict.fromkeys(pair.members, RESTART)
+    assert pair.list_steps() == [("n2", "restart", "nothing"), ("n1", "restart", f"{VIP} handed over")]
+    plan = pair.plan()
+    assert (plan.tasks, [turn.name for turn in plan.turns]) == (["rolling"], ["n2", "n1"])
+    assert plan.turns[1].tasks == ["drain", "apply", "load", "wait_healthy"]
+    assert plan.turns[1].hosts == {"n1": {"expected": {"absent": [], "groups": [KEY], "configuration_hash": "2"}}}
+
+
+def test_the_plan_names_an_address_that_ends() -> None:
+    pair = Pair()
+    pair.validations["n1"] = {"action": "reload", "removed_addresses": [VIP]}
+    assert pair.list_steps() == [("n1", "reload", f"{VIP} ends")]
+    assert "drain" not in pair.plan().turns[0].tasks
+    pair.states["n1"]["status"]["groups"][0]["addresses"].append("192.0.2.101/24")
+    pair.validations["n1"]["action"] = "restart"
+    assert pair.list_steps() == [("n1", "restart", f"192.0.2.101 handed over; {VIP} ends")]
+
+
+def test_a_new_node_starts_when_all_others_know_it() -> None:
+    """Earlier, it would take the groups whose holder it cannot see."""
+    pair = Pair()
+    pair.members.append("n3")
+    pair.states["n3"] = pair.make_idle("n3")
+    pair.validations = {"n1": {"action": "reload"}, "n2": {"action": "reload"}, "n3": {"action": "start"}}
+    pair.set_variables()
+    assert [step[:2] for step in pair.list_steps()] == [("n2", "reload"), ("n1", "reload"), ("n3", "start")]
+    first_turn: Any = pair.plan().turns[0]
+    assert first_turn.hosts["n2"]["expected"]["absent"] == ["n3"]
+
+
+def test_a_former_member_is_stopped_before_the_others_forget_it() -> None:
+    """It would take the addresses as soon as no node talks to it."""
+    pair = Pair(3)
+    pair.states = {name: pair.make_running(name, holder="n3") for name in pair.members}
+    pair.members.remove("n3")
+    pair.inventory["old"] = {"node_name": "N3"}
+    pair.validations = {"n1": {"former_members": {"n3": "dead"}}, "n2": {"former_members": {"n3": "active"}}}
+    pair.set_variables()
+    assert pair.list_steps()[0] == ("n3", "stop heartbeat", f"{VIP} handed over")
+    assert pair.plan().tasks[0] == "remove_members"
+    assert pair.plan().details["former_members"] == [{"name": "n3", "state": "active", "host": "old"}]
+
+
+def test_nodes_that_would_not_hear_each_other_are_not_changed_in_turn() -> None:
+    pair = Pair()
+    pair.validations["n1"] = {"action": "reload", "split_brain_risks": ["the cluster signs with key 1"]}
+    assert "heartbeat_allow_unsafe_change=true" in pair.get_refusal()
+    pair.set_variables(allow_unsafe_change="yes")
+    assert pair.plan().tasks == ["apply", "load"]
+
+
+def test_the_only_node_that_serves_is_not_restarted() -> None:
+    pair = Pair()
+    pair.validations["n1"] = RESTART
+    pair.states["n2"] = pair.make_idle("n2")
+    assert pair.get_refusal().startswith(f"n1 holds {KEY} and has to restart (x), but no other node is ready")
+    pair.set_variables(allow_unsafe_change=True)
+    assert pair.list_steps()[0] == ("n1", "restart, all at once", f"{VIP} interrupted")
+
+
+def test_a_member_that_is_down_stays_in_the_configuration() -> None:
+    pair = Pair(absent_members=["n2"])
+    assert "Set heartbeat_link_addresses for it" in pair.get_refusal()
+    pair.inventory["n2"] = {"link_addresses": {"eth0": "192.0.2.12"}, "node_name": "Two"}
+    for links in ([{}], [{"device": "eth0"}]):
+        pair.set_variables(absent_members=["n2"], links=links)
+        assert {"node two", "ucast eth0 192.0.2.12"} <= set(pair.render().splitlines())
+    pair.validations["n1"] = {"action": "reload"}
+    turn: Any = pair.plan().turns[0]
+    assert turn.hosts["n1"]["expected"]["absent"] == ["two"]
+
+
+def has_key(secret: str) -> dict[str, bytes]:
+    return {
+        "/etc/ha.d/authkeys": f"# Ansible managed: role steadfast.ha.heartbeat\nauth 1\n1 sha256 {secret}\n".encode()
+    }
+
+
+def test_the_key_of_any_member_is_taken_and_generated_only_if_none_has_one() -> None:
+    pair = Pair()
+    first, second = (config["rendered"]["authkeys"]["text"] for config in pair.start_run().render().configs.values())
+    assert re.fullmatch(r"auth 1\n1 sha256 [0-9a-f]{64}\n", first)
+    assert first == second
+    pair.node_files["n2"] = has_key("theirs")
+    assert pair.render("n1", "authkeys").split()[-1] == "theirs"
+    pair.node_files["n1"] = has_key("other")
+    assert "2 different keys in authkeys, so they are not one cluster: n1 / n2" in pair.get_refusal()
+    pair.set_variables(key="right")
+    assert pair.render("n2", "authkeys").split()[-1] == "right"
+
+
+def test_a_hook_is_a_program_of_any_kind(tmp_path: Path) -> None:
+    (tmp_path / "files").mkdir()
+    (tmp_path / "files" / "program").write_bytes(b"\x7fELF")
+    hooks = [{"name": "a", "src": "program"}, {"name": "b", "content": "#!/bin/sh\n"}, {"name": "c", "state": "absent"}]
+    pair = Pair(directory=tmp_path, notify_hooks=hooks, notify_files=[{"name": "p", "content": "secret"}])
+    config = pair.start_run().render().configs["n1"]
+    assert [entry["path"] for entry in config["support_files"][-3:]] == [[f"/etc/ha.d/notify.d/{n}"] for n in "abc"]
+    assert config["support_files"][-3]["content"] == "f0VMRg=="
+    assert config["hooks"] == {"a": True, "b": True, "c": False}
+    assert config["hook_files"] == [{"path": ["/etc/ha.d/notify/p"], "content": "secret", "mode": "0600"}]
+
+
+@pytest.mark.parametrize(
+    ("variables", "error"),
+    [
+        ({"group": "wbe"}, "'wbe' has no hosts. .* which is one of heartbeat"),
+        ({"members": ["n2", "n2"]}, "n2 is listed twice; .*heartbeat_members: n1 is not one of them"),
+        ({"vip_groups": [GROUP, {"node": "n2"}]}, r"entry 2 \(n2\) has no address and no service"),
+        ({"vip_groups": [{**GROUP, "addresses": [{"ip": "192.0.2.12"}]}]}, "address of n2 itself"),
+        ({"vip_groups": [{**GROUP, "addresses": [{"ip": "192.0.2.9/24"}]}]}, "ip: 192.0.2.9, prefix: 24"),
+        ({"vip_groups": [{**GROUP, "node": "n3"}]}, "haresources:1 .*writes haresources from heartbeat_vip_groups"),
+        ({"vip_groups": []}, "heartbeat_vip_groups is empty.*group_vars"),
+        ({"key": "two words"}, "heartbeat_key contains a blank"),
+        ({"notify_hooks": [{"name": "x"}]}, "heartbeat_notify_hooks x: needs either src or content"),
+        ({"notify_hooks": [{"name": "x.bak", "content": ""}]}, "heartbeat_notify_hooks x.bak: a name has letters"),
+        ({"notify_files": [{"name": "../x", "content": ""}]}, "without a directory"),
+        ({"metrics_textfile_directory": "var"}, "an absolute path"),
+        ({"metrics_interval": 0}, "at least 1"),
+        ({"fence_devices": [{"type": "x"}]}, "heartbeat_fence_devices entry 1: needs either file, or parameters"),
+        ({"links": [{"type": "serial"}]}, "a serial link needs device"),
+        ({"links": [{"type": "serial", "device": "/x", "baud": baud} for baud in (1, 2)]}, "Give all the same"),
+        ({"keep_config": True, "replace_config": True}, "are both true"),
+        ({"service_name": "other"}, "need the name heartbeat"),
+        ({"directives": {"two words": 1}}, "heartbeat_directives, the name"),
+    ],
+)
+def test_a_wrong_variable_is_refused(variables: dict[str, Any], error: str) -> None:
+    assert re.search(error, Pair(**variables).get_refusal())
+
+
+def test_all_addresses_can_be_removed_on_purpose() -> None:
+    assert Pair(vip_groups=[], allow_unsafe_change=True).plan().tasks == []
+
+
+@pytest.mark.parametrize(
+    "variables",
+    [
+        {"fence_devices": [{"type": "ipmi", "parameters": "n2 Sesame"}]},
+        {"ha_cf_extra": "# stonith_host * ipmi n2 Sesame"},
+        {"directives": {"stonith_host": "* ipmi n2 Sesame"}},
+    ],
+)
+def test_only_root_can_read_a_ha_cf_with_a_password(variables: dict[str, Any]) -> None:
+    entries = Pair(**variables).start_run().render().configs["n1"]["daemon_files"]
+    assert [entry["mode"] for entry in entries if "Sesame" in entry["content"]] == ["0600"]
+
+
+def test_a_password_that_cannot_be_written_is_not_quoted() -> None:
+    assert "Sesame" not in Pair(fence_devices=[{"type": "ipmi", "parameters": "n2 Sesame#"}]).get_refusal()
+
+
+def test_a_run_ends_with_who_holds_what() -> None:
+    states: Any = Pair(3).states
+    assert health.check_health(states).summary == f"n1 holds {VIP}; n2, n3 are ready to take over."
+
+
+def test_the_firewall_is_suspected_only_if_the_silent_node_runs() -> None:
+    pair = Pair()
+    states: Any = pair.states
+    states["n1"]["status"]["peers"][0]["state"] = "dead"
+    assert "firewalls" in str(health.check_health(states).problems)
+    states["n2"] = pair.make_idle("n2")
+    assert "firewalls" not in str(health.check_health(states).problems)
+
+
+def test_a_state_is_read_until_it_is_healthy() -> None:
+    """A daemon that does not run is an answer, too."""
+    healthy = Pair().states["n1"]["status"]
+    answers = iter([ConnectionError("no daemon listens"), {**healthy, "state": "up"}])
+
+    def ask(_request: Any) -> dict[str, Any]:
+        answer = next(answers, healthy)
+        if isinstance(answer, Exception):
+            raise answer
+        return dict(answer)
+
+    def run(_command: Any) -> tuple[int, str, str]:
+        return 0, "", ""
+
+    assert state.read_state(run, ask, Expected())["problems"] == ["no daemon listens"]
+    settled = state.read_state(run, ask, Expected(configuration_hash="2"), wait_s=60)
+    assert (settled["running"], settled["problems"]) == (True, [])
+    assert state.read_state(run, ask, Expected(configuration_hash="3"))["problems"]
+
+
+def test_a_running_linux_ha_is_left_to_the_migration() -> None:
+    pair = Pair(replace_config=True)
+    pair.states["n2"] = {**pair.make_idle("n2"), "problems": [state.LINUX_HA_RUNS]}
+    assert "steadfast.ha.heartbeat_migrate" in pair.get_refusal()
+
+
+def test_a_migrated_pair_is_told_of_keep_config_before_variables_that_it_does_not_use() -> None:
+    pair = Pair(links=[{"device": "eth9"}])
+    pair.node_files = {name: {"/etc/ha.d/authkeys": b"auth 1\n1 sha1 thekey\n"} for name in pair.members}
+    assert "heartbeat_keep_config" in pair.get_refusal()
+    pair.set_variables(links=[{"device": "eth9"}], replace_config=True)
+    assert "eth9" in pair.get_refusal()
+
+
+def test_files_of_the_operator_are_replaced_only_when_a_variable_says_so() -> None:
+    pair = Pair()
+    pair.validations["n2"] = {"foreign_files": ["/etc/ha.d/ha.cf"], "action": "reload"}
+    assert "heartbeat_keep_config" in pair.get_refusal()
+    pair.set_variables(replace_config=True)
+    assert pair.plan().steps
+    pair.set_variables(keep_config=True)
+    entries = pair.start_run().render().configs["n1"]["daemon_files"]
+    assert [entry["path"] for entry in entries] == [["/etc/systemd/system/heartbeat.service"]]
+
+
+def test_the_address_of_another_machine_is_noticed(monkeypatch: pytest.MonkeyPatch) -> None:
+    def run(command: Sequence[str]) -> tuple[int, str, str]:
+        link = {"ifname": "eth0", "addr_info": [{"local": "192.0.2.11", "prefixlen": 24}]}
+        return 0, json.dumps([{"gateway": "192.0.2.1"} if "route" in command else link]), ""
+
+    monkeypatch.setattr(network, "resolve_neighbours", lambda _run, addresses, _wait: dict.fromkeys(addresses, "02:01"))
+    pair = Pair()
+    # another machine, a member, and an address behind the router
+    pair.validations["n1"]["new_addresses"] = network.probe_addresses(run, ["192.0.2.7", "192.0.2.12", "2001:db8::1"])
+    (warning,) = pair.plan().warnings
+    assert "another machine (02:01) answers at 192.0.2.7" in warning
+    pair.validations["n1"]["new_addresses"] = network.probe_addresses(run, ["192.0.2.1"])
+    assert "is the default gateway" in pair.get_refusal()

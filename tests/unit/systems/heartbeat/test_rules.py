@@ -1,0 +1,77 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A user's template gets the same checks as ours. Each error names host, file and line."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+from typing import Any
+
+import pytest
+from heartbeat_pair import Pair
+
+HA_CF = "node n1 n2\nbcast eth0\n"
+ON_N2 = "{{% if inventory_hostname == 'n2' %}}\n{}\n{{% else %}}\n{}\n{{% endif %}}\n"
+VARIABLES = {"ha.cf": "config_template", "authkeys": "authkeys_template", "haresources": "haresources_template"}
+
+
+def make_pair(directory: Path, file: str, text: str, **variables: Any) -> Pair:
+    (directory / "templates").mkdir()
+    (directory / "templates" / "mine").write_text(text)
+    return Pair(directory=directory, **{VARIABLES[file]: "mine", **variables})
+
+
+@pytest.mark.parametrize(
+    ("file", "text", "error"),
+    [
+        ("ha.cf", HA_CF + "deadtme 3\n", r"n1, n2: ha.cf:3 \(rendered from mine\): .*did you mean 'deadtime'"),
+        ("ha.cf", HA_CF + "deadtime {{ my_time }}\n", "n1, n2: template mine, line 3: .*'my_time' is undefined"),
+        ("ha.cf", "node n1 other\nbcast eth0\n", r"n2: ha.cf:1 "),
+        (
+            "ha.cf",
+            HA_CF + ON_N2.format("deadtime 9", "deadtime 8"),
+            r"n2: ha.cf:3 .*n1, which does not have 'deadtime 9'",
+        ),
+        ("ha.cf", HA_CF + ON_N2.format("", "deadtime 8"), "n2: ha.cf .*n1, which also has 'deadtime 8'"),
+        ("ha.cf", ON_N2.format("udpport 700", "udpport 694") + HA_CF, "n2: ha.cf:1 .*differs"),
+        ("ha.cf", "node n1 n2\nucast eth0 192.0.2.12\n", "^n2: ha.cf:2 .*no link leads to n1"),
+        ("ha.cf", "node n1 n2\nmcast eth0 225.0.0.{{ inventory_hostname[1] }} 694 1 0\n", "n1: ha.cf:2 .*no link"),
+        ("haresources", "\n{{ inventory_hostname }} 192.0.2.100\n", "n2: haresources:2 .*differs from the file of n1"),
+        ("haresources", "n3 192.0.2.100\n", r"n1, n2: haresources:1 \(rendered from mine\)"),
+        ("haresources", "# nothing\n", r"haresources \(rendered from mine\) is empty"),
+        (
+            "authkeys",
+            "auth 1\n1 sha1 hush-{{ inventory_hostname }}\n",
+            "n1: authkeys:2 .*n2 does not have the same key",
+        ),
+        ("authkeys", "auth 2\n1 sha1 hush-hush\n", "n1, n2: authkeys:1 "),
+    ],
+)
+def test_a_wrong_template_is_refused(tmp_path: Path, file: str, text: str, error: str) -> None:
+    refusal = make_pair(tmp_path, file, text).get_refusal()
+    assert re.search(error, refusal), refusal
+    assert "hush" not in refusal
+
+
+def test_a_plain_file_needs_no_links_from_the_variables(tmp_path: Path) -> None:
+    text = "node n1 n2\nucast eth0 192.0.2.11\nucast eth0 192.0.2.12\nlogfile /var/log/ha/log\n"
+    run = make_pair(tmp_path, "ha.cf", text, links=[{"device": "eth9"}]).start_run()
+    config = run.check().configs["n2"]
+    assert config["rendered"]["ha.cf"]["content"] == f"# Ansible managed: role steadfast.ha.heartbeat\n{text}"
+    assert "\nReadWritePaths=-/var/log/ha\n" in config["daemon_files"][0]["content"]
+    assert run.warnings == []
+
+
+@pytest.mark.parametrize("target", ["198.51.100.7", "peer.example.com"])
+def test_a_link_to_an_unknown_address_is_not_checked(tmp_path: Path, target: str) -> None:
+    run = make_pair(tmp_path, "ha.cf", f"node n1 n2\nucast eth0 {target}\n").start_run()
+    run.check()
+    assert run.warnings[0].startswith("n1: ha.cf:2 (rendered from mine): not checked whether a link leads to n2")
+
+
+def test_a_port_that_the_firewall_does_not_open_is_refused(tmp_path: Path) -> None:
+    pair = make_pair(tmp_path, "ha.cf", f"udpport 700\n{HA_CF}", node_manage_firewall=True)
+    assert "ha.cf:3 (rendered from mine): a link uses UDP port 700" in pair.get_refusal()
+    pair.set_variables(config_template="mine", node_manage_firewall=True, udpport=700)
+    pair.plan()
