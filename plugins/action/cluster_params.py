@@ -10,7 +10,6 @@ from typing import ClassVar
 
 from ansible.errors import AnsibleActionFail, AnsibleError
 from ansible.utils.display import Display
-from ansible.vars.clean import namespace_facts
 
 from ..module_utils.pipeline.errors import NEEDS_ROOT, ValidationError, raise_errors
 from ..module_utils.pipeline.types import HostInput, Variables
@@ -21,17 +20,21 @@ from ..plugin_utils.variables import NODE_OPTIONS, Option, find_misspelt, load_o
 
 class ActionModule(StepAction):
     _requires_connection = False
-    options: ClassVar[Mapping[str, Option]] = {"members": {"type": "list", "elements": "str", "default": []}}
+    options: ClassVar[Mapping[str, Option]] = {
+        "members": {"type": "list", "elements": "str", "default": []},
+        "extra": {"type": "dict", "default": {}},
+    }
 
     def run_step(self) -> Result:
         if not self.selected_tags:
             return SKIPPED
-        facts = self._gather_missing_facts()
+        facts = self.gather_missing_facts()
         try:
             variables = self._resolve_variables()
             own = {name.removeprefix(f"{self.system.name}_"): value for name, value in variables.items()}
+            members = own["members"] or self.arguments["members"]
             host_input = HostInput(
-                variables={**own, "host": self.host, "members": own["members"] or self.arguments["members"]},
+                variables={**own, **self.arguments["extra"], "host": self.host, "members": members},
                 group_names=to_builtin(self.task_vars["group_names"]),
                 read_node_file=self._read_node_file,
                 read_local_file=self._read_local_file,
@@ -46,22 +49,12 @@ class ActionModule(StepAction):
         roles = [self.system.name, *self.system.other_roles]
         options = load_options(roles)
         names = [name for name in self.task_vars if name.startswith(tuple(f"{role}_" for role in roles))]
-        misspelt = find_misspelt(names, options)
-        if self.system.refuses_misspelt:
+        misspelt = [] if self.system.misspelt == "ignore" else find_misspelt(names, options)
+        if self.system.misspelt == "error":
             raise_errors(f"{message} A variable of your own needs another name" for message in misspelt)
         for message in misspelt:
             Display().warning(message)
-        return resolve_variables({**options, **NODE_OPTIONS}, self.task_vars, self._templar.template)
-
-    def _gather_missing_facts(self) -> Result:
-        """Gather the facts that the role's defaults use, unless the play has done so."""
-        if not self.system.facts or "interfaces" in self.task_vars["ansible_facts"]:
-            return {}
-        result = self.run_module("ansible.legacy.setup", {"gather_subset": ["!all", "!min", *self.system.facts]})
-        if result.get("failed"):
-            raise AnsibleActionFail(f"cannot gather facts: {result.get('msg')}")
-        self._templar.available_variables = {**self.task_vars, **namespace_facts(result["ansible_facts"])}
-        return {"ansible_facts": result["ansible_facts"]}
+        return resolve_variables({**NODE_OPTIONS, **options}, self.task_vars, self._templar.template)
 
     def _read_node_file(self, path: str) -> bytes:
         result = self.run_module("ansible.legacy.slurp", {"src": path})

@@ -9,7 +9,7 @@ hosts. It returns ``error`` instead, and the next task fails on every host.
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from ansible.utils.display import Display
 
@@ -27,6 +27,10 @@ from ..plugin_utils.variables import to_builtin
 
 #: The keys that the role reads from every plan.
 _NOTHING_TO_DO: Result = {"error": "", "install_tasks": [], "tasks": [], "verify": False}
+
+
+def _describe_steps(steps: Sequence[Mapping[str, str]]) -> list[str]:
+    return [f"{step['node']}: {step['action']}" for step in steps]
 
 
 class ActionModule(StepAction):
@@ -52,8 +56,8 @@ class ActionModule(StepAction):
                 "error": mask_secrets(format_list(self._describe_changes(), error.messages), self._secrets),
             }
         if is_dry_run:
-            return result
-        health = self.system.check_health(cluster.states)
+            return self.hide_result({**result, "details": to_builtin(plan.details)})
+        health = self.system.check_health({host: cluster.states[host] for host in cluster.configs})
         self._show(cluster, plan, health, warnings)
         return {**result, **self._to_result(plan, health)}
 
@@ -67,13 +71,14 @@ class ActionModule(StepAction):
         self._secrets = [secret for result in rendered.values() for secret in result["secrets"]]
         cluster = collect_cluster(self, f"__{name}_state")
         validations = read_results(self, f"__{name}_validation")
-        raise_errors(check_all_present(name, list(cluster.params), [], list(validations)))
+        if self.system.needs_all_members:
+            raise_errors(check_all_present(name, list(cluster.params), [], list(validations)))
         return dataclasses.replace(
             cluster,
             states={host: prerequisites.predict_state(self, host, state) for host, state in cluster.states.items()},
             values=values["by_host"],
-            configs={host: rendered[host]["config"] for host in cluster.params},
-            validations={host: validations[host]["validation"] for host in cluster.params},
+            configs={host: rendered[host]["config"] for host in validations},
+            validations={host: result["validation"] for host, result in validations.items()},
             pending_prerequisites=prerequisites.list_pending(self),
         )
 
@@ -100,15 +105,15 @@ class ActionModule(StepAction):
     def _describe_changes(self) -> str:
         """Return the headline of a refusal: what this play has changed so far."""
         name = self.system.name
-        done = prerequisites.list_done(self)
-        for other in SYSTEMS:
-            plan = self.task_vars.get(f"__{other}_plan") or {}
-            if other != name and plan.get("play") == self._play_id and plan.get("steps"):
-                done.append(f"the steps of {other}")
-        done += [f"{step['node']}: {step['action']}" for step in self._plan_before_install.get("install_steps", [])]
+        other_plans = [self.task_vars.get(f"__{other}_plan") or {} for other in SYSTEMS if other != name]
+        done = [step for plan in other_plans if plan.get("play") == self._play_id for step in plan["performed"]]
+        if prerequisites.is_dry_run(self.task_vars):
+            done = []
+        if first_plan := self._plan_before_install:
+            done += _describe_steps(first_plan["install_steps"]) or ["the first steps of the plan above"]
         if not done:
             return "No configuration was changed on any node."
-        return f"The configuration of {name} was not changed. Before this check, the run has done: {'; '.join(done)}."
+        return f"This check came after other changes. The run has done only this: {'; '.join(done)}."
 
     @property
     def _play_id(self) -> str:
@@ -120,8 +125,8 @@ class ActionModule(StepAction):
         for warning in [*warnings, *plan.warnings, *(prerequisites.check_role_in_play(self) if starts_nodes else ())]:
             Display().warning(mask_secrets(warning, self._secrets))
         if first_plan := self._plan_before_install:
-            if [dataclasses.asdict(step) for step in plan.steps] != to_builtin(first_plan["steps"]):
-                self._print_steps(plan.steps)
+            shown = _describe_steps(first_plan["steps"])
+            self._print_steps([step for step in plan.steps if f"{step.node}: {step.action}" not in shown])
             return
         # In check mode the task before has shown them.
         if self._task.diff and not self._task.check_mode:
@@ -133,7 +138,7 @@ class ActionModule(StepAction):
             self._print(
                 format_list(f"Before this run, the {self.system.name} cluster is not healthy.", health.problems)
             )
-        elif not (plan.install_steps or plan.steps or plan.tasks or health.problems):
+        elif not (plan.install_steps or plan.steps or plan.tasks or health.problems) and health.summary:
             self._print(f"Nothing to do. {health.summary}")
             for message in health.not_checked:
                 Display().warning(message)
@@ -153,7 +158,10 @@ class ActionModule(StepAction):
         if plan.ends_with_health and (plan.install_tasks or tasks or health.problems):
             tasks.append("health")
         result = to_builtin(dataclasses.asdict(plan))
-        result.update(tasks=tasks, play=self._play_id, logs=self.system.logs)
+        # What later roles of this play name in a refusal, since it will have been done by then.
+        performed = [*self._plan_before_install.get("performed", []), *_describe_steps(result["install_steps"])]
+        performed += _describe_steps(result["steps"]) if "config" in self.selected_tags else []
+        result.update(tasks=tasks, logs=self.system.logs, play=self._play_id, performed=list(dict.fromkeys(performed)))
         if self._task.check_mode:
-            result.update(install_tasks=[], tasks=[])
+            result.update(install_tasks=[], tasks=[], performed=[])
         return self.hide_result(result)

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Mapping
 from typing import Any, ClassVar
 
@@ -31,7 +32,11 @@ class ActionModule(StepAction):
         query = StateQuery(params, self._get_variable, str(self._task.delegate_to or self.host), absent)
         expected, wait = self.arguments["expected"], self.arguments["wait"]
         arguments = {**self.system.build_state_arguments(query), **expected, "wait": wait}
-        return self.run_module(f"steadfast.ha.{self.system.name}_info", arguments)
+        started = time.time()
+        state = self.run_module(f"steadfast.ha.{self.system.name}_info", arguments)
+        # With this, the clocks of the nodes can be compared.
+        state["read_between"] = [started, time.time()]
+        return self.hide_result(state) if self.system.has_secret_state and not state.get("failed") else state
 
     def _get_variable(self, host: str, name: str) -> Any:
         if host == self.host:

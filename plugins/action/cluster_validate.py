@@ -17,7 +17,10 @@ class ActionModule(StepAction):
         if not rendered:
             return SKIPPED
         secrets = rendered["secrets"]
-        result = self.run_module(f"steadfast.ha.{self.system.name}_validate", {"config": rendered["config"]})
+        if self.system.validate_on_controller:
+            result = {"validation": self.system.validate_on_controller(rendered["config"])}
+        else:
+            result = self.run_module(f"steadfast.ha.{self.system.name}_validate", {"config": rendered["config"]})
         if result.get("failed"):
             return {**result, "msg": mask_secrets(str(result.get("msg")), secrets)}
         validation = to_builtin(result["validation"])
@@ -28,5 +31,5 @@ class ActionModule(StepAction):
         # In check mode no later task runs, so this one reports what would change. Otherwise the plan shows the diffs.
         if not self._task.check_mode or prerequisites.is_dry_run(self.task_vars):
             return {"changed": False, "validation": validation}
-        diffs = [{"prepared": diff} for diff in validation["diffs"]]
+        diffs = [{"prepared": diff} for diff in validation["diffs"] if self._task.diff]
         return {"changed": validation["is_pending"], "validation": validation, "diff": diffs}

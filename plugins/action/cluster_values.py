@@ -24,7 +24,7 @@ class ActionModule(StepAction):
             cluster = dataclasses.replace(
                 cluster,
                 states={host: prerequisites.predict_state(self, host, state) for host, state in cluster.states.items()},
-                inventory=read_inventory(self, excluded=cluster.params),
+                inventory=read_inventory(self, excluded=cluster.params) if self.system.needs_all_members else {},
                 pending_prerequisites=prerequisites.list_pending(self),
             )
             return self.hide_result({"by_host": dict(self.system.compute_values(cluster)), "errors": []})

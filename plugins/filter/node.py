@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters of the role node: thin wrappers around module_utils/node."""
+"""Filters of the role node: thin wrappers around module_utils/systems/node."""
 
 from __future__ import annotations
 
@@ -8,8 +8,7 @@ from typing import Any, Callable
 
 from ansible_collections.steadfast.ha.plugins.plugin_utils.late import Late
 
-addresses = Late("node.addresses")
-packages = Late("common.packages")
+addresses = Late("systems.node.addresses")
 
 
 class FilterModule:
@@ -18,6 +17,5 @@ class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Name -> function."""
         return {
-            "node_package_versions": packages.function("spellings"),
-            "node_own_addresses": addresses.function("own"),
+            "node_own_addresses": addresses.function("list_own_addresses"),
         }

@@ -29,6 +29,10 @@ options:
     type: list
     elements: str
     default: []
+  extra:
+    description: More input for the system's checks. The role node passes what the systems of the play need.
+    type: dict
+    default: {}
 """
 
 EXAMPLES = r"""

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module node_info: the state of a node's chores."""
+"""Module node_info: the state of a node's prerequisites."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ module: node_info
 short_description: Read network, time, disks and kernel settings of a node
 version_added: 0.1.0
 description:
-  - Reads the chores that the role node has recorded in C(/etc/steadfast/node.json). Changes nothing.
+  - Reads the prerequisites that the role node has recorded in C(/etc/steadfast/node.json). Changes nothing.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 options:
-  asked:
-    description: More chores to read, each with the names to look up, such as kernel settings.
+  requested:
+    description: More prerequisites to read, each with the names to look up, such as kernel settings.
     type: dict
     default: {}
   wait:
@@ -30,18 +30,23 @@ notes:
 EXAMPLES = r"""
 - name: Read source and offset of the time
   steadfast.ha.node_info:
-    asked: {time: []}
+    requested: {time: []}
   register: node
 """
 
 RETURN = r"""
-state:
-  description: The record, files and units of the chores, and one entry for each chore that was read.
+record:
+  description: What the role has done. See C(State) in C(plugins/module_utils/systems/node/types.py) for the other keys.
   type: dict
   returned: success
-  sample: {os_family: Debian, time: {source: 192.0.2.1, offset: 0.0002}}
+  sample: {hostname: {before: {}, wanted: {name: web1}}}
+time:
+  description: The source of the time, and the seconds by which the clock is ahead of it.
+  type: dict
+  returned: if the time is requested or recorded
+  sample: {source: 192.0.2.1, offset: 0.0002}
 problems:
-  description: What is wrong with the recorded chores, one sentence each.
+  description: What is wrong with the recorded prerequisites, one sentence each.
   type: list
   elements: str
   returned: success
@@ -49,33 +54,33 @@ problems:
 """
 
 import os
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import NEEDS_ROOT
-from ansible_collections.steadfast.ha.plugins.module_utils.common.waiting import until_healthy
-from ansible_collections.steadfast.ha.plugins.module_utils.node import apply, health, state
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, poll
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.node import health, state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.node.types import State
 
 
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(
-        argument_spec={"asked": {"type": "dict", "default": {}}, "wait": {"type": "float", "default": 0}},
+        argument_spec={"requested": {"type": "dict", "default": {}}, "wait": {"type": "float", "default": 0}},
         supports_check_mode=True,
     )
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
 
-    def read() -> dict[str, Any]:
-        found = state.read(
+    def read() -> State:
+        node = state.read_state(
             lambda command: module.run_command([*state.ENV, *command], expand_user_and_vars=False),
-            module.params["asked"],
+            module.params["requested"],
         )
-        return {"state": found, "problems": health.problems(found)}
+        return {**node, "problems": health.find_node_problems(node)}
 
     try:
-        module.exit_json(changed=False, **until_healthy(read, module.params["wait"], 1))
-    except (apply.Failed, OSError) as error:
+        module.exit_json(changed=False, **poll(read, lambda node: not node["problems"], module.params["wait"], 1))
+    except (HostError, OSError) as error:
         module.fail_json(msg=str(error))
 
 

@@ -6,9 +6,10 @@ from __future__ import annotations
 
 from typing import Any, get_args
 
-from ..module_utils.node.networks import expected
 from ..module_utils.pipeline.types import Prerequisite, Variables
-from .node import unmet_needs
+from ..module_utils.systems.node.plan import Details
+from ..module_utils.systems.node.prerequisites.networks import predict_interfaces
+from .play import PREFIX, list_roles, list_systems
 from .step import StepAction
 from .variables import to_builtin
 
@@ -18,47 +19,59 @@ def is_dry_run(task_vars: Variables) -> bool:
     return bool(task_vars.get("__node_is_checking"))
 
 
-def _read_changes(task_vars: Variables) -> dict[str, Variables]:
-    nodes = (task_vars.get("__node_plan") or {}).get("nodes", {})
-    return {str(host): node["changes"] for host, node in nodes.items()}
+def _get_node_plan(action: StepAction) -> Variables:
+    return {} if action.system.name == "node" else action.task_vars.get("__node_plan") or {}
 
 
-def _is_planned_only(action: StepAction) -> bool:
-    return is_dry_run(action.task_vars) or bool(action._task.check_mode)
+def _is_applied(action: StepAction) -> bool:
+    """Tell whether the role node has carried out its plan."""
+    return not is_dry_run(action.task_vars) and not action._task.check_mode and "config" in action.selected_tags
+
+
+def _get_pending(action: StepAction) -> Details:
+    nothing: Details = {"pending": [], "new_networks": {}}
+    return nothing if _is_applied(action) else to_builtin(_get_node_plan(action).get("details", nothing))
 
 
 def list_pending(action: StepAction) -> list[str]:
-    """Return the prerequisites that the role node has planned and not carried out."""
-    changes = _read_changes(action.task_vars) if _is_planned_only(action) else {}
-    pending = {str(name) for names in changes.values() for name in names}
+    """Return the prerequisites that may still be provided before the system is changed."""
     if is_dry_run(action.task_vars) and _has_roles_between(action):
-        pending.update(get_args(Prerequisite))
-    return sorted(pending)
+        return list(get_args(Prerequisite))
+    return _get_pending(action)["pending"]
 
 
 def _has_roles_between(action: StepAction) -> bool:
     """Tell whether other roles run between node and this system. They may provide anything that is missing now."""
-    names = [role.get_name() for role in action._task.get_play().get_roles() if not role.from_include]
-    own_names = [f"steadfast.ha.{name}" for name in (action.system.name, *action.system.other_roles)]
-    after_node = names[names.index("steadfast.ha.node") + 1 :] if "steadfast.ha.node" in names else names
+    names = [role.get_name() for role in list_roles(action._task.get_play())]
+    own_names = [f"{PREFIX}{name}" for name in (action.system.name, *action.system.other_roles)]
+    after_node = names[names.index(f"{PREFIX}node") + 1 :] if f"{PREFIX}node" in names else names
     last = max((number for number, name in enumerate(after_node) if name in own_names), default=0)
     return any(name not in own_names for name in after_node[:last])
 
 
-def list_done(action: StepAction) -> list[str]:
-    """Return one line for each change that the role node has made in this play."""
-    steps = [] if _is_planned_only(action) else (action.task_vars.get("__node_plan") or {}).get("steps", [])
-    return [f"{step['node']}: {step['action']}" for step in steps]
-
-
 def predict_state(action: StepAction, host: str, state: Any) -> Any:
-    """Return a state with the interfaces that the role node is going to configure."""
-    changes = _read_changes(action.task_vars).get(host, {}) if _is_planned_only(action) else {}
-    return expected(state, to_builtin(changes["network"]["guard"])) if "network" in changes else state
+    """Return a system's state with the interfaces that the role node is going to configure."""
+    networks = _get_pending(action)["new_networks"].get(host)
+    if networks is None:
+        return state
+    interfaces, default_interface = predict_interfaces(state.get("interfaces") or {}, networks)
+    return {
+        **state,
+        "interfaces": interfaces,
+        **({"default_interface": default_interface} if default_interface else {}),
+    }
 
 
 def check_role_in_play(action: StepAction) -> list[str]:
     """Return a warning if the system needs settings from the role node, and that role does not see the system."""
     name = action.system.name
+    if name == "node" or (_get_node_plan(action) and name in dict(list_systems(action._task.get_play()))):
+        return []
     needs = to_builtin(action._templar.template(action.task_vars.get(f"__{name}_needs", {})))
-    return unmet_needs(name, needs, action._task.get_play(), action.task_vars)
+    settings = [setting for setting, value in needs.items() if value and setting != "addresses"]
+    if not settings:
+        return []
+    return [
+        f"{name} needs settings that this play does not make: {', '.join(settings)}. "
+        f"List steadfast.ha.node and then steadfast.ha.{name} under 'roles:', or make these settings yourself"
+    ]

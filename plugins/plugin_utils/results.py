@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
-from typing import Any
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any, Optional
 
 from ..module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
 from ..module_utils.pipeline.members import check_all_present
@@ -22,10 +22,11 @@ _FREE_STRATEGIES = ("free", "host_pinned")
 _ADDRESS_VARIABLES = ("ansible_host", "node_cluster_address")
 
 
-def read_results(action: StepAction, variable: str) -> dict[str, Result]:
-    """Return host -> registered result, for the hosts of the play on which that task has succeeded."""
+def read_results(action: StepAction, variable: str, hosts: Optional[Iterable[str]] = None) -> dict[str, Result]:
+    """Return host -> registered result, for the hosts on which that task has succeeded. The default is the batch."""
     hostvars = action.task_vars["hostvars"]
-    results = {str(host): hostvars[host].get(variable) for host in action.task_vars["ansible_play_hosts"]}
+    hosts = action.task_vars["ansible_play_batch"] if hosts is None else hosts
+    results = {str(host): hostvars[host].get(variable) for host in hosts if host in hostvars}
     return {
         host: to_builtin(result)
         for host, result in results.items()
@@ -44,6 +45,8 @@ def collect_cluster(action: StepAction, state_variable: str) -> AnyCluster:
     Raises ValidationError if a host has invalid variables, or if a member is missing without being declared absent.
     """
     name, task_vars = action.system.name, action.task_vars
+    if not action.system.needs_all_members:
+        return _collect_batch(action, state_variable)
     strategy = str(action._task.get_play().strategy)
     if strategy.rpartition(".")[2] in _FREE_STRATEGIES:
         raise ValidationError(
@@ -62,6 +65,18 @@ def collect_cluster(action: StepAction, state_variable: str) -> AnyCluster:
     absent = [member for host_params in params.values() for member in host_params["absent_members"]]
     raise_errors(check_all_present(name, members, absent, list(params)))
     return Cluster(members, params, {host: states[host] for host in params})
+
+
+def _collect_batch(action: StepAction, state_variable: str) -> AnyCluster:
+    """Return the hosts of this batch, and those of their members that earlier plays or batches have read."""
+    variable = f"__{action.system.name}_params"
+    batch = read_results(action, variable)
+    raise_host_errors(batch)
+    others = {member for result in batch.values() for member in result["params"]["members"]} - set(batch)
+    results = {**read_results(action, variable, sorted(others)), **batch}
+    states = read_results(action, state_variable, results)
+    params = {host: result["params"] for host, result in results.items() if host in states and not result["errors"]}
+    return Cluster([host for host in batch if host in params], params, {host: states[host] for host in params})
 
 
 def read_inventory(action: StepAction, excluded: Collection[str]) -> dict[str, Variables]:

@@ -8,8 +8,10 @@ import abc
 from collections.abc import Mapping
 from typing import ClassVar, Optional
 
+from ansible.errors import AnsibleActionFail
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
+from ansible.vars.clean import namespace_facts
 
 from ..module_utils.pipeline.types import Arguments, Variables
 from . import legacy
@@ -70,6 +72,16 @@ class StepAction(ActionBase):
     def run_module(self, name: str, arguments: Arguments) -> Result:
         """Run a module on the node. Its arguments may contain secrets."""
         return run_hidden(self, name, arguments, self.task_vars)
+
+    def gather_missing_facts(self) -> Result:
+        """Gather the facts that the defaults use, unless the play has done so. Return them for the result."""
+        if not self.system.facts or "interfaces" in self.task_vars["ansible_facts"]:
+            return {}
+        result = self.run_module("ansible.legacy.setup", {"gather_subset": ["!all", "!min", *self.system.facts]})
+        if result.get("failed"):
+            raise AnsibleActionFail(f"cannot gather facts: {result.get('msg')}")
+        self._templar.available_variables = {**self.task_vars, **namespace_facts(result["ansible_facts"])}
+        return {"ansible_facts": result["ansible_facts"]}
 
     def hide_result(self, result: Result) -> Result:
         """Return a result that is registered but not printed, unless the user has set ``ha_no_log`` to false."""

@@ -8,12 +8,14 @@ from typing import Any
 
 from ..module_utils.pipeline.system import System
 from ..module_utils.systems.heartbeat.system import HEARTBEAT
+from ..module_utils.systems.node.system import NODE
 
 #: A system of any type. The actions pass the data between its steps without looking at the system's own keys.
 AnySystem = System[Any, Any, Any, Any, Any]
 
 _ALL: list[AnySystem] = [
     HEARTBEAT,
+    NODE,
 ]
 
 SYSTEMS = {system.name: system for system in _ALL}

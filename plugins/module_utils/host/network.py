@@ -22,6 +22,8 @@ class _IpAddress(TypedDict, total=False):
     prefixlen: int
     scope: str
     label: str
+    dynamic: bool
+    dadfailed: bool
 
 
 class Link(TypedDict, total=False):

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, Generic
+from typing import Any, Generic, Literal, Optional
 
 from .plan import Plan
 from .templates import Render, Template
@@ -67,5 +67,12 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     other_roles: Sequence[str] = ()
     #: subsets of facts that the role's defaults use; they are gathered if the play has not done so
     facts: Sequence[str] = ()
-    #: whether a variable that looks like a misspelt one is an error, and not only a warning
-    refuses_misspelt: bool = False
+    #: what a variable is that looks like a misspelt variable of the role
+    misspelt: Literal["error", "warning", "ignore"] = "warning"
+    #: validate, in place of the module SYSTEM_validate: for a system whose state has all that there is to compare
+    validate_on_controller: Optional[Callable[[ConfigT], ValidationT]] = None
+    #: Whether the plan needs all members. If not, ``Cluster.members`` are the hosts of the current batch, and
+    #: ``params`` and ``states`` also have their members from earlier plays.
+    needs_all_members: bool = True
+    #: whether the state may contain secrets, so that it is not printed
+    has_secret_state: bool = False

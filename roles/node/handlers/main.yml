@@ -3,6 +3,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Close the firewall for former members
-  steadfast.ha.node_chore:
-    change: "{{ __node_mine.changes['last'] }}"
-    files: "{{ __node_mine.files['last'] }}"
+  steadfast.ha.node_apply:
+    change: "{{ __node_config.changes['last'] }}"

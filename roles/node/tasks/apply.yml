@@ -3,9 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Configure the node
-  steadfast.ha.node_chore:
-    change: "{{ __node_mine.changes[item] }}"
-    files: "{{ __node_mine.files[item] }}"
-  loop: "{{ __node_mine.apply }}"
+  steadfast.ha.node_apply:
+    change: "{{ __node_config.changes[item] }}"
+  loop: "{{ __node_config.apply }}"
   loop_control:
-    label: "{{ __node_mine.changes[item].does }}"
+    label: "{{ __node_config.changes[item].action }}"

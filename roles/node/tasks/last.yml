@@ -7,4 +7,4 @@
     msg: Hosts that left the cluster can reach its ports until the end of this play.
   changed_when: true
   notify: Close the firewall for former members
-  when: "'last' in __node_mine.changes"
+  when: "'last' in __node_config.changes"

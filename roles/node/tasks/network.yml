@@ -2,18 +2,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# All nodes together, because each needs the others for its proof. If the run ends here, their timers roll them back.
+# All nodes change together, because each needs the others for its test. If the run ends here, their timers roll them back.
 - name: Change the network
-  when: "'network' in __node_mine.changes"
+  when: "'network' in __node_config.changes"
   vars:
-    __node_problems: >-
-      {{ __node_plan.nodes | dict2items | selectattr('value.changes.network', 'defined') | map(attribute='key')
-         | map('extract', hostvars, ['__node_proof', 'problems']) | flatten }}
+    __node_problems: "{{ __node_plan.details.new_networks | map('extract', hostvars, ['__node_network_test', 'problems']) | flatten }}"
   block:
     - name: Set the rollback timer, and change the network
-      steadfast.ha.node_chore:
-        change: "{{ __node_mine.changes.network }}"
-        files: "{{ __node_mine.files.network }}"
+      steadfast.ha.node_apply:
+        change: "{{ __node_config.changes.network }}"
         step: start
 
     - name: Connect again; a node that is cut off returns after its rollback
@@ -22,14 +19,14 @@
         timeout: "{{ node_rollback_seconds | int + 120 }}"
 
     - name: Test the new network
-      steadfast.ha.node_chore:
-        change: "{{ __node_mine.changes.network }}"
-        step: prove
-      register: __node_proof
+      steadfast.ha.node_apply:
+        change: "{{ __node_config.changes.network }}"
+        step: test
+      register: __node_network_test
 
     - name: Keep the change if it works on all nodes, or roll it back
-      steadfast.ha.node_chore:
-        change: "{{ __node_mine.changes.network }}"
+      steadfast.ha.node_apply:
+        change: "{{ __node_config.changes.network }}"
         step: "{{ (__node_problems | length > 0) | ternary('undo', 'keep') }}"
       register: __node_kept
 
@@ -37,7 +34,7 @@
       ansible.builtin.fail:
         msg: >-
           The network change was rolled back:
-          {{ (__node_proof.problems + __node_kept.problems) | join('; ') or 'it failed on another node' }}.
-          The step was: {{ __node_mine.changes.network.does }}.
+          {{ (__node_network_test.problems + __node_kept.problems) | join('; ') or 'it failed on another node' }}.
+          The step was: {{ __node_config.changes.network.action }}.
           Check addresses, interfaces and cables. If the network only needs more time, raise node_rollback_seconds.
       when: (__node_problems + __node_kept.problems) | length > 0

@@ -3,6 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Verify the nodes
-  ansible.builtin.include_tasks: "{{ role_path }}/tasks/health.yml"
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/check_health.yml"
   vars:
-    __node_judged: verify
+    __node_is_verifying: true

@@ -16,7 +16,6 @@ import role_docs
 from module_utils.elasticsearch.settings import _tls
 from module_utils.pacemaker import compose, corosync_conf
 from module_utils.redis_cluster import draft as redis
-from node import openings
 from tomcat_cluster import config_of, drafted
 
 Entries = dict[str, Any]
@@ -25,7 +24,6 @@ SUM = "sha256:" + "0" * 64
 ENTRIES: dict[str, Entries] = {
     "elasticsearch": {"transport_tls": {"cert_file": "/c"}},
     "mod_jk": {"sites": [{"name": "shop"}]},
-    "node": {"firewall_openings": [{"name": "x", "port": 1, "from": ["192.0.2.1"]}]},
     "pacemaker": {
         "qdevice": {"host": "c"},
         "fence_devices": [{"name": "power", "agent": "fence_x", "nodes": ["a", "b"]}],
@@ -89,7 +87,6 @@ def of_mod_jk(entries: Entries) -> Any:
 READERS: dict[str, Callable[[Entries], Any]] = {
     "elasticsearch": lambda entries: _tls("transport", entries["transport_tls"]),
     "mod_jk": of_mod_jk,
-    "node": lambda entries: openings.resolved(entries["firewall_openings"], {}),
     "pacemaker": of_pacemaker,
     "redis_cluster": of_redis,
     "tomcat": of_tomcat,
@@ -123,7 +120,7 @@ def variables() -> Iterator[str]:
     """Those of all roles that have entries with documented defaults."""
     for role in role_docs.roles():
         # its request is composed and tested as a whole
-        if role.name not in ("keepalived", "heartbeat"):
+        if role.name not in ("keepalived", "heartbeat", "node"):
             yield from (name for name, option in options_of(role.name).items() if has_defaults(option))
 
 

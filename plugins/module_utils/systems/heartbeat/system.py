@@ -22,5 +22,5 @@ HEARTBEAT: System[Params, State, Values, Config, Validation] = System(
     list_secrets=config.list_secrets,
     logs="'journalctl -u heartbeat'",
     # A misspelt variable leaves a default in force, and that would show only in the next failover.
-    refuses_misspelt=True,
+    misspelt="error",
 )

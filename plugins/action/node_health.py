@@ -1,0 +1,41 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action node_health: judge the prerequisites of all nodes. It runs once, and therefore it never fails."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Mapping
+from typing import ClassVar
+
+from ansible.errors import AnsibleError
+from ansible.utils.display import Display
+
+from ..module_utils.pipeline.errors import format_list
+from ..module_utils.systems.node import health
+from ..plugin_utils.no_log import Result
+from ..plugin_utils.results import read_results
+from ..plugin_utils.step import StepAction
+from ..plugin_utils.variables import Option
+
+
+class ActionModule(StepAction):
+    _requires_connection = False
+    options: ClassVar[Mapping[str, Option]] = {"strict": {"type": "bool", "default": False}}
+
+    def run_step(self) -> Result:
+        states = read_results(self, "__node_state", self.task_vars["ansible_play_batch"])
+        if not states:
+            return {"error": ""}
+        problems = health.find_problems(states)
+        for host, state in states.items() if self.arguments["strict"] else ():
+            # A value may need facts or variables that only the provisioning play has.
+            with contextlib.suppress(AnsibleError):
+                missing = health.find_never_applied(self.task_vars["hostvars"][host], state)
+                problems += [f"{host}: {problem}" for problem in missing]
+        fatal = problems if self.arguments["strict"] else self.system.check_health(states).problems
+        if summary := health.summarize(states):
+            Display().display(summary)
+        for problem in (problem for problem in problems if problem not in fatal):
+            Display().warning(problem)
+        return {"error": format_list("The nodes are not healthy.", fatal) if fatal else ""}

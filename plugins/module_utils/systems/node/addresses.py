@@ -1,0 +1,51 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Finds a host's own addresses in its facts: those that stay, and not those that move."""
+
+from __future__ import annotations
+
+from ...pipeline.types import Variables
+
+
+def list_own_addresses(facts: Variables, cluster_address: str = "") -> list[str]:
+    """Return the first IPv4 address of each interface but loopback, that of the default route first.
+
+    The address in the cluster network comes last, so that the first one stays the same when that network is added.
+    IPv6 addresses have to come from the operator, because nothing marks one that moves.
+    """
+    first: dict[str, str] = {}
+    for device, address in _list_unlabelled(facts):
+        interface = facts[_to_fact_name(device)]
+        if ":" not in address and interface.get("type") != "loopback" and interface.get("active", True):
+            first.setdefault(device, address)
+    preferred = (facts.get("default_ipv4") or {}).get("interface")
+    addresses = [first[device] for device in sorted(first, key=lambda device: (device != preferred, device))]
+    return sorted(addresses, key=lambda address: address == str(cluster_address).partition("/")[0])
+
+
+def _list_unlabelled(facts: Variables) -> list[tuple[str, str]]:
+    """Return (device, address) of each address without a label, the primary ones of a device first.
+
+    A label such as ``eth0:1`` marks a VIP. Without this filter, a failover would change what is derived from facts.
+    That an address is secondary proves nothing: the kernel makes whichever came later the secondary one.
+    """
+    interfaces = [facts.get(_to_fact_name(str(name))) or {} for name in facts.get("interfaces") or ()]
+    # To Ansible a label is an interface, too, but one without a device.
+    labelled = {address for entry in interfaces if "device" not in entry for address in _list_addresses(entry)}
+    return [
+        (str(entry["device"]), address)
+        for entry in interfaces
+        if "device" in entry
+        for address in _list_addresses(entry)
+        if address not in labelled
+    ]
+
+
+def _to_fact_name(device: str) -> str:
+    """Return the name under which Ansible has the facts of a device: br-lan is br_lan there, eth0.5 keeps its dot."""
+    return device.replace("-", "_").replace(":", "_")
+
+
+def _list_addresses(interface: Variables) -> list[str]:
+    entries = [interface.get("ipv4") or {}, *(interface.get("ipv4_secondaries") or ()), *(interface.get("ipv6") or ())]
+    return [str(entry["address"]) for entry in entries if entry.get("address")]

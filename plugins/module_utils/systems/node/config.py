@@ -1,0 +1,101 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step render: the files and commands that bring one node from its state to what is wanted.
+
+The role has no templates, because most of its files belong to the operator, and it changes only a block in them.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import ipaddress
+
+from ...host.files import diff_texts
+from ...pipeline.errors import ValidationError, raise_errors
+from ...pipeline.templates import Render
+from ...pipeline.types import CommonValidation
+from .change import Change
+from .prerequisites import disks, members, networks
+from .prerequisites.table import PREREQUISITES, UNRECORDED, compare, list_recorded
+from .types import Config, Guard, NodeHost, PlannedChange, State
+
+_SECRET_KEYWORDS = (r"[\w-]*(?:psk|password|passphrase|-key\d?)",)
+
+
+def render_config(host: NodeHost, _render: Render) -> Config:
+    """Return the changes of one node. Raises ValidationError."""
+    changes = _find_changes(host)
+    ordinary = [name for name in changes if name not in ("network", "last")]
+    files = {path: text for change in changes.values() for path, text in change.files.items()}
+    # The tool is a program, and not a setting that the operator would want to read.
+    files.pop(members.FIREWALL_TOOL, None)
+    diffs = [
+        diff_texts(path, host.state["files"].get(path, ""), text, _SECRET_KEYWORDS) for path, text in files.items()
+    ]
+    return {
+        "changes": {name: _to_planned(name, change, host) for name, change in changes.items()},
+        "packages": sorted({package for change in changes.values() for package in change.packages}),
+        "install": [name for name in ordinary if changes[name].packages],
+        "early": [name for name in ordinary if changes[name].is_early],
+        "apply": ordinary,
+        "diffs": [diff for diff in diffs if diff],
+    }
+
+
+def validate_config(config: Config) -> CommonValidation:
+    """The state has all that there is to compare, so the node is not asked again."""
+    return {"errors": [], "unmet": [], "warnings": [], "is_pending": bool(config["changes"]), "diffs": config["diffs"]}
+
+
+def _find_changes(host: NodeHost) -> dict[str, Change]:
+    params, wanted = host.params, host.values["wanted"]
+    state: State = {**host.state, "is_unsafe_allowed": params["allow_unsafe_change"]}
+    errors = disks.check_shared_disks(params, state, host.values["own_disks"])
+    changes = {}
+    for name in (name for name in PREREQUISITES if name in wanted or name in list_recorded(state)):
+        try:
+            change = compare(name, wanted.get(name) or {}, state)
+        except ValidationError as error:
+            errors += error.messages
+            continue
+        if change.reasons and change.guard:
+            errors += networks.check_change(params, change.guard, state)
+            guard: Guard = {**change.guard, "reach": _list_reach(host, change), "seconds": params["rollback_seconds"]}
+            change = dataclasses.replace(change, guard=guard)
+        if change.reasons:
+            changes[name] = change
+    raise_errors(errors)
+    if "firewall" in wanted:
+        now, last = (members.plan_firewall(wanted["firewall"], state, is_last) for is_last in (False, True))
+        if now.files != last.files:
+            files = {members.OPENINGS: last.files[members.OPENINGS]}
+            changes["last"] = dataclasses.replace(last, files=files, reasons=["an address has left the cluster"])
+    return changes
+
+
+def _list_reach(host: NodeHost, change: Change) -> list[str]:
+    """Return the addresses that have to answer in the new networks: the gateway, and the other members."""
+    reach = set()
+    for network in change.guard["coming"]:
+        subnets = [ipaddress.ip_interface(address).network for address in network["addresses"]]
+        peers = host.values["peer_addresses"]
+        reach |= {ip for ip in peers if any(ipaddress.ip_address(ip) in subnet for subnet in subnets)}
+        reach |= {network["gateway"]} - {""}
+    return sorted(reach)
+
+
+def _to_planned(name: str, change: Change, host: NodeHost) -> PlannedChange:
+    return {
+        "prerequisite": name,
+        "action": change.action,
+        "reasons": list(change.reasons),
+        "clients": change.clients,
+        "packages": list(change.packages),
+        "first": list(change.first),
+        "files": dict(change.files),
+        "commands": list(change.commands),
+        "before": change.before,
+        "wanted": None if name in UNRECORDED else host.values["wanted"].get(name, {}),
+        "is_early": change.is_early,
+        "guard": change.guard,
+    }

@@ -1,0 +1,277 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step params: checks the variables that one host has for the role node."""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any, TypedDict
+
+from ansible.module_utils.parsing.convert_bool import boolean
+
+from ...pipeline.errors import ValidationError, check_unique, raise_errors, suggest
+from ...pipeline.types import HostInput, Variables, select_keys
+from .prerequisites.hosts import is_address
+from .prerequisites.managers import UNITS, list_devices
+from .prerequisites.members import FIREWALL_TOOL, FIREWALL_UNIT_PATH
+from .prerequisites.services import MODES
+from .types import Needs, Network, Opening, Params, SharedDisk
+
+CLUSTER_BOND = "habond"
+_BOND_MODES = ("active-backup", "802.3ad", "broadcast", "balance-rr", "balance-xor", "balance-tlb", "balance-alb")
+_LABEL = r"[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?"
+#: Values end up in files and commands, so each kind has a pattern. The example is for the error.
+_FORMATS = {
+    "host name": (rf"(?=.{{1,64}}$)({_LABEL}[.])*(?![0-9]+$){_LABEL}", "web1"),
+    "interface": (r"(?!lo$)\w[\w.-]{0,14}", "eth1"),
+    "server": (r"[\w:][\w.:-]*", "ntp1.example.com"),
+    "name": (r"\w[\w.:-]*", "data_1"),
+    "iSCSI name": (r"(iqn|eui|naa)[.][\w.:-]+", "iqn.2026-01.com.example:san"),
+    "portal": (r"([0-9]+([.][0-9]+){3}|\[[0-9a-f:]+\])(:[0-9]+)?", "192.0.2.10:3260"),
+    "kernel setting": (r"\w+[.][\w./-]+", "vm.swappiness"),
+    "value": (r"[ -~\t]+", "1"),
+    "port": (r"((tcp|udp)/)?[0-9]{1,5}(-[0-9]{1,5})?", "7000 or udp/694"),
+    "package": (r"\w[\w.+-]*", "nginx"),
+    "service": (r"\w[\w.@:-]*", "nginx"),
+    "directory": (r"(/[\w.@-]+)+/?", "/srv/www"),
+}
+
+
+class PlayInput(TypedDict):
+    """What the action node_needs has collected from the systems of the play. It arrives as the variable ``play``."""
+
+    #: system -> its ``__SYSTEM_needs``: sysctl, selinux_booleans, selinux_ports, selinux_contexts, time, watchdog, and
+    #: the addresses that it sends from
+    needs: dict[str, Variables]
+    openings: list[Opening]
+    is_limited: bool
+    errors: list[str]
+
+
+def parse_params(host_input: HostInput) -> Params:
+    """Return the checked variables, each in one spelling. Raises ValidationError with the first error of each topic."""
+    raise_errors(host_input.variables["play"]["errors"])
+    params, errors = dict(host_input.variables), []
+    for parse_topic in (_parse_identity, _parse_firewall, _parse_networks, _parse_disks, _parse_needs, _parse_services):
+        try:
+            params.update(parse_topic(host_input))
+        except ValidationError as error:
+            errors += error.messages
+    raise_errors(errors)
+    return select_keys(Params, params)
+
+
+def _check_format(variable: str, kind: str, value: object) -> str:
+    pattern, example = _FORMATS[kind]
+    if value is None or not re.fullmatch(pattern, str(value), re.ASCII):
+        raise ValidationError(f"{variable}: invalid {kind} {value!r}. Example: {example}")
+    return str(value)
+
+
+def _to_list(value: object) -> list[object]:
+    """For values that no argument spec converts: a string with commas, or a single number, is a list, too."""
+    return value if isinstance(value, list) else [entry.strip() for entry in str(value).split(",")] if value else []
+
+
+def _to_bool(variable: str, value: object) -> bool:
+    try:
+        return bool(value and boolean(value))
+    except TypeError:
+        raise ValidationError(f"{variable}: must be true or false, not {value!r}") from None
+
+
+def _check_range(variable: str, value: float, least: float, most: float) -> None:
+    if not least <= value <= most:
+        raise ValidationError(f"{variable}: must be between {least} and {most}, not {value!r}")
+
+
+def _check_choice(variable: str, value: str, choices: Iterable[str]) -> str:
+    if value not in choices:
+        raise ValidationError(f"{variable}: unknown value {suggest(value, choices)}")
+    return value
+
+
+def _parse_address(variable: str, value: str, parse: Callable[[str], object] = ipaddress.ip_address) -> str:
+    try:
+        return str(parse(value))
+    except ValueError:
+        raise ValidationError(f"{variable}: invalid address {value!r}") from None
+
+
+def _parse_address_with_prefix(variable: str, value: str) -> str:
+    address = ipaddress.ip_interface(_parse_address(variable, value, ipaddress.ip_interface))
+    if "/" not in value:
+        raise ValidationError(f"{variable}: {value} needs the length of its prefix, for example {value}/24")
+    if address.network.num_addresses > 2 and address.ip in (address.network[0], address.network[-1]):
+        raise ValidationError(f"{variable}: {value} names a network. Give the address of this host in it")
+    return str(address)
+
+
+def _parse_identity(host_input: HostInput) -> Variables:
+    variables = host_input.variables
+    name, addresses = variables["name"], variables["addresses"]
+    if variables["host"] not in variables["members"]:
+        # The firewall would shut out the others.
+        members, groups = ", ".join(variables["members"]) or "empty", ", ".join(host_input.group_names) or "none"
+        raise ValidationError(
+            f"node_members: {variables['host']} is not one of them ({members}). Name the inventory group of your nodes "
+            f"in SYSTEM_group, e.g. heartbeat_group or keepalived_group. Groups of this host: {groups}"
+        )
+    if variables["manage_hosts"]:
+        if not addresses:
+            raise ValidationError(f"node_addresses: no address is known of {name}. Set it for this host")
+        addresses = [_parse_address("node_addresses", address) for address in addresses]
+    return {
+        "name": _check_format("node_name", "host name", name) if variables["manage_hostname"] else name,
+        "addresses": addresses,
+        "aliases": [_check_format("node_aliases", "name", alias) for alias in variables["aliases"]],
+        "absent_members": [],
+        "systems": sorted(variables["play"]["needs"]),
+        "is_limited": variables["play"]["is_limited"],
+    }
+
+
+def _parse_firewall(host_input: HostInput) -> Variables:
+    variables = host_input.variables
+    play: PlayInput = variables["play"]
+    files = {}
+    if variables["manage_firewall"]:
+        for address in variables["firewall_addresses"]:
+            _parse_address("node_firewall_addresses (by default node_addresses)", address, ipaddress.ip_interface)
+        sources = {FIREWALL_TOOL: "steadfast-firewall", FIREWALL_UNIT_PATH: "steadfast-firewall.service"}
+        files = {path: host_input.read_local_file(source).decode() for path, source in sources.items()}
+    # A system may send from an address that is not the first of its interface. It may also give host names.
+    system_addresses = [str(entry) for needs in play["needs"].values() for entry in _to_list(needs.get("addresses"))]
+    own = [opening for opening in variables["firewall_openings"] or () if opening not in play["openings"]]
+    names = [*{opening["name"] for opening in play["openings"]}, *(opening["name"] for opening in own)]
+    raise_errors(check_unique("node_firewall_openings and those of the systems", names))
+    return {
+        "firewall_openings": [*play["openings"], *own],
+        "system_openings": play["openings"],
+        "firewall_addresses": [*variables["firewall_addresses"], *filter(is_address, system_addresses)],
+        "firewall_files": files,
+    }
+
+
+def _parse_networks(host_input: HostInput) -> Variables:
+    variables = host_input.variables
+    address, interfaces = variables["cluster_address"] or "", variables["cluster_interfaces"]
+    address = address and _parse_address_with_prefix("node_cluster_address", address)
+    mode = _check_choice("node_bond_mode", variables["bond_mode"], _BOND_MODES)
+    networks = [_parse_network("node_networks", entry, mode) for entry in variables["networks"] or ()]
+    if interfaces and not address:
+        raise ValidationError(
+            "node_cluster_interfaces: set node_cluster_address for this host, for example 10.0.0.1/24"
+        )
+    if interfaces:
+        device = {"name": CLUSTER_BOND, "ports": interfaces} if len(interfaces) > 1 else {"name": interfaces[0]}
+        networks.append(_parse_network("node_cluster_interfaces", {**device, "addresses": [address]}, mode))
+    raise_errors(check_unique("node_networks and node_cluster_interfaces", list_devices(networks)))
+    _check_choice("node_network_manager", variables["network_manager"], ["auto", *UNITS])
+    _check_range("node_rollback_seconds", variables["rollback_seconds"], 10, 3600)
+    return {"networks": networks, "cluster_address": address}
+
+
+def _parse_network(variable: str, entry: Variables, default_mode: str) -> Network:
+    if not entry["addresses"]:
+        raise ValidationError(f"{variable} {entry['name']}: needs at least one address")
+    if entry.get("mtu"):
+        _check_range(f"{variable} mtu", entry["mtu"], 576, 65535)
+    ports = [_check_format(variable, "interface", port) for port in entry.get("ports", [])]
+    return {
+        "variable": variable,
+        "name": _check_format(variable, "interface", entry["name"]),
+        "addresses": [_parse_address_with_prefix(variable, address) for address in entry["addresses"]],
+        "ports": ports,
+        "mode": _check_choice(f"{variable} mode", entry.get("mode") or default_mode, _BOND_MODES) if ports else "",
+        "mtu": entry.get("mtu", 0),
+        "gateway": _parse_address(f"{variable} gateway", entry["gateway"]) if entry.get("gateway") else "",
+        "dns": [_parse_address(f"{variable} dns", address) for address in entry.get("dns", [])],
+    }
+
+
+def _parse_disks(host_input: HostInput) -> Variables:
+    variables = host_input.variables
+    sessions = []
+    for target in variables["iscsi_targets"] or ():
+        name = _check_format("node_iscsi_targets", "iSCSI name", target["name"])
+        for portal in target["portals"] or [""]:
+            _check_format("node_iscsi_targets", "portal", portal)
+            sessions.append(f"{name} {portal}" if re.search(r":[0-9]+$", portal) else f"{name} {portal}:3260")
+    if variables["iscsi_initiator"]:
+        _check_format("node_iscsi_initiator", "iSCSI name", variables["iscsi_initiator"])
+    disks: list[SharedDisk] = [
+        {
+            "name": _check_format("node_shared_disks name", "name", entry["name"]),
+            "wwid": _check_format("node_shared_disks wwid", "name", entry["wwid"]),
+            "has_our_data": entry.get("has_our_data", False),
+        }
+        for entry in variables["shared_disks"] or ()
+    ]
+    raise_errors(check_unique("node_iscsi_targets", sessions))
+    raise_errors(check_unique("node_shared_disks", [disk["wwid"] for disk in disks]))
+    return {"sessions": sessions, "shared_disks": disks}
+
+
+def _parse_services(host_input: HostInput) -> Variables:
+    variables = host_input.variables
+    services = {}
+    for name, mode in (variables["services"] or {}).items():
+        unit = _check_format("node_services", "service", name).removesuffix(".service") + ".service"
+        services[unit] = _check_choice(f"node_services {name}", mode, MODES)
+        if mode == "cluster" and unit in ("ssh.service", "sshd.service", *UNITS.values()):
+            raise ValidationError(f"node_services {name}: you could not log in after a reboot. Use 'started'")
+    _check_range("node_update_hour", variables["update_hour"], 0, 23)
+    packages = [_check_format("node_packages", "package", package) for package in variables["packages"]]
+    return {"packages": packages, "services": services}
+
+
+def _parse_needs(host_input: HostInput) -> Variables:
+    variables = host_input.variables
+    for server in variables["time_servers"]:
+        _check_format("node_time_servers", "server", server)
+    _check_range("node_time_max_offset", variables["time_max_offset"], 0.001, 3600)
+    promote = {"net.ipv4.conf.all.promote_secondaries": 1} if variables["promote_secondaries"] else {}
+    sysctl = {**promote, **(variables["sysctl"] or {})}
+    needs_time = variables["manage_time"] or bool(variables["time_servers"])
+    own_needs = _parse_role_needs("node", {**variables, "sysctl": sysctl, "time": needs_time})
+    if variables["watchdog_module"]:
+        module = _check_format("node_watchdog_module", "name", variables["watchdog_module"])
+        own_needs["watchdog"] = [module.replace("-", "_")]
+    needs = {system: _parse_role_needs(system, declared) for system, declared in variables["play"]["needs"].items()}
+    return {"own_needs": own_needs, "needs": needs}
+
+
+def _parse_role_needs(role: str, declared: Variables) -> Needs:
+    def list_entries(name: str) -> list[tuple[str, str, Any]]:
+        """Return the name of the variable, key and value for each entry of a dictionary."""
+        entries = declared.get(name) or {}
+        if not isinstance(entries, Mapping):
+            raise ValidationError(f"{role}_{name}: must be a dictionary")
+        return [(f"{role}_{name}", key, value) for key, value in entries.items()]
+
+    sysctl, selinux = {}, {}
+    for variable, name, value in list_entries("sysctl"):
+        text = _check_format(f"{variable} {name}", "value", int(value) if isinstance(value, bool) else value)
+        sysctl[_check_format(variable, "kernel setting", name)] = " ".join(text.split())
+    for variable, name, value in list_entries("selinux_booleans"):
+        is_on = _to_bool(f"{variable} {name}", value)
+        selinux[f"boolean {_check_format(variable, 'name', name)}"] = "on" if is_on else "off"
+    for variable, label, ports in list_entries("selinux_ports"):
+        for port in (_check_format(variable, "port", entry) for entry in _to_list(ports)):
+            selinux[f"port {port if '/' in port else 'tcp/' + port}"] = _check_format(variable, "name", label)
+    for variable, directory, label in list_entries("selinux_contexts"):
+        path = _check_format(variable, "directory", directory).rstrip("/")
+        selinux[f"fcontext {path}"] = _check_format(variable, "name", label)
+    needs: Needs = {}
+    if sysctl:
+        needs["sysctl"] = sysctl
+    if selinux:
+        needs["selinux"] = selinux
+    if _to_bool(role, declared.get("time")):
+        needs["time"] = ["chrony"]
+    if _to_bool(role, declared.get("watchdog")):
+        needs["watchdog"] = ["softdog"]
+    return needs

@@ -1,0 +1,70 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step plan: the task files that the nodes go through, in their order."""
+
+from __future__ import annotations
+
+from typing import TypedDict
+
+from ...pipeline.plan import Plan, Step, shorten_reasons
+from . import health
+from .prerequisites.clock import compare_clocks
+from .prerequisites.table import UNRECORDED
+from .types import Network, NodeCluster
+
+#: A change of these needs no health check afterwards.
+_WITHOUT_HEALTH_CHECK = (*UNRECORDED, "hostname", "hosts", "ssh")
+
+
+class Details(TypedDict):
+    """What the task files and the pipelines of the systems read from the plan."""
+
+    #: the prerequisites that change on any host
+    pending: list[str]
+    #: each host whose network changes -> its new networks
+    new_networks: dict[str, list[Network]]
+
+
+def plan_change(cluster: NodeCluster) -> Plan:
+    """Return what the run does on the hosts of this play."""
+    configs = cluster.configs
+    pending = sorted({name for config in configs.values() for name in config["changes"]})
+    steps = [
+        Step(host, change["action"], shorten_reasons(change["reasons"]), change["clients"])
+        for host, config in configs.items()
+        for change in sorted(
+            config["changes"].values(), key=lambda change: (not change["guard"], not change["is_early"])
+        )
+    ]
+    install_steps = [
+        Step(host, f"install {', '.join(config['packages'])}", "needed by the steps below")
+        for host, config in configs.items()
+        if config["packages"]
+    ]
+    # A package can bring files that the other steps change, so the nodes are read again.
+    install_tasks = ["install", "replan"] if install_steps else []
+    tasks = []
+    if "network" in pending:
+        # The package archive may be reached by the new network only.
+        tasks, install_steps, install_tasks = ["network", *install_tasks], [], []
+    if any(config["early"] for config in configs.values()):
+        tasks += ["early", "replan"]
+    if any(config["apply"] for config in configs.values()):
+        tasks.append("apply")
+    if "network" in pending or "hostname" in pending:
+        tasks.append("facts")
+    if "last" in pending:
+        tasks.append("last")
+    states = {host: cluster.states[host] for host in configs}
+    if set(pending) - set(_WITHOUT_HEALTH_CHECK) or (not pending and health.check_health(states).problems):
+        tasks.append("check_health")
+    changes = {host: config["changes"]["network"] for host, config in configs.items() if "network" in config["changes"]}
+    return Plan(
+        install_steps=install_steps,
+        install_tasks=install_tasks,
+        steps=steps,
+        tasks=tasks,
+        details=Details(pending=pending, new_networks={host: new["guard"]["coming"] for host, new in changes.items()}),
+        warnings=[] if "check_health" in tasks else compare_clocks(states) if tasks else health.find_problems(states),
+        ends_with_health=False,
+    )

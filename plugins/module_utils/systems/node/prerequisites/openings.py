@@ -1,0 +1,147 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Resolves the firewall openings that variables declare to ports and addresses, for the tool on the node."""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from typing import TypedDict
+
+from ....pipeline.errors import ValidationError
+from ..types import Opening
+
+#: The tool puts names into comments of nftables, between double quotes.
+_NAME = re.compile(r"[A-Za-z0-9 ._-]{1,64}")
+_PORT = re.compile(r"[0-9]{1,5}(-[0-9]{1,5})?")
+
+
+class _Owners(TypedDict, total=False):
+    #: the systems that it belongs to; version 0.1 did not record them
+    systems: list[str]
+
+
+class ResolvedOpening(_Owners):
+    """An opening as the tool reads it."""
+
+    name: str
+    protocol: str
+    ports: list[str]
+    #: addresses and networks
+    sources: list[str]
+
+
+class OpeningsFile(TypedDict, total=False):
+    """The file that the tool reads. It is empty before the first run."""
+
+    #: host -> its addresses, so that a member that is down stays admitted
+    hosts: dict[str, list[str]]
+    openings: list[ResolvedOpening]
+
+
+def find_host_addresses(
+    current: Mapping[str, list[str]], openings: Sequence[Opening], earlier: OpeningsFile
+) -> dict[str, list[str]]:
+    """Return host -> addresses for the hosts that the openings name: from this run, or else from an earlier one."""
+    known = {**earlier.get("hosts", {}), **current}
+    names = sorted({str(source) for opening in openings for source in opening["from"]})
+    return {name: known[name] for name in names if name in known}
+
+
+def resolve_openings(openings: Sequence[Opening], addresses: Mapping[str, Sequence[str]]) -> list[ResolvedOpening]:
+    """Return each opening with its ports as text and its sources as sorted addresses.
+
+    Raises ValidationError for an invalid name or port, and for a source that is neither an address, nor a network,
+    nor a host in ``addresses``.
+    """
+    for name in (opening["name"] for opening in openings if not _NAME.fullmatch(opening["name"])):
+        raise ValidationError(f"the name of an opening may have letters, digits, blanks and . _ -: {name!r}")
+    return [
+        {
+            "name": opening["name"],
+            "protocol": opening.get("protocol") or "udp",
+            "ports": _resolve_ports(opening),
+            "sources": _resolve_sources(opening, addresses),
+        }
+        for opening in openings
+    ]
+
+
+def add_former_sources(openings: Sequence[ResolvedOpening], earlier: OpeningsFile) -> list[ResolvedOpening]:
+    """Return the openings, open also to the sources that an earlier run has admitted.
+
+    A member that leaves still talks to the others until it has been stopped. If it were shut out before that, it would
+    be taken for dead, and two members would hold its addresses.
+    """
+    former: dict[str, list[str]] = {}
+    for opening in earlier.get("openings", ()):
+        former.setdefault(opening["name"], []).extend(opening["sources"])
+    return [
+        {**opening, "sources": _sort_sources({*opening["sources"], *former.get(opening["name"], ())})}
+        for opening in openings
+    ]
+
+
+def find_other_systems_openings(
+    earlier: OpeningsFile, current: Sequence[ResolvedOpening], systems: Sequence[str], removed: Sequence[str]
+) -> list[ResolvedOpening]:
+    """Return the earlier openings that stay, because they belong to systems that are not in this play."""
+    names, kept = [opening["name"] for opening in current], []
+    for opening in earlier.get("openings", ()):
+        owners = opening.get("systems", systems or ["unknown"])
+        if opening["name"] not in names and owners and not set(owners) & {*systems, *removed}:
+            kept.append(opening)
+    return kept
+
+
+def find_blocking(openings: Sequence[ResolvedOpening], source: str, port: int) -> list[str]:
+    """Return the names of the openings that close a TCP port to an address; none if any of them admits it."""
+    covering = [
+        opening
+        for opening in openings
+        for ports in opening["ports"]
+        if opening["protocol"] == "tcp" and int(ports.split("-")[0]) <= port <= int(ports.split("-")[-1])
+    ]
+    networks = [ipaddress.ip_network(text) for opening in covering for text in opening["sources"]]
+    is_admitted = any(ipaddress.ip_address(source) in network for network in networks)
+    return [] if is_admitted else [opening["name"] for opening in covering]
+
+
+def find_newly_restricted(openings: Sequence[ResolvedOpening], earlier: OpeningsFile) -> list[str]:
+    """Return the ports, such as ``tcp/80``, that get their first opening, and so are closed to all other sources."""
+    return sorted(_list_restricted(openings) - _list_restricted(earlier.get("openings", ())))
+
+
+def _list_restricted(openings: Iterable[ResolvedOpening]) -> set[str]:
+    restricting = (opening for opening in openings if "0.0.0.0/0" not in opening["sources"])
+    return {f"{opening['protocol']}/{port}" for opening in restricting for port in opening["ports"]}
+
+
+def _resolve_ports(opening: Opening) -> list[str]:
+    if opening.get("protocol") in ("vrrp", "ah", "icmp"):
+        return []
+    declared = opening.get("port")
+    ports = [str(port) for port in declared] if isinstance(declared, list) else [str(declared)]
+    for port in ports:
+        numbers = [int(number) for number in port.split("-")] if _PORT.fullmatch(port) else [0]
+        if not all(0 < number < 65536 for number in numbers) or numbers != sorted(numbers):
+            raise ValidationError(f"opening {opening['name']}: {port!r} is neither a port nor a range of ports")
+    return ports
+
+
+def _resolve_sources(opening: Opening, addresses: Mapping[str, Sequence[str]]) -> list[str]:
+    networks = set()
+    for source in map(str, opening["from"]):
+        try:
+            networks |= {ipaddress.ip_network(address, strict=False) for address in addresses.get(source, [source])}
+        except ValueError:
+            raise ValidationError(
+                f"opening {opening['name']}: {source} is neither an address nor a host whose addresses are known; "
+                "run the role on it too, or give its address"
+            ) from None
+    return _sort_sources(str(network[0] if network.num_addresses == 1 else network) for network in networks)
+
+
+def _sort_sources(sources: Iterable[str]) -> list[str]:
+    return sorted(sources, key=lambda text: (":" in text, int(ipaddress.ip_network(text).network_address), text))

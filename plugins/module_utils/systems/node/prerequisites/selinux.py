@@ -1,0 +1,73 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The prerequisite SELinux: booleans, labels of ports and of directories. The mode of SELinux is never changed.
+
+A setting is 'boolean NAME', 'port tcp/7000' or 'fcontext /directory'; its value is on, off or a type.
+Source: semanage(8). ``-a`` refuses what has an entry of its own, ``-m`` what has none; a range is no entry of a port.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+
+from ....pipeline.errors import ValidationError
+from ..change import (
+    MAY_FAIL,
+    Change,
+    get_before,
+    list_packages,
+)
+from ..types import (
+    Command,
+    State,
+)
+
+_BELOW = "(/.*)?"
+
+
+def parse_labels(output: str) -> dict[str, str]:
+    """Return setting -> type, from the output of ``semanage port --list`` and ``semanage fcontext --list``."""
+    labels = {}
+    for kind, protocol, numbers in re.findall(r"(?m)^(\w+) +(tcp|udp) +(.*)$", output):
+        labels.update({f"port {protocol}/{number.strip()}": kind for number in numbers.split(",")})
+    for pattern, kind in re.findall(rf"(?m)^(/\S+){re.escape(_BELOW)} +all files +\w+:\w+:(\w+)", output):
+        labels["fcontext " + pattern.replace("\\", "")] = kind
+    return labels
+
+
+def plan_selinux(wanted: Mapping[str, str], state: State) -> Change:
+    """Change the settings in one transaction. One that is no longer wanted gets its earlier value."""
+    now, local = state["selinux"]["now"], state["selinux"]["local"]
+    packages = list_packages(state, "semanage", "policycoreutils-python-utils")
+    if not state["has_selinux"]:
+        return Change("forget the SELinux settings")
+    unknown = [name for name in wanted if name.startswith("boolean") and name not in now]
+    if unknown:
+        raise ValidationError(f"node_selinux_booleans: the policy has no {', '.join(unknown)}. See 'getsebool -a'")
+    earlier = get_before(state).get("selinux", {})
+    differing = {name: value for name, value in earlier.items() if name not in wanted and local.get(name, "") != value}
+    differing.update({name: value for name, value in wanted.items() if now.get(name) != value})
+    lines = [_format_import_line(name, value, name in now) for name, value in differing.items()]
+    commands: list[Command] = [["sh", "-c", 'printf "%s\\n" "$@" | semanage import', "sh", *lines]] if lines else []
+    for name in {**earlier, **wanted}:
+        kind, directory = name.split()
+        if kind == "fcontext":
+            # a directory that is created later would inherit the label of its parent
+            commands += [["mkdir", "-p", directory]] if name in wanted else []
+            commands.append([MAY_FAIL, "restorecon", "-R", directory])
+    return Change(
+        "set SELinux booleans and labels" if wanted else "restore SELinux booleans and labels",
+        [f"{name} is {now.get(name, 'unlabelled')}, not {value or 'the default'}" for name, value in differing.items()],
+        packages=packages,
+        commands=commands,
+        before={} if packages else {name: earlier.get(name, local.get(name, "")) for name in wanted},
+    )
+
+
+def _format_import_line(setting: str, value: str, has_entry: bool) -> str:
+    kind, name = setting.split()
+    if kind == "boolean":
+        return f"boolean -m --{value} {name}"
+    target = f"-p {name.replace('/', ' ')}" if kind == "port" else name.replace(".", "\\.") + _BELOW
+    return f"{kind} {'-m' if has_entry else '-a'} -t {value} {target}" if value else f"{kind} -d {target}"

@@ -1,0 +1,32 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The role node as a system of the pipeline."""
+
+from __future__ import annotations
+
+from ...pipeline.system import System
+from ...pipeline.types import CommonValidation, Findings
+from . import config, health, params, plan, state, values
+from .types import Config, Params, State, Values
+
+NODE: System[Params, State, Values, Config, CommonValidation] = System(
+    name="node",
+    templates=(),
+    parse_params=params.parse_params,
+    build_state_arguments=state.build_state_arguments,
+    compute_values=values.compute_values,
+    render_config=config.render_config,
+    validate_on_controller=config.validate_config,
+    check_configs=lambda _cluster: Findings(),
+    plan_change=plan.plan_change,
+    check_health=health.check_health,
+    list_served=lambda _state: [],
+    list_secrets=lambda _host: [],
+    logs="'journalctl'",
+    facts=("distribution", "network", "platform"),
+    needs_all_members=False,
+    # The state has the operator's files of the network manager.
+    has_secret_state=True,
+    # The variables of node_exporter begin with node_, too.
+    misspelt="ignore",
+)

@@ -1,0 +1,395 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The data that travels between the steps of the role node."""
+
+from __future__ import annotations
+
+from typing import Any, Optional, TypedDict, Union
+
+from ...host.packages import OsFamily
+from ...pipeline.types import Cluster, CommonParams, CommonState, CommonValidation, Host
+
+#: The words of a command. If the first is "-", the command may fail.
+Command = list[str]
+
+
+class Network(TypedDict):
+    """An interface or a bond with its addresses."""
+
+    #: the variable that declares it
+    variable: str
+    name: str
+    #: with prefix length
+    addresses: list[str]
+    #: the ports of a bond; empty for a plain interface
+    ports: list[str]
+    mode: str
+    #: 0 leaves it as it is
+    mtu: int
+    gateway: str
+    dns: list[str]
+
+
+class SharedDisk(TypedDict):
+    """An entry of ``node_shared_disks``."""
+
+    name: str
+    wwid: str
+    has_our_data: bool
+
+
+#: A firewall opening, as a variable declares it. ``from`` has host names, addresses and networks.
+Opening = TypedDict(
+    "Opening",
+    {"name": str, "protocol": str, "port": Union[int, str, list[Union[int, str]]], "from": list[str]},
+    total=False,
+)
+
+
+class Needs(TypedDict, total=False):
+    """What a role needs of the kernel and the clock. A need that is off is left out."""
+
+    sysctl: dict[str, str]
+    selinux: dict[str, str]
+    time: list[str]
+    #: the driver
+    watchdog: list[str]
+
+
+class Params(CommonParams):
+    """The checked variables of one host, and what the systems of the play need."""
+
+    name: str
+    addresses: list[str]
+    aliases: list[str]
+    firewall_addresses: list[str]
+    manage_hostname: bool
+    manage_hosts: bool
+    manage_ssh_trust: bool
+    manage_firewall: bool
+    #: those of the systems, then those of the inventory
+    firewall_openings: list[Opening]
+    system_openings: list[Opening]
+    #: path -> text of the firewall tool and its unit
+    firewall_files: dict[str, str]
+    networks: list[Network]
+    cluster_address: str
+    cluster_interfaces: list[str]
+    network_manager: str
+    replace_network_config: bool
+    rollback_seconds: int
+    time_servers: list[str]
+    time_max_offset: float
+    #: each is 'TARGET ADDRESS:PORT'
+    sessions: list[str]
+    iscsi_initiator: str
+    shared_disks: list[SharedDisk]
+    manage_multipath: bool
+    packages: list[str]
+    #: unit -> 'started' or 'cluster'
+    services: dict[str, str]
+    stagger_updates: bool
+    update_hour: int
+    allow_unsafe_change: bool
+    own_needs: Needs
+    #: system -> its needs
+    needs: dict[str, Needs]
+    #: the systems of this play
+    systems: list[str]
+    ignored_systems: list[str]
+    #: whether the run has --limit
+    is_limited: bool
+
+
+class Link(TypedDict):
+    """An interface."""
+
+    addresses: list[str]
+    #: its first static address of each IP version; the others may be VIPs
+    own: list[str]
+    gateways: list[str]
+    mac: str
+    mtu: int
+    master: str
+    is_up: bool
+    has_carrier: bool
+    #: the UUID of its NetworkManager connection, or ''
+    profile: str
+
+
+class Disk(TypedDict):
+    """A disk with all its paths."""
+
+    #: device name -> its SCSI state
+    paths: dict[str, str]
+    sessions: list[str]
+    is_multipath: bool
+    is_busy: bool
+    #: what it holds, in words; '' if it is blank or was not read
+    content: str
+
+
+class Clock(TypedDict):
+    """The time of a node."""
+
+    #: '' unless the clock is synchronised
+    source: str
+    #: seconds ahead of the source
+    offset: Optional[float]
+
+
+class Watchdog(TypedDict):
+    """The watchdog device, and those of the requested drivers that exist and that are loaded."""
+
+    has_device: bool
+    available: list[str]
+    loaded: list[str]
+
+
+class Iscsi(TypedDict):
+    """The open sessions, and those that iscsiadm has a record of."""
+
+    sessions: list[str]
+    records: list[str]
+
+
+class Selinux(TypedDict):
+    """The requested settings: those in force, and those that were set on this node."""
+
+    now: dict[str, str]
+    local: dict[str, str]
+
+
+class Connection(TypedDict, total=False):
+    """Ansible's SSH session; empty without one."""
+
+    source: str
+    port: int
+
+
+class RecordEntry(TypedDict, total=False):
+    """What the node has recorded about one prerequisite. ``Before`` and ``Wanted`` have the shapes."""
+
+    before: Any
+    wanted: Any
+    #: whether a change has begun and not finished
+    is_open: bool
+
+
+class _OptionalState(TypedDict, total=False):
+    """What is read only for a prerequisite that is requested or recorded."""
+
+    links: dict[str, Link]
+    has_bonding: bool
+    #: unit of a cluster daemon -> the interfaces that it uses
+    used_by: dict[str, list[str]]
+    #: whether a network change waits for its rollback
+    is_guarded: bool
+    time: Clock
+    watchdog: Watchdog
+    iscsi: Iscsi
+    #: by WWID
+    disks: dict[str, Disk]
+    disk_names: list[str]
+    #: Added on the controller: its time before and after it has read the node, and ``node_allow_unsafe_change``.
+    read_between: list[float]
+    is_unsafe_allowed: bool
+
+
+class State(CommonState, _OptionalState):
+    """The result of the module node_info."""
+
+    record: dict[str, RecordEntry]
+    os_family: OsFamily
+    hostname: str
+    is_container: bool
+    has_selinux: bool
+    programs: list[str]
+    #: path -> text
+    files: dict[str, str]
+    connection: Connection
+    #: of the units that the prerequisites use: those that exist, that run, and that start at boot
+    units: list[str]
+    active: list[str]
+    enabled: list[str]
+    #: the units of cluster daemons that run
+    daemons: list[str]
+    #: how the kernel's rules differ from the openings
+    firewall: list[str]
+    missing_packages: list[str]
+    sysctl: dict[str, str]
+    selinux: Selinux
+    #: the node's time, in seconds since 1970
+    now: float
+
+
+# What is wanted of each prerequisite. An empty value means that it is undone.
+
+
+class NetworkWanted(TypedDict, total=False):
+    """The networks, and the program that configures them."""
+
+    manager: str
+    networks: list[Network]
+
+
+class HostnameWanted(TypedDict, total=False):
+    """The host name."""
+
+    name: str
+
+
+class HostsWanted(TypedDict, total=False):
+    """Our lines of /etc/hosts."""
+
+    rows: list[str]
+
+
+class SshWanted(TypedDict, total=False):
+    """Our lines of the two files of SSH."""
+
+    authorized_keys: list[str]
+    known_hosts: list[str]
+    #: system -> its members
+    clusters: dict[str, list[str]]
+    #: members that have no key yet
+    without_key: list[str]
+
+
+class FirewallWanted(TypedDict, total=False):
+    """The openings of this play."""
+
+    files: dict[str, str]
+    openings: list[Opening]
+    #: member -> the addresses that its packets come from
+    sources: dict[str, list[str]]
+    systems: list[str]
+    #: opening -> the systems that it belongs to
+    owners: dict[str, list[str]]
+    ignored: list[str]
+
+
+class TimeWanted(TypedDict, total=False):
+    """The time service."""
+
+    #: whether it has to be chrony
+    is_chrony: bool
+    servers: list[str]
+    max_offset: float
+
+
+class WatchdogWanted(TypedDict, total=False):
+    """The watchdog driver."""
+
+    module: str
+
+
+class IscsiWanted(TypedDict, total=False):
+    """The iSCSI sessions."""
+
+    sessions: list[str]
+    initiator: str
+
+
+class DisksWanted(TypedDict, total=False):
+    """The shared disks."""
+
+    #: name -> WWID
+    names: dict[str, str]
+    is_multipath: bool
+
+
+#: The time of automatic updates: the first hour of the cluster, and this node's own time.
+UpdatesWanted = TypedDict("UpdatesWanted", {"from": int, "at": str}, total=False)
+
+
+class Wanted(TypedDict, total=False):
+    """What is wanted of a node. A prerequisite that is off is left out."""
+
+    network: NetworkWanted
+    hostname: HostnameWanted
+    hosts: HostsWanted
+    ssh: SshWanted
+    firewall: FirewallWanted
+    time: TimeWanted
+    sysctl: dict[str, str]
+    watchdog: WatchdogWanted
+    selinux: dict[str, str]
+    disks: DisksWanted
+    iscsi: IscsiWanted
+    packages: dict[str, bool]
+    services: dict[str, str]
+    updates: UpdatesWanted
+    needs: dict[str, Needs]
+
+
+class Before(TypedDict, total=False):
+    """What an undo restores."""
+
+    network: dict[str, Link]
+    time: dict[str, str]
+    sysctl: dict[str, str]
+    selinux: dict[str, str]
+    #: driver, WWID, session or unit -> whether it was there, or enabled, before
+    watchdog: dict[str, bool]
+    disks: dict[str, bool]
+    iscsi: dict[str, bool]
+    services: dict[str, bool]
+
+
+class Values(TypedDict):
+    """What depends on other members."""
+
+    wanted: Wanted
+    #: the addresses that this role gives to the other members
+    peer_addresses: list[str]
+    #: the WWIDs of disks that a member has taken before
+    own_disks: list[str]
+
+
+class Guard(TypedDict, total=False):
+    """What a network change needs for its test and its rollback."""
+
+    coming: list[Network]
+    going: list[Network]
+    #: the commands of the rollback
+    back: list[Command]
+    #: the addresses that have to answer
+    reach: list[str]
+    #: the time until the rollback
+    seconds: int
+
+
+class PlannedChange(TypedDict):
+    """One change on one node: the argument of the module node_apply."""
+
+    prerequisite: str
+    action: str
+    reasons: list[str]
+    clients: str
+    packages: list[str]
+    first: list[Command]
+    files: dict[str, str]
+    commands: list[Command]
+    #: what is recorded; ``wanted`` is None for a change that has no record
+    before: Any
+    wanted: Any
+    is_early: bool
+    guard: Guard
+
+
+class Config(TypedDict):
+    """What has to change on a node."""
+
+    #: by prerequisite, in their order. ``last`` is the change of the firewall at the end of the play.
+    changes: dict[str, PlannedChange]
+    packages: list[str]
+    #: the prerequisites of the task files install, early and apply
+    install: list[str]
+    early: list[str]
+    apply: list[str]
+    diffs: list[str]
+
+
+NodeHost = Host[Params, State, Values]
+NodeCluster = Cluster[Params, State, Values, Config, CommonValidation]

@@ -1,0 +1,204 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step values: what is wanted of each prerequisite, from the variables, the needs of the systems and the members."""
+
+from __future__ import annotations
+
+import ipaddress
+from collections.abc import Iterable
+
+from ...pipeline.errors import ValidationError, group_by_message, raise_errors
+from .change import get_recorded
+from .prerequisites import disks, hosts, members, networks, trust, updates
+from .prerequisites.managers import list_devices
+from .types import FirewallWanted, Needs, Network, NodeCluster, Params, SshWanted, State, UpdatesWanted, Values, Wanted
+
+
+def compute_values(cluster: NodeCluster) -> dict[str, Values]:
+    """Return the values of the hosts in this play. Raises ValidationError.
+
+    ``cluster.params`` also has members from earlier plays, and may lack members that --limit has left out.
+    """
+    values: dict[str, Values] = {}
+    errors: dict[str, list[str]] = {}
+    for host in cluster.members:
+        peers = _get_members(cluster, host)
+        errors[host] = _check_members_agree(cluster, host)
+        try:
+            wanted = _compute_wanted(cluster, host)
+        except ValidationError as error:
+            errors[host] += error.messages
+            continue
+        recorded_disks = [get_recorded(cluster.states[peer]).get("disks", {}).get("names", {}) for peer in peers]
+        values[host] = {
+            "wanted": wanted,
+            "peer_addresses": [ip for peer, params in peers.items() if peer != host for ip in _list_declared(params)],
+            "own_disks": [wwid for names in recorded_disks for wwid in names.values()],
+        }
+    raise_errors(group_by_message(errors))
+    return values
+
+
+def _compute_wanted(cluster: NodeCluster, host: str) -> Wanted:
+    params, state = cluster.params[host], cluster.states[host]
+    wanted = _merge_needs(params, state)
+    if params["networks"]:
+        manager = networks.choose_manager(params["network_manager"], state)
+        wanted["network"] = {"manager": manager, "networks": params["networks"]}
+    if params["manage_hostname"]:
+        wanted["hostname"] = {"name": params["name"]}
+    if params["manage_hosts"]:
+        peers = list(_get_members(cluster, host).values())
+        wanted["hosts"] = {"rows": hosts.build_rows(state["files"].get(members.HOSTS, ""), peers)}
+    if params["manage_ssh_trust"]:
+        wanted["ssh"] = _compute_ssh_trust(cluster, host)
+    if params["manage_firewall"]:
+        wanted["firewall"] = _compute_firewall(cluster, host)
+    if params["sessions"]:
+        wanted["iscsi"] = {"sessions": params["sessions"], "initiator": params["iscsi_initiator"]}
+    if params["shared_disks"]:
+        names = {disk["name"]: disk["wwid"] for disk in params["shared_disks"]}
+        wanted["disks"] = {"names": names, "is_multipath": params["manage_multipath"]}
+    if params["packages"]:
+        wanted["packages"] = dict.fromkeys(params["packages"], True)
+    if params["services"]:
+        wanted["services"] = params["services"]
+    if params["stagger_updates"]:
+        wanted["updates"] = _compute_updates(cluster, host)
+    return wanted
+
+
+def _get_members(cluster: NodeCluster, host: str) -> dict[str, Params]:
+    """Return the params of this host's members, its own included, as far as they are in this run."""
+    return {name: cluster.params[name] for name in cluster.params[host]["members"] if name in cluster.params}
+
+
+def _list_ips(entries: Iterable[Network]) -> list[str]:
+    return [address.partition("/")[0] for network in entries for address in network["addresses"]]
+
+
+def _list_declared(params: Params) -> list[str]:
+    """Return the addresses that the variables of a host declare."""
+    cluster_address = params["cluster_address"].partition("/")[0]
+    return _list_ips(params["networks"]) + ([cluster_address] if cluster_address else [])
+
+
+def _list_sources(cluster: NodeCluster, host: str) -> list[str]:
+    """Return the addresses that a node's packets come from. The list is the same before and after a network change."""
+    declared = _list_declared(cluster.params[host])
+    earlier = _list_ips(get_recorded(cluster.states[host]).get("network", {}).get("networks", []))
+    others = [address for address in cluster.params[host]["firewall_addresses"] if address not in declared + earlier]
+    return list(dict.fromkeys(others + declared))
+
+
+def _compute_ssh_trust(cluster: NodeCluster, host: str) -> SshWanted:
+    params, state, peers = cluster.params[host], cluster.states[host], _get_members(cluster, host)
+    identities = [
+        trust.Identity(
+            member=name,
+            names=[*hosts.list_names(peer), *peer["addresses"], *_list_declared(peer)],
+            sources=_list_sources(cluster, name),
+            key=cluster.states[name]["files"].get(members.KEY, ""),
+            host_key=cluster.states[name]["files"].get(members.HOST_KEY, ""),
+        )
+        for name, peer in peers.items()
+        if peer["manage_ssh_trust"]
+    ]
+    complete = [identity for identity in identities if identity.key and identity.host_key]
+    authorized, known_hosts = (state["files"].get(path, "") for path in (members.AUTHORIZED, members.KNOWN_HOSTS))
+    clusters = trust.merge_clusters(get_recorded(state).get("ssh", {}).get("clusters", {}), params)
+    trusted = set(params["members"]).union(*clusters.values())
+    # --limit hides members. It does not remove them.
+    trusted.update(trust.parse_block(authorized) if params["is_limited"] else ())
+    trusted -= {name for name, peer in peers.items() if not peer["manage_ssh_trust"]}
+    return {
+        "authorized_keys": trust.build_authorized_keys(authorized, complete, trusted),
+        "known_hosts": trust.build_known_hosts(known_hosts, complete, trusted),
+        "clusters": clusters,
+        "without_key": [identity.member for identity in identities if not identity.key],
+    }
+
+
+def _compute_firewall(cluster: NodeCluster, host: str) -> FirewallWanted:
+    params = cluster.params[host]
+    return {
+        "files": params["firewall_files"],
+        "openings": params["firewall_openings"],
+        "sources": {name: _list_sources(cluster, name) for name in _get_members(cluster, host)},
+        "systems": params["systems"],
+        # An opening of the inventory belongs to no system. The play of qnetd has openings and no system.
+        "owners": {opening["name"]: params["systems"] or [opening["name"]] for opening in params["system_openings"]},
+        "ignored": params["ignored_systems"],
+    }
+
+
+def _merge_needs(params: Params, state: State) -> Wanted:
+    """The needs of systems are recorded, so that the play of one system does not undo those of another."""
+    needs_by_system: dict[str, Needs] = {}
+    for system, declared in sorted({**get_recorded(state).get("needs", {}), **params["needs"]}.items()):
+        needs = declared.copy()
+        if not state["has_selinux"]:
+            needs.pop("selinux", None)
+        # The clock of a container is that of its host.
+        if state["is_container"]:
+            needs.pop("time", None)
+        if needs and system not in params["ignored_systems"]:
+            needs_by_system[system] = needs
+    own = params["own_needs"]
+    all_needs = [*needs_by_system.values(), own]
+    wanted: Wanted = {"needs": needs_by_system} if needs_by_system else {}
+    if sysctl := {name: value for needs in all_needs for name, value in needs.get("sysctl", {}).items()}:
+        wanted["sysctl"] = sysctl
+    selinux = {name: value for needs in all_needs for name, value in needs.get("selinux", {}).items()}
+    if selinux and state["has_selinux"]:
+        wanted["selinux"] = selinux
+    if any("time" in needs for needs in all_needs):
+        servers, max_offset = params["time_servers"], params["time_max_offset"]
+        wanted["time"] = {"is_chrony": "time" in own, "servers": servers, "max_offset": max_offset}
+    modules = [module for needs in all_needs for module in needs.get("watchdog", ())]
+    if modules and ("watchdog" in own or "watchdog" in state["record"] or not state["watchdog"]["has_device"]):
+        wanted["watchdog"] = {"module": modules[-1]}
+    return wanted
+
+
+def _compute_updates(cluster: NodeCluster, host: str) -> UpdatesWanted:
+    first_hour = cluster.params[host]["update_hour"]
+    recorded = {name: get_recorded(cluster.states[name]).get("updates", {}) for name in _get_members(cluster, host)}
+    present = {name: entry["at"] for name, entry in recorded.items() if entry.get("from") == first_hour}
+    return {"from": first_hour, "at": updates.assign_times(cluster.params[host]["members"], first_hour, present)[host]}
+
+
+def _check_members_agree(cluster: NodeCluster, host: str) -> list[str]:
+    """Return the variables of this host that contradict those of another member. Each pair is compared once."""
+    params, state, errors = cluster.params[host], cluster.states[host], []
+    wwids = {disk["name"]: disk["wwid"] for disk in params["shared_disks"]}
+    initiator = _get_initiator(params, state)
+    for name, peer in _get_members(cluster, host).items():
+        if name <= host:
+            continue
+        shared = sorted(set(_list_ips(params["networks"])) & set(_list_ips(peer["networks"])))
+        errors += [f"node_cluster_address or node_networks: {name} has {ip}, too. Set it per host" for ip in shared]
+        pair = [member["cluster_address"] for member in (params, peer) if member["cluster_interfaces"]]
+        if len({ipaddress.ip_interface(address).network for address in pair}) > 1:
+            errors.append(f"node_cluster_address: {pair[0]} and {pair[1]} of {name} are not in one network")
+        if initiator and initiator == _get_initiator(peer, cluster.states[name]):
+            errors.append(f"node_iscsi_initiator: {name} has the name {initiator}, too. Set it per host")
+        errors += [
+            f"node_shared_disks {disk['name']}: {name} has another WWID for it"
+            for disk in peer["shared_disks"]
+            if wwids.get(disk["name"], disk["wwid"]) != disk["wwid"]
+        ]
+    return errors + (_check_cluster_address(params, state) if params["cluster_address"] else [])
+
+
+def _get_initiator(params: Params, state: State) -> str:
+    return (params["iscsi_initiator"] or disks.get_initiator(state)) if params["sessions"] else ""
+
+
+def _check_cluster_address(params: Params, state: State) -> list[str]:
+    address = params["cluster_address"]
+    managed = list_devices([*params["networks"], *get_recorded(state).get("network", {}).get("networks", [])])
+    present = [entry for name, link in state["links"].items() if name not in managed for entry in link["addresses"]]
+    if address in present or any(address in network["addresses"] for network in params["networks"]):
+        return []
+    return [f"node_cluster_address: no interface has {address}. Name the one that gets it in node_cluster_interfaces"]

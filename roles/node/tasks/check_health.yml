@@ -1,0 +1,22 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Read the state of the prerequisites
+  steadfast.ha.cluster_state:
+    system: node
+    wait: "{{ (__node_is_verifying | default(false)) | ternary(0, node_settle_timeout) }}"
+  register: __node_state
+
+- name: Check the prerequisites of all nodes
+  steadfast.ha.node_health:
+    system: node
+    strict: "{{ __node_is_verifying | default(false) }}"
+  register: __node_health
+  run_once: true
+
+# Every host fails, so that a rescue goes on with all of them. The first host prints the reason.
+- name: Stop unless the nodes are healthy
+  ansible.builtin.fail:
+    msg: "{{ (inventory_hostname == ansible_play_batch[0]) | ternary(__node_health.error, 'See ' ~ ansible_play_batch[0] ~ '.') }}"
+  when: __node_health.error | length > 0

@@ -1,0 +1,48 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# No task of this file changes a node. Each step returns its errors, and the last task shows all of them.
+- name: Collect what the systems of this play need
+  steadfast.ha.node_needs:
+    system: node
+  register: __node_needs
+
+- name: Check the variables
+  steadfast.ha.cluster_params:
+    system: node
+    extra: {play: "{{ __node_needs.play | default({}) }}"}
+  register: __node_params
+
+- name: Read the state of the node
+  steadfast.ha.cluster_state:
+    system: node
+  register: __node_state
+
+- name: Compute the values that depend on several hosts
+  steadfast.ha.cluster_values:
+    system: node
+  register: __node_values
+  run_once: true
+
+- name: Work out the files and commands
+  steadfast.ha.cluster_render:
+    system: node
+  register: __node_render
+
+- name: Compare the files
+  steadfast.ha.cluster_validate:
+    system: node
+  register: __node_validation
+
+- name: Plan the change
+  steadfast.ha.cluster_plan:
+    system: node
+  register: __node_plan
+  run_once: true
+
+# Every host fails, so that a rescue goes on with all of them. The first host prints the reason.
+- name: Stop if the change is refused
+  ansible.builtin.fail:
+    msg: "{{ (inventory_hostname == ansible_play_batch[0]) | ternary(__node_plan.error, 'See ' ~ ansible_play_batch[0] ~ '.') }}"
+  when: __node_plan.error | length > 0

@@ -1,0 +1,403 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Params, plan and health of the role node, with a recorded state."""
+
+from __future__ import annotations
+
+import copy
+import json
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+from module_utils.host.process import HostError
+from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.plan import Plan
+from module_utils.systems.node import apply, health
+from module_utils.systems.node.blocks import BEGIN, END, append_block, remove_block, split_block
+from module_utils.systems.node.prerequisites import managers, members, networks, table, updates
+from node_platforms import GIVEN, generated, params_of, plan_hosts, state_of
+from pipeline_run import collection_errors, load_options, resolve_variables
+
+ALL = GIVEN["variables"]
+NAMES = {"manage_hosts": True, "manage_ssh_trust": True}
+KEYS = dict.fromkeys([members.KEY, members.HOST_KEY, members.AUTHORIZED], "ssh-ed25519 AAAA root\n")
+SECOND = {"cluster_address": "10.0.0.1/24", "cluster_interfaces": ["eth1"]}
+DISK = {"paths": {"sda": "running"}, "sessions": [], "is_multipath": False, "is_busy": False, "content": ""}
+NAMED = {"shared_disks": [{"name": "data", "wwid": "36a"}]}
+
+
+@pytest.fixture
+def state() -> dict[str, Any]:
+    return state_of("Debian 12")
+
+
+def of_systems(names: list[str]) -> dict[str, Any]:
+    """Return the needs of systems that need nothing."""
+    return {name: {} for name in names}
+
+
+def run_steps(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> tuple[Plan, Any]:
+    states = {"a": state, **(others or {})}
+    params = {host: params_of(host, **{"manage_hosts": False, **variables}) for host in states}
+    return plan_hosts(["a"], params, states)
+
+
+def planned(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> Plan:
+    return run_steps(state, others, **variables)[0]
+
+
+def done(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> dict[str, Any]:
+    """Bring files and record to where a run leaves them; return its changes."""
+    node = run_steps(state, others, **variables)[1]["a"]
+    for prerequisite, change in node["changes"].items():
+        state["files"] = {path: text for path, text in {**state["files"], **change["files"]}.items() if text}
+        state["record"].pop(prerequisite, None)
+        if change["wanted"]:
+            state["record"][prerequisite] = {"before": change["before"], "wanted": change["wanted"]}
+    if "firewall" in node["changes"]:
+        state.update({key: [*state[key], members.FIREWALL_UNIT] for key in ("active", "enabled")})
+    return node["changes"]
+
+
+def test_plans_and_table_are_as_rendered() -> None:
+    assert [path.name for path, text in generated().items() if path.read_text() != text] == [], "run: make docs"
+
+
+def test_nothing_is_done_unless_it_is_asked_for(state: dict[str, Any]) -> None:
+    assert planned(state).tasks == []
+    assert planned(state, manage_hosts=True).tasks == ["apply"]
+
+
+@pytest.mark.parametrize("platform", GIVEN["platforms"])
+@pytest.mark.parametrize("manager", managers.UNITS.values())
+@pytest.mark.parametrize("time_daemon", ["", "chrony.service", "chronyd.service", "systemd-timesyncd.service"])
+def test_an_undo_leaves_every_file_as_it_was(platform: str, manager: str, time_daemon: str) -> None:
+    """With every manager and time daemon, because recorded facts do not say which ones run."""
+    state = {**state_of(platform), "active": [manager, time_daemon]}
+    state["files"].update(KEYS)
+    before = dict(state["files"])
+    assert done(state, **ALL, **NAMES).keys() == done(state, allow_unsafe_change=True).keys()
+    assert (state["files"], state["record"]) == (before, {})
+
+
+def test_verify_checks_every_prerequisite(state: dict[str, Any]) -> None:
+    state["files"].update(KEYS)
+    bare = copy.deepcopy(state)
+    assert set(done(state, **ALL, **NAMES)) == set(table.PREREQUISITES) - {"firewall", "needs"}
+    for prerequisite, entry in state["record"].items():
+        assert health.find_node_problems({**bare, "record": {prerequisite: entry}}), prerequisite
+
+
+def test_a_line_that_the_operator_appends_to_any_shared_file_is_no_drift(state: dict[str, Any]) -> None:
+    state["files"].update(KEYS)
+    done(state, **ALL, **NAMES, network_manager="ifupdown")
+    shared = [path for path, text in state["files"].items() if END in text]
+    assert len(shared) == 7
+    state["files"].update({path: state["files"][path] + "\nmine\n" for path in shared})
+    assert not any(
+        table.compare(prerequisite, entry["wanted"], state).files for prerequisite, entry in state["record"].items()
+    )
+
+
+@pytest.mark.parametrize("lost", [BEGIN, END])
+def test_a_block_that_has_lost_a_mark_takes_no_line_along(lost: str) -> None:
+    text = append_block(["one"], ["ours"]).replace(lost, "") + "two\n"
+    assert {"one", "two"} <= set(remove_block(append_block(remove_block(text), ["ours"])))
+
+
+@pytest.mark.parametrize("variables", [{"manage_hosts": True}, {"services": {"nginx": "cluster"}}])
+def test_no_undo_surprises_a_running_cluster(state: dict[str, Any], variables: dict[str, Any]) -> None:
+    state["enabled"] = ["nginx.service"]
+    done(state, **variables)
+    with pytest.raises(ValidationError, match="node_allow_unsafe_change"):
+        planned({**state, "enabled": [], "daemons": ["corosync.service"]})
+
+
+def spoiled(value: Any) -> Iterator[Any]:
+    """The value with a second line in one of its words, for each word."""
+    if isinstance(value, dict):
+        yield from ({**value, key: one} for key in value for one in spoiled(value[key]))
+    elif isinstance(value, list):
+        yield from ([one] for one in spoiled(value[0]))
+    elif not isinstance(value, bool):
+        yield f"{value}\nup reboot"
+
+
+def convert(variables: dict[str, Any]) -> dict[str, Any]:
+    """Return the variables as the argument spec lets them through."""
+    named = {f"node_{name}": value for name, value in variables.items()}
+    converted = resolve_variables(load_options(["node"]), named, lambda value: value)
+    return {name.removeprefix("node_"): value for name, value in converted.items()}
+
+
+def test_no_variable_brings_a_line_of_its_own_into_a_file() -> None:
+    network = {"name": "b0", "addresses": ["10.1.0.1/24"], "ports": ["e"], "mode": "802.3ad", "mtu": 9000}
+    good = {**ALL, "networks": [{**network, "gateway": "10.1.0.9", "dns": ["10.1.0.9"]}], "manage_hostname": True}
+    good.update(name="a", aliases=["x"], addresses=["192.0.2.2"], bond_mode="broadcast", update_hour=3)
+    params_of("a", **convert(good))
+    for variables in spoiled(good):
+        with pytest.raises((ValidationError, collection_errors.ValidationError), match=r"^node_"):
+            params_of("a", **convert(variables))
+
+
+@pytest.mark.parametrize(
+    ("variables", "found", "words"),
+    [
+        ({"members": []}, {}, "a is not one of them .empty."),
+        ({"manage_hosts": True, "addresses": []}, {}, "no address is known of a"),
+        ({"manage_hostname": True, "name": "192.0.2.1"}, {}, "invalid host name"),
+        ({**SECOND, "cluster_address": "10.0.0.1"}, {}, "needs the length of its prefix"),
+        ({**SECOND, "cluster_address": "10.0.0.0/24"}, {}, "names a network"),
+        ({**SECOND, "cluster_address": "192.0.2.9/24"}, {}, "overlaps 192.0.2.2/24 on eth0"),
+        ({**SECOND, "cluster_interfaces": []}, {}, "no interface has 10.0.0.1/24"),
+        ({**SECOND, "cluster_interfaces": ["eht1"]}, {}, "did you mean 'eth1'"),
+        ({**SECOND, "cluster_interfaces": ["eth0"]}, {}, "eth0 is configured already"),
+        ({**SECOND, "cluster_interfaces": ["eth0"], "replace_network_config": True}, {"daemons": ["x"]}, "would pause"),
+        (SECOND, {"active": []}, "none of .* runs"),
+        (SECOND, {"is_guarded": True}, "not finished"),
+        (ALL, {"has_bonding": False}, "no bonding driver"),
+        ({"services": {"ngnix": "started"}}, {"missing_packages": []}, "there is no ngnix.service"),
+        ({"sysctl": {"vm.typo": 1}}, {}, "has no vm.typo"),
+        ({"watchdog_module": "dog"}, {}, "no module dog"),
+        ({"selinux_booleans": {"typo": True}}, {}, "no boolean typo"),
+        (NAMED, {"disks": {"36b": DISK}}, "did you mean '36b'"),
+        (NAMED, {"disks": {"36a": {**DISK, "content": "gfs2 other:web"}}}, "another cluster may use it"),
+        (NAMED, {"disks": {"36a": {**DISK, "paths": {"sda": "", "sdb": ""}}}}, "has 2 paths"),
+    ],
+)
+def test_refusals(state: dict[str, Any], variables: dict[str, Any], found: dict[str, Any], words: str) -> None:
+    with pytest.raises(ValidationError, match=words):
+        planned({**state, **found}, **variables)
+
+
+@pytest.mark.parametrize(
+    ("variables", "words"),
+    [
+        ({}, "b has 10.0.0.1, too"),
+        ({}, "b has the name iqn"),
+        ({"cluster_address": "10.0.1.2/24"}, "not in one network"),
+        (NAMED, "b has another WWID"),
+    ],
+)
+def test_members_have_to_fit(state: dict[str, Any], variables: dict[str, Any], words: str) -> None:
+    params = {"a": params_of("a", **ALL), "b": params_of("b", **{**ALL, **variables})}
+    with pytest.raises(ValidationError, match=words):
+        plan_hosts(["a", "b"], params, {"a": state, "b": state})
+
+
+def test_missing_variables_remove_no_network_and_no_disk(state: dict[str, Any]) -> None:
+    done(state, **ALL)
+    with pytest.raises(ValidationError, match=r"would remove habond.*would remove or change /dev/disk.*would log out"):
+        planned(state)
+
+
+@pytest.mark.parametrize("text", ["bcast eth0,eth1", "ring0_addr: 10.0.0.1", "ring0_addr: a.example # eth0"])
+@pytest.mark.parametrize("variables", [{}, {**SECOND, "cluster_interfaces": ["eth1", "eth2"]}])
+def test_no_flag_cuts_a_link_of_a_running_cluster(state: dict[str, Any], text: str, variables: dict[str, Any]) -> None:
+    done(state, **SECOND)
+    state["links"]["eth1"]["addresses"] = ["10.0.0.1/24"]
+    state["used_by"] = {"x": networks.find_named_links("bcast eth0", state["links"])}
+    assert "network" in planned(state, allow_unsafe_change=True, **variables).tasks
+    state["used_by"] = {"x": networks.find_named_links(text, state["links"])}
+    with pytest.raises(ValidationError, match="x uses eth1"):
+        planned(state, allow_unsafe_change=True, **variables)
+
+
+def test_verify_wants_the_network_manager_at_boot(state: dict[str, Any]) -> None:
+    done(state, **SECOND)
+    assert "does not start at boot" in health.find_node_problems({**state, "enabled": []})[-1]
+
+
+def test_our_disk_stays_ours_with_data_on_it(state: dict[str, Any]) -> None:
+    state["disks"] = {"36a": dict(DISK)}
+    done(state, **NAMED)
+    state["disks"]["36a"].update(content="xfs", is_busy=True)
+    assert planned({**state, "disk_names": ["data"]}, **NAMED).tasks == []
+    with pytest.raises(ValidationError, match="is in use"):
+        planned(state, allow_unsafe_change=True)
+
+
+def test_the_play_of_one_system_keeps_what_another_needs(state: dict[str, Any]) -> None:
+    done(state, needs={"elasticsearch": {"sysctl": {"vm.max_map_count": 1}}})
+    state["sysctl"]["vm.max_map_count"] = "1"
+    assert done(state, needs={"keepalived": {}}) == {}
+    assert done(state, ignored_systems=["elasticsearch"])["sysctl"]["commands"][0][-1] == "vm.max_map_count=65530"
+
+
+def test_openings_belong_to_their_system_and_close_last(state: dict[str, Any]) -> None:
+    def opened(system: str, source: str = "a") -> list[str]:
+        opening = {"name": system, "port": 1, "from": [source]}
+        return list(done(state, manage_firewall=True, needs=of_systems([system]), openings=[opening]))
+
+    assert [opened(system) for system in ("y", "x", "y", "x")] == [["firewall"], ["firewall"], [], []]
+    assert done(state, manage_firewall=True) == {}
+    assert opened("x", "10.0.0.9") == ["firewall", "last"]
+    every = json.loads(state["files"][members.OPENINGS])["openings"]
+    assert [one["sources"] for one in every] == [["10.0.0.9"], ["192.0.2.2"]]
+
+
+def test_an_opening_of_the_inventory_adds_to_those_of_each_system(state: dict[str, Any]) -> None:
+    def opened(system: str, *own: str) -> list[str]:
+        needed, *more = ({"name": name, "port": 1, "from": ["a"]} for name in (system, *own))
+        changes = done(
+            state, manage_firewall=True, needs=of_systems([system]), openings=[needed], firewall_openings=more
+        )
+        return [one["name"] for one in json.loads(state["files"][members.OPENINGS])["openings"] if changes]
+
+    assert [opened(system, "web") for system in "xyxy"] == [["web", "x"], ["web", "x", "y"], [], []]
+    assert opened("x") == ["x", "y"]
+
+
+@pytest.mark.parametrize("opener", [[], ["x"]])
+@pytest.mark.parametrize("closer", [[], ["x"], ["y"]])
+def test_any_play_closes_an_opening_of_the_inventory(
+    state: dict[str, Any], opener: list[str], closer: list[str]
+) -> None:
+    done(
+        state,
+        manage_firewall=True,
+        needs=of_systems(opener),
+        firewall_openings=[{"name": "web", "port": 1, "from": ["a"]}],
+    )
+    done(state, manage_firewall=True, needs=of_systems(closer))
+    assert json.loads(state["files"][members.OPENINGS])["openings"] == []
+
+
+@pytest.mark.parametrize("port", [22, "1-1024", [80, 22]])
+def test_no_opening_locks_ansible_out(state: dict[str, Any], port: Any) -> None:
+    def admit(*sources: str) -> None:
+        openings = [
+            {"name": name, "protocol": "tcp", "port": port, "from": [one]}
+            for name, one in zip(("ssh", "admin"), sources)
+        ]
+        done(state, manage_firewall=True, firewall_openings=openings)
+
+    state["connection"] = {"source": "10.9.0.5", "port": 22}
+    for _first_then_at_the_end_of_the_play in range(2):
+        with pytest.raises(ValidationError, match=r"ssh would close port 22 to 10\.9\.0\.5"):
+            admit("a", "::/0")
+        admit("a", "10.9.0.0/24")
+
+
+def test_two_clusters_on_one_host_do_not_undo_each_other(state: dict[str, Any]) -> None:
+    def play(system: str, *others: str, is_limited: bool = False) -> list[str]:
+        opening = {"name": system, "port": 1, "from": ["a", *others]}
+        variables = {**NAMES, "manage_firewall": True, "stagger_updates": True, "members": ["a", *others]}
+        variables.update(is_limited=is_limited, needs=of_systems([system]), openings=[opening])
+        return list(done(state, dict.fromkeys(others, bare), **variables))
+
+    def trusted() -> str:
+        return "".join(row.split()[-1] for row in split_block(state["files"][members.AUTHORIZED])[1])
+
+    state["files"].update(KEYS)
+    bare = copy.deepcopy(state)
+    assert [bool(play(*one)) for one in ("xb", "yc", "zc", "xb", "yc")] == [True, True, True, False, False]
+    assert "ssh" not in play("z", is_limited=True)
+    assert trusted() == "abc"
+    play("z")
+    assert trusted() == "ab"
+
+
+def test_a_limit_removes_no_trust_in_a_play_without_a_system(state: dict[str, Any]) -> None:
+    state["files"].update(KEYS)
+    done(state, {"b": copy.deepcopy(state)}, **NAMES)
+    assert done(state, **NAMES, members=["a"], is_limited=True) == {}
+    assert list(done(state, **NAMES, members=["a"])) == ["ssh"]
+
+
+def test_two_openings_with_one_name_are_refused() -> None:
+    with pytest.raises(ValidationError, match="app is listed twice"):
+        params_of("a", firewall_openings=[{"name": "app", "port": port, "from": ["a"]} for port in (1, 2)])
+
+
+def test_a_running_system_keeps_its_openings(state: dict[str, Any]) -> None:
+    done(
+        state, manage_firewall=True, needs=of_systems(["pacemaker"]), openings=[{"name": "x", "port": 1, "from": ["a"]}]
+    )
+    running = {**state, "daemons": ["corosync.service"]}
+    with pytest.raises(ValidationError, match="would remove the openings while corosync"):
+        planned({**running, "files": {members.FIREWALL_TOOL: "installed"}})
+    ignored = {"manage_firewall": True, "ignored_systems": ["pacemaker"]}
+    assert [bool(planned(one, **ignored).steps) for one in (running, state)] == [False, True]
+
+
+def test_verify_finds_every_prerequisite_that_was_never_done(state: dict[str, Any]) -> None:
+    assert set(table.VARIABLES) == set(table.PREREQUISITES) - {"needs"}
+    state["files"].update(KEYS)
+    given = {f"node_{name}": value for name, value in {**ALL, **NAMES, "manage_firewall": "False"}.items()}
+    bare = copy.deepcopy(state)
+    for prerequisite in done(state, **ALL, **NAMES):
+        others = state["record"].keys() - {prerequisite}
+        assert health.find_never_applied(given, {**bare, "record": others}), prerequisite
+    assert health.find_never_applied(given, state) == []
+
+
+def test_verify_names_a_block_that_has_lost_a_mark(state: dict[str, Any]) -> None:
+    state["files"][members.AUTHORIZED] = append_block([BEGIN, "old key"], ["key"])
+    assert "has lost its BEGIN or END line" in health.find_problems({"a": state})[0]
+
+
+def test_slips_that_cut_a_node_off_later_are_refused(state: dict[str, Any]) -> None:
+    with pytest.raises(ValidationError, match="overlaps"):
+        planned(state, networks=[{"name": "eth1", "addresses": ["192.0.2.50/25"]}])
+    with pytest.raises(ValidationError, match="could not log in"):
+        planned(state, services={"ssh": "cluster"})
+
+
+def test_the_full_host_name_stays(state: dict[str, Any]) -> None:
+    state["files"][members.HOSTS] = "127.0.1.1 a.example.com a\n"
+    assert [list(done(state, manage_hosts=True)) for _run in range(2)] == [["hosts"], []]
+    assert split_block(state["files"][members.HOSTS])[1] == ["192.0.2.2 a.example.com a"]
+
+
+@pytest.mark.parametrize("time", [{"source": "", "offset": None}, {"source": "x", "offset": -0.6}])
+def test_a_wrong_time_stops_a_new_cluster_but_no_repair(state: dict[str, Any], time: dict[str, Any]) -> None:
+    needs = {"pacemaker": {"time": True}}
+    assert planned({**state, "is_container": True}, needs=needs).tasks == []
+    assert done(state, needs=needs)["time"]["commands"] == []
+    assert planned({**state, "time": time}, needs=needs).tasks == ["check_health"]
+    repair = planned({**state, "time": time, "daemons": ["corosync.service"]}, needs=needs)
+    assert (repair.tasks, len(repair.warnings)) == ([], 1)
+
+
+def test_a_slow_answer_is_no_wrong_clock(state: dict[str, Any]) -> None:
+    assert health.find_problems({"a": state, "b": {**state, "read_between": [-30, 9]}}) == []
+    assert "b is 5 s ahead of a" in health.find_problems({"a": state, "b": {**state, "read_between": [-30, -5]}})[0]
+
+
+@given(st.sets(st.integers(0, 60).map(str)), st.sets(st.integers(0, 60).map(str)), st.integers(0, 23))
+def test_no_two_members_update_in_one_hour(earlier: set[str], now: set[str], hour: int) -> None:
+    found = updates.assign_times(list(now), hour, updates.assign_times(list(earlier), hour, {}))
+    assert len(set(found.values())) == len(now)
+    assert updates.assign_times(list(now), hour, found) == found
+
+
+def test_only_the_stanzas_of_our_interfaces_are_disabled() -> None:
+    texts = {managers.INTERFACES: "auto eth0 eth1\niface eth1 inet dhcp\n mtu 1\niface eth0 inet dhcp\n mtu 2\n"}
+    ours = managers.render_files("ifupdown", params_of("a", **SECOND)["networks"], texts)
+    assert [line[0] for line in ours[managers.INTERFACES].splitlines()[:5]] == list("a##i ")
+    assert managers.render_files("ifupdown", [], ours) == texts
+
+
+def test_a_file_keeps_its_bytes_and_permissions(tmp_path: Path) -> None:
+    path = tmp_path / "hosts"
+    path.write_bytes(b"# M\xfcller \xe5\x85\xa8\n")
+    path.chmod(0o640)
+    apply.write_file(str(path), apply.read_file(str(path)).encode().decode() + "x")
+    assert (path.read_bytes(), apply.choose_mode(str(path))) == (b"# M\xfcller \xe5\x85\xa8\nx", 0o640)
+
+
+def test_an_interrupted_change_is_repeated(
+    state: dict[str, Any], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(apply, "RECORD", str(tmp_path / "record"))
+    change = done(state, stagger_updates=True)["updates"]
+    apply.apply_change(lambda _command: (0, "", ""), {**change, "files": {}})
+    assert planned({**state, "record": apply.read_record()}, stagger_updates=True).tasks == []
+    with pytest.raises(HostError, match="failed: no"):
+        apply.apply_change(lambda _command: (1, "", "no"), {**change, "files": {}})
+    assert "apply" in planned({**state, "record": apply.read_record()}, stagger_updates=True).tasks
