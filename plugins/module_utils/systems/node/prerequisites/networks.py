@@ -52,7 +52,7 @@ def find_named_links(text: str, links: Mapping[str, Link]) -> list[str]:
 
 
 def choose_manager(requested: str, state: State) -> str:
-    """Return what configures the network: of several that run, the one that has the default route. Raises ValidationError."""
+    """Return the network manager. Of several that run, take the one with the default route. Raises ValidationError."""
     running = [name for name, unit in managers.UNITS.items() if unit in state["active"]]
     earlier = get_recorded(state).get("network", {}).get("manager", "")
     if earlier and requested not in ("auto", earlier):
