@@ -16,8 +16,8 @@ RESOURCE_TAGS = ("primitive", "group", "clone", "master", "bundle", "template")
 SETS = ("instance_attributes", "meta_attributes", "utilization", "cluster_property_set")
 #: Elements whose instance attributes may be secrets.
 _SECRET_OWNERS = ("primitive", "op", "alert", "recipient")
-#: Elements whose children have an order that means something.
-_ORDERED = ("group", "resource_set", "rsc_colocation", "rsc_order", "tag")
+#: Elements whose children have an order that means something. A group is fitted without its members.
+_ORDERED = ("resource_set", "rsc_colocation", "rsc_order", "tag")
 _TRUE = ("true", "yes", "on", "1", "y")
 _FALSE = ("false", "no", "off", "0", "n")
 #: What the cluster takes where an attribute is not there.
@@ -77,7 +77,8 @@ def fit(live: Optional[Element], wanted: Element, inside: str = "") -> Element:
 
     ``inside``: the tag of the parent, which decides when values of pairs are the same.
     """
-    if live is None or live.tag != wanted.tag:
+    # <master> is the old spelling of a promotable clone
+    if live is None or (live.tag != wanted.tag and (live.tag, wanted.tag) != ("master", "clone")):
         return copy.deepcopy(wanted)
     made = Element(wanted.tag, _attributes(live, wanted, inside))
     partners = _partners(live, wanted)

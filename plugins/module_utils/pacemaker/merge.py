@@ -21,7 +21,7 @@ from .fit import RESOURCE_TAGS, fit, same_pair
 from .listed import listed
 from .tree import dictionary, element, has_section, owners_of_secrets, pairs, put, secrets_of, section
 from .usual import Usual, is_of_ours
-from .words import OWN_PROPERTIES, SWITCHED_PROPERTIES, Refused, made_id
+from .words import OWN_PROPERTIES, SWITCHED_META, SWITCHED_PROPERTIES, Refused, made_id
 
 
 class Scope(enum.Enum):
@@ -106,7 +106,7 @@ def _joined(live: Element, wanted: Wanted, *, keeps_strangers: bool) -> Element:
         return keeps_strangers
 
     def of_resources(name: str) -> bool:
-        return keeps_strangers or name in wanted.usual_resource_defaults
+        return keeps_strangers or name in SWITCHED_META | wanted.usual_resource_defaults.keys()
 
     usual = Usual(wanted.usual_properties, wanted.properties)
     _pairs(root, ("crm_config", "cluster_property_set", "cib-bootstrap-options"), usual, of_properties)
