@@ -74,7 +74,7 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
         except Exception as error:  # A template can raise anything. The name of its variable is what helps.
             errors.append(f"{name}: {error}")
             continue
-        errors += check_unique_names(name, value)
+        errors += check_unique_names(name, value) + _check_strings(name, option, value)
         # The role's defaults are in task_vars already. Those of the spec only document them.
         spec = {key: entry for key, entry in _for_validator(option).items() if key not in ("default", "required")}
         result = ArgumentSpecValidator({name: spec}).validate({name: value})
@@ -83,6 +83,21 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
             variables[name] = _drop_unset(option, value, result.validated_parameters[name])
     raise_errors(errors)
     return variables
+
+
+def _check_strings(path: str, option: Option, value: object) -> list[str]:
+    """Return an error for a list or dictionary where a string is expected. The validator would convert it to text."""
+    if isinstance(value, (list, dict)) and option.get("type") in ("str", "path"):
+        return [f"{path}: must be a single value, not a list or a dictionary"]
+    if isinstance(value, list):
+        element: Option = {"type": option.get("elements", "raw"), "options": option.get("options", {})}
+        return [
+            error for index, entry in enumerate(value) for error in _check_strings(f"{path}[{index}]", element, entry)
+        ]
+    if isinstance(value, dict):
+        options = option.get("options", {}).items()
+        return [error for key, nested in options for error in _check_strings(f"{path}.{key}", nested, value.get(key))]
+    return []
 
 
 def _for_validator(option: Option) -> Option:

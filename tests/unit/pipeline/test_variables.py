@@ -32,6 +32,8 @@ def test_strings_from_the_command_line_get_their_types() -> None:
     ("variables", "error"),
     [
         ({"x_enabled": "maybe"}, "x_enabled: .*maybe"),
+        ({"x_dir": ["a"]}, "x_dir: must be a single value"),
+        ({"x_links": [{"name": {"a": 1}}]}, r"x_links\[0\].name: must be a single value"),
         ({"x_links": [{"prot": 1}]}, "x_links: .*prot"),
         ({"x_links": [{"name": "a"}, {"name": "a"}]}, "x_links: a is listed twice"),
     ],
