@@ -19,7 +19,9 @@ Arguments = Mapping[str, object]
 #: What the daemon of a node needs in order to run the new files.
 Action = Literal["none", "reload", "restart", "start"]
 #: What the role node can provide.
-Prerequisite = Literal["network", "watchdog", "disks", "packages", "services", "hosts", "firewall", "sysctl", "time"]
+Prerequisite = Literal[
+    "network", "watchdog", "disks", "packages", "services", "hostname", "hosts", "firewall", "sysctl", "time"
+]
 
 
 class CommonParams(TypedDict):
