@@ -69,7 +69,7 @@ ansible-lint: setup ## Roles and playbooks: ansible-lint, and their syntax
 	@$(TOOLS)/ansible-lint
 
 # Tests that start Ansible: a tenth of all, and most of the time.
-PLAYS := tests/unit/roles $(addprefix tests/unit/,pacemaker/test_plays.py pacemaker/test_role_plays.py \
+PLAYS := tests/unit/roles $(addprefix tests/unit/,systems/pacemaker/test_migration_plays.py systems/pacemaker/test_role_plays.py \
 	modules/test_mod_jk_worker.py)
 
 unit: setup ## Pure functions, recorded datagrams, the house rules

@@ -11,6 +11,7 @@ plugin_routing:
     heartbeat_validate: {action_plugin: steadfast.ha.hide_arguments}
     node_apply: {action_plugin: steadfast.ha.hide_arguments}
     node_files: {action_plugin: steadfast.ha.hide_arguments}
+    pacemaker_corosync: {action_plugin: steadfast.ha.hide_arguments}
 
 action_groups:
   elasticsearch:

@@ -41,7 +41,7 @@
   vars:
     from_heartbeat_file: "{{ reviewed | default(inventory_dir ~ '/pacemaker_from_heartbeat.yml') }}"
     # the cluster knows its resources and leaves them alone: heartbeat still runs them
-    pacemaker_is_held: true
+    pacemaker_maintenance: true
   pre_tasks:
     - name: Take the variables that were reviewed
       ansible.builtin.include_vars:

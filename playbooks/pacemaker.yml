@@ -2,10 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Makes the hosts of the inventory group "pacemaker" a corosync and pacemaker cluster, or changes a running one. Run it again after every
-# change of variables; a second run reports changed=0 and moves nothing. Hosts of the group "pacemaker_qnetd", if there are any, vote.
-- name: Check of the variables, before the third party is changed
+# Builds a corosync and Pacemaker cluster from the inventory group "pacemaker", or changes a running one: it also adds, removes and replaces nodes.
+# A second run reports changed=0 and moves nothing. Hosts of the group "pacemaker_qnetd", if there are any, run the quorum device.
+- name: Check the cluster before qnetd is changed
   hosts: &with_qnetd "{{ target | default('pacemaker') if groups[qnetd | default('pacemaker_qnetd')] | default([]) else 'all:!all' }}"
+  # qnetd may not be able to sign a certificate yet.
+  check_mode: true
   vars:
     __node_is_checking: true
   become: true
@@ -15,7 +17,7 @@
         node_members: "{{ pacemaker_members }}"
     - role: steadfast.ha.pacemaker
 
-- name: Third party that votes
+- name: Set up qnetd
   hosts: "{{ qnetd | default('pacemaker_qnetd') }}"
   become: true
   tasks:
@@ -23,21 +25,22 @@
       ansible.builtin.include_role:
         name: steadfast.ha.pacemaker
         tasks_from: qnetd
+      tags: [always]
 
 - name: Pacemaker cluster
   hosts: "{{ __target_found }}"
   vars:
     __target: "{{ target | default('pacemaker') }}"
-    # the firewall of the third party opens after this play
+    # The firewall of qnetd opens after this play.
     __pacemaker_checked_later: "{{ ['device'] if groups[qnetd | default('pacemaker_qnetd')] | default([]) else [] }}"
   vars_files: [vars/target.yml]
   become: true
-  # Whether a node may be touched depends on all of them, so no serial: what has to go one at a time does so by itself. A member that is
-  # down on purpose: -e '{"pacemaker_absent_members": ["db3"]}'.
+  # No serial: the role plans all members together, and changes one at a time where that is needed.
+  # For a member that is down on purpose: -e '{"pacemaker_absent_members": ["db3"]}'.
   roles: *roles
 
-# The members have told their addresses by now. A member that is down keeps what it was let in by.
-- name: Way of the members to the third party
+# The addresses of the members are known by now. A member that is down keeps its firewall rule.
+- name: Open the firewall of qnetd for the members
   hosts: "{{ qnetd | default('pacemaker_qnetd') }}"
   become: true
   gather_facts: false
@@ -53,10 +56,11 @@
                  | map(attribute='port', default=5403) | map('int') | unique | sort }}
             from: "{{ groups[target | default('pacemaker')] }}"
 
-- name: Vote of the third party
+- name: Check the vote of the quorum device
   hosts: *with_qnetd
   become: true
   gather_facts: false
   tasks:
     - name: Check the health of the cluster
       ansible.builtin.import_tasks: tasks/pacemaker_health.yml
+      tags: [config]

@@ -2,9 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Makes the cluster forget failed actions, so that it tries again:
+# Cleans up failed actions, so that the cluster tries again:
 #   ansible-playbook steadfast.ha.pacemaker_cleanup [-e resource=web] [-e node=db2]
-- name: Failed actions
+- name: Clean up failed actions
   hosts: "{{ __target_found }}"
   vars:
     __target: "{{ target | default('pacemaker') }}"

@@ -4,7 +4,7 @@
 
 # Removes the constraints that moves and bans of a resource have left, also those of pcs and crm_resource:
 #   ansible-playbook steadfast.ha.pacemaker_clear -e resource=web
-- name: Constraints of moves
+- name: Remove the constraints of moves
   hosts: "{{ __target_found }}"
   vars:
     __target: "{{ target | default('pacemaker') }}"

@@ -2,11 +2,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Makes the cluster leave resources alone, all of them or those of one node, for work on what they are made of; or ends that:
+# Starts or ends maintenance mode, for the whole cluster or for one node:
 #   ansible-playbook steadfast.ha.pacemaker_maintenance
 #   ansible-playbook steadfast.ha.pacemaker_maintenance -e node=db2
 #   ansible-playbook steadfast.ha.pacemaker_maintenance -e maintenance=false
-- name: Maintenance
+- name: Switch maintenance mode
   hosts: "{{ __target_found }}"
   vars:
     __target: "{{ target | default('pacemaker') }}"

@@ -4,8 +4,8 @@
 
 # Moves a resource, or the group that it belongs to, to a node:
 #   ansible-playbook steadfast.ha.pacemaker_move -e resource=web -e node=db2
-# The constraint that moves it is taken away again, so that it may go on if that node fails.
-- name: Planned move
+# The constraint that moves it is removed afterwards.
+- name: Move a resource
   # With an unknown name, Ansible would skip the play and report success.
   hosts: "{{ node if node is defined and query('ansible.builtin.inventory_hostnames', node) else 'localhost' }}"
   become: true

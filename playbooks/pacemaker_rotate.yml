@@ -6,8 +6,8 @@
 #   ansible-playbook steadfast.ha.pacemaker_rotate
 # Members with the old and the new key do not hear each other, so corosync restarts on all nodes at once. Resources are unmanaged meanwhile and run on.
 # With pacemaker_authkey or pacemaker_hacluster_password in the inventory, change these instead and run steadfast.ha.pacemaker.
-- name: Make them anew
+- name: Rotate the key and the password
   ansible.builtin.import_playbook: pacemaker.yml
   vars:
-    pacemaker_authkey_is_renewed: true
-    pacemaker_hacluster_is_renewed: true
+    pacemaker_rotate_authkey: true
+    pacemaker_rotate_hacluster_password: true

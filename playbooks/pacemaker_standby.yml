@@ -5,7 +5,7 @@
 # Moves everything off a node, or lets it run resources again:
 #   ansible-playbook steadfast.ha.pacemaker_standby -e node=db2
 #   ansible-playbook steadfast.ha.pacemaker_standby -e node=db2 -e standby=false
-- name: Standby of one node
+- name: Switch the standby of a node
   # With an unknown name, Ansible would skip the play and report success.
   hosts: "{{ node if node is defined and query('ansible.builtin.inventory_hostnames', node) else 'localhost' }}"
   become: true

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 minor_changes:
-  - pacemaker - a value of ``pacemaker_usual_properties`` or ``pacemaker_usual_resource_defaults`` that the role has set follows when the variable is another,
+  - pacemaker - a value of ``pacemaker_default_properties`` or ``pacemaker_default_resource_defaults`` that the role has
+    set follows when the variable is another,
     as ``transition-delay`` is with other timers or another number of nodes; a value that somebody chose stays.
   - pacemaker - messages name variables as they are written, such as ``pacemaker_web_servers[web].start_timeout``.
   - pacemaker - constraints may name tags, and ``pacemaker_acl_users`` and ``pacemaker_acl_groups`` may name roles that the cluster has and nobody declares.

@@ -9,6 +9,6 @@ minor_changes:
     ``pacemaker_qdevice`` names.
 bugfixes:
   - heartbeat_to_pacemaker - the cluster is let go only where nothing of what heartbeat ran, addresses and filesystems, was left behind on any node.
-  - heartbeat_to_pacemaker, pacemaker_remove_node - ``corosync-qdevice`` is stopped and disabled too, which would have asked for corosync at the next boot.
-  - pacemaker - ``pacemaker_is_upgraded`` reads the lists of packages anew, looks into the repository that is enabled for the installation, and is no longer
+  - heartbeat_to_pacemaker, pacemaker - ``corosync-qdevice`` is stopped and disabled too, which would have asked for corosync at the next boot.
+  - pacemaker - ``pacemaker_upgrade`` reads the lists of packages again, looks into the repository that is enabled for the installation, and is no longer
     passed over in a run that restarts all nodes together.

@@ -4,10 +4,10 @@
 
 minor_changes:
   - pacemaker - the entry point ``verify`` names constraints that moves have left, and complains of ``enable-startup-probes`` when it is off and not
-    declared, as ``pacemaker_is_held`` leaves it.
+    declared, as ``pacemaker_maintenance`` leaves it.
   - pacemaker_corosync - returns ``pacemaker_running``.
 bugfixes:
-  - pacemaker - a run brings pacemaker back where corosync runs without it, and what ``pacemaker_is_enabled`` says, also where corosync needs no change; it
+  - pacemaker - a run brings pacemaker back where corosync runs without it, and what ``pacemaker_enabled`` says, also where corosync needs no change; it
     speaks with the cluster where pacemaker runs, so that a run that was interrupted between a stop and a start is ended by the next one on any node.
   - pacemaker - check mode no longer fails when settings of the quorum device change.
   - pacemaker - chrony, where ``pacemaker_manage_time_sync`` brings it, also runs.

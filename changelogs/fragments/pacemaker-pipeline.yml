@@ -9,7 +9,7 @@ minor_changes:
 breaking_changes:
   - pacemaker - a ``corosync.conf`` that the role did not write is replaced only with ``pacemaker_replace_config``.
   - pacemaker_cib - ``state=checked`` is gone; use check mode.
-  - pacemaker_corosync - it no longer plans; ``pacemaker_trial`` and the plan of the role do.
+  - pacemaker_corosync - it no longer plans; ``pacemaker_validate`` and the plan of the role do.
   - pacemaker_info - maintenance mode, links that are down and a lost quorum device are problems, unless ``tolerates`` names them.
 bugfixes:
   - pacemaker - a renamed host was fenced, and a changed address blocked all later changes. Both are now done while resources run on.

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 minor_changes:
-  - pacemaker - ``pacemaker_usual_properties`` has properties that are set only where the cluster has none, by default ``transition-delay``, with which
+  - pacemaker - ``pacemaker_default_properties`` has properties that are set only where the cluster has none, by default ``transition-delay``, with which
     the coordinator no longer sleeps for one or two seconds after the loss of a node before it plans.
   - pacemaker - ``stop_timeout`` of a web server says how long its unit may take to stop, and with that how soon a planned move is over.
 bugfixes:

@@ -10,5 +10,5 @@ major_changes:
 minor_changes:
   - pacemaker_info - a module that tells the state of a Pacemaker cluster and what is wrong with it, and exports its configuration as role variables.
   - pacemaker_node - a module for standby, maintenance, moves and cleanup, which waits until they are done.
-  - heartbeat - ``python3 -m heartbeat migrate --to pacemaker`` turns ``ha.cf`` and ``haresources`` into variables of the role pacemaker, with the fate of
+  - heartbeat - ``python3 -m heartbeat migrate --to pacemaker`` turns ``ha.cf`` and ``haresources`` into variables of the role pacemaker, with the result for
     every line.

@@ -8,7 +8,6 @@ major_changes:
   - pacemaker_corosync, pacemaker_password - modules that check corosync.conf and its key on a node and plan their change, and that give a system
     user a password which no command line shows.
 minor_changes:
-  - playbooks pacemaker, pacemaker_verify, pacemaker_standby, pacemaker_maintenance, pacemaker_move, pacemaker_add_node, pacemaker_remove_node,
-    pacemaker_replace_node and pacemaker_rotate.
+  - playbooks pacemaker, pacemaker_verify, pacemaker_standby, pacemaker_maintenance, pacemaker_move and pacemaker_rotate.
   - pacemaker - worked inventories for three nodes, for a pair with a quorum device that exports NFS, and for an iSCSI target.
   - pacemaker - on Debian 12, where one package has all fence agents, ``fence-agents-NAME`` in ``pacemaker_agent_packages`` means that one.

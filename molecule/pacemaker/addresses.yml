@@ -18,7 +18,7 @@
       - name: Add two addresses
         at: node2
         shell: ip address add {{ first }}/{{ lab_networks.cluster.prefix }} dev eth1; ip address add {{ second }}/{{ lab_networks.service.prefix }} dev eth0
-      - {name: Change the address on one of two links, with: *second, says: "link 1 of node2 is .*, to be {{ second }}"}
+      - {name: Change the address on one of two links, with: *second, says: "link 1 of node2 is .*, will be {{ second }}"}
       - {name: Remove that link, with: &one {scenario_links: 1, pacemaker_links: []}, says: reload corosync on all nodes}
       - name: Change the address on the only link, and a timer
         with: {<<: *one, scenario_addresses: {node2: ["{{ first }}"]}, pacemaker_totem: {token: 2500}}

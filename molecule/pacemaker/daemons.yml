@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Each daemon of the cluster is killed on the node that serves. What became of it is found out, not foretold; the tests hold it against what
+# Each daemon of the cluster is killed on the node that serves. What became of it is found out, not predicted; the tests hold it against what
 # is written down, and the table daemons.md tells it to people.
 - name: Kill each daemon
   hosts: localhost

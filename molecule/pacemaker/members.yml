@@ -76,8 +76,8 @@
   vars: {maintenance: false}
 
 - name: Take a node out
-  ansible.builtin.import_playbook: steadfast.ha.pacemaker_remove_node
-  vars: {node: node3}
+  ansible.builtin.import_playbook: steadfast.ha.pacemaker
+  vars: {target: "node1,node2", pacemaker_members: [node1, node2], pacemaker_removed_members: [node3]}
 
 - name: See that the others have forgotten it
   hosts: pacemaker:!node3
@@ -98,7 +98,7 @@
         quiet: true
 
 - name: Let it join again
-  ansible.builtin.import_playbook: steadfast.ha.pacemaker_add_node
+  ansible.builtin.import_playbook: steadfast.ha.pacemaker
 
 - name: Lose a machine for good
   hosts: node3
@@ -117,8 +117,7 @@
       changed_when: true
 
 - name: Replace it
-  ansible.builtin.import_playbook: steadfast.ha.pacemaker_replace_node
-  vars: {node: node3}
+  ansible.builtin.import_playbook: steadfast.ha.pacemaker
 
 - name: Judge it like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml

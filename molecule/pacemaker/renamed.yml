@@ -20,7 +20,7 @@
         shell: umask 077; sed -E 's/^( *"?)node2("?:)/\1node2new\2/' {{ scenario_inventory }} > {{ renamed }}
       - name: Rename the node
         inventory: "{{ renamed }}"
-        says: name of node 2 is node2, to be node2new.*node2new holds web-vip
+        says: name of node 2 is node2, will be node2new.*node2new holds web-vip
       - name: See that the constraint has followed
         at: node1
         shell: cibadmin --query --xpath '//rsc_location[@node="node2new"]'; if crm_node --list | grep -w node2; then exit 1; fi

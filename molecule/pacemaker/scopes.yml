@@ -24,7 +24,7 @@
       ansible.builtin.include_tasks: tasks/expect_refusal.yml
       vars:
         asked:
-          words: did you mean cidr_netmask
+          words: did you mean 'cidr_netmask'
           resources:
             - {name: wrong, agent: "ocf:heartbeat:IPaddr2", parameters: {ip: "{{ lab_networks.service.vips[3] }}", cidr_netmaks: 24}}
 

@@ -63,7 +63,7 @@
 - name: Ask for it
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars:
-    pacemaker_is_upgraded: true
+    pacemaker_upgrade: true
 
 - name: Judge it like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
@@ -73,7 +73,7 @@
     watch_text: A newer package was brought to each node, resources were unmanaged meanwhile
     watch_budgets: "{{ drill_allowed.untouched }}"
 
-- name: See that it came, and pacemaker was started anew for it
+- name: See that it came, and pacemaker was started again for it
   hosts: pacemaker
   gather_facts: false
   tasks:
@@ -92,7 +92,7 @@
 - name: Ask once more, when there is nothing newer
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars:
-    pacemaker_is_upgraded: true
+    pacemaker_upgrade: true
 
 - name: See that nobody was restarted for that
   hosts: pacemaker

@@ -4,13 +4,13 @@
 
 # The quorum device gets another setting while the pair serves: a reload, then its clients restart one node at a time. The run of the next part, which
 # knows nothing of it, brings the former setting back.
-- name: Foretell another timeout of the device
+- name: Predict another timeout of the device
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Forget what an earlier run has foretold
+    - name: Forget what an earlier run has predicted
       ansible.builtin.file:
-        path: "{{ scenario_proof }}/foretold"
+        path: "{{ scenario_proof }}/predicted"
         state: absent
 
     - name: Run the playbook in check mode
@@ -18,7 +18,7 @@
         argv: >-
           {{ [ansible_playbook_python | dirname ~ '/ansible-playbook'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=')
           + ['steadfast.ha.pacemaker', '--check', '--extra-vars', 'scenario_device_timeout=2500'] }}
-      environment: {STEADFAST_RUNS: "{{ scenario_proof }}/foretold"}
+      environment: {STEADFAST_RUNS: "{{ scenario_proof }}/predicted"}
       changed_when: false
 
 - name: See that nothing was changed by it

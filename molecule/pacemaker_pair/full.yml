@@ -4,6 +4,9 @@
 
 # What make test leaves out. It ends with other resources than it began with, so nothing that asks for these may follow.
 
+- name: Go back to the role's template
+  ansible.builtin.import_playbook: steadfast.ha.pacemaker
+
 - name: Lose the third party
   ansible.builtin.import_playbook: third_party.yml
 

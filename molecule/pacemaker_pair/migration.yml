@@ -135,7 +135,7 @@
     watch_id: way_back
     watch_title: The pacemaker cluster becomes a heartbeat pair again
     watch_text: the cluster stops, heartbeat starts
-    # both daemons start anew and look for each other before they take anything
+    # both daemons start again and look for each other before they take anything
     watch_budgets: {"*": 45000}
 
 - name: Take the pair over once more

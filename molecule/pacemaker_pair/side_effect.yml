@@ -16,3 +16,6 @@
 
 - name: Run the playbook again
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
+
+- name: Use a template of the user
+  ansible.builtin.import_playbook: template.yml

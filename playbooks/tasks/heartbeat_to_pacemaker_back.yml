@@ -14,7 +14,7 @@
     that: from_heartbeat_burnt | length == 0
     fail_msg: >-
       There is no way back: heartbeat's files are not on {{ from_heartbeat_burnt | join(', ') }}. Nothing was given back. A node that never had them is taken
-      out of the cluster first, with the playbook pacemaker_remove_node.
+      out of the cluster first, by removing it from the group and running steadfast.ha.pacemaker.
     quiet: true
   vars:
     from_heartbeat_burnt: >-
@@ -37,7 +37,7 @@
     from_heartbeat_missing: >-
       {{ from_heartbeat_members | reject('in', pacemaker_absent_members | default([])) | reject('in', ansible_play_hosts) | list }}
     from_heartbeat_remedy: >-
-      Mend that, or stop the cluster there by hand (systemctl disable --now pacemaker corosync-qdevice corosync) or power it off, and only then name it:
+      Fix that, or stop the cluster there by hand (systemctl disable --now pacemaker corosync-qdevice corosync) or power it off, and only then name it:
       -e '{{ {'pacemaker_absent_members': from_heartbeat_missing} | to_json }}'. Then run this for all members with -e step=back.
 
 - name: Choose who speaks for the cluster

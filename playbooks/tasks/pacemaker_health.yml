@@ -5,14 +5,14 @@
 # The end of a playbook that does not end with the role. It needs no other host than this one.
 
 - name: Wait until the cluster is healthy
-  steadfast.ha.cluster_state:
-    system: pacemaker
+  steadfast.ha.pacemaker_info:
     wait: "{{ ansible_check_mode | ternary(0, 30) }}"
     absent: "{{ pacemaker_absent_members | default([]) }}"
-    expected: {tolerates: [failures, maintenance, probes]}
+    tolerates: [failures, maintenance, probes]
+    layout: "{{ __pacemaker_params.params.layout | default(omit) }}"
   register: operation_state
 
-- name: Say who holds what, or what is wrong after this run
+- name: Show where the resources run, or fail with the problems
   steadfast.ha.cluster_health:
     system: pacemaker
     results: "{{ [operation_state | combine({'item': inventory_hostname})] }}"

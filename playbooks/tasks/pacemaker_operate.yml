@@ -4,12 +4,12 @@
 
 # Variable: operation, an action of the module pacemaker_node. It is also done in a cluster that is not healthy.
 
-- name: Refuse without a target
+- name: Validate the variable node
   ansible.builtin.assert:
     that:
       - node is defined or operation not in ['move', 'standby', 'unstandby']
       - node is not defined or query('ansible.builtin.inventory_hostnames', node) | length == 1
-    fail_msg: Say which one node is meant, -e node=NAME. NAME has to be a host of the inventory.
+    fail_msg: Name one node with -e node=NAME. NAME must be a host of the inventory.
     quiet: true
 
 - name: Read the state of the node

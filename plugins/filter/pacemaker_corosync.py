@@ -8,7 +8,7 @@ from typing import Any, Callable
 
 from ansible_collections.steadfast.ha.plugins.plugin_utils.late import Late
 
-corosync_times = Late("pacemaker.corosync_times")
+timers = Late("systems.pacemaker.corosync.timers")
 
 
 class FilterModule:
@@ -17,6 +17,6 @@ class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Name -> function."""
         return {
-            "pacemaker_detection_ms": corosync_times.function("detection"),
-            "pacemaker_settling_ms": corosync_times.function("settling"),
+            "pacemaker_detection_ms": timers.function("compute_detection_time"),
+            "pacemaker_settling_ms": timers.function("compute_settling_time"),
         }

@@ -2,23 +2,24 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module pacemaker_cib: makes the configuration of a running Pacemaker cluster what is declared, by a patch."""
+"""Module pacemaker_cib: patches the CIB of a running Pacemaker cluster to match a declaration."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: pacemaker_cib
-short_description: Make the configuration of a Pacemaker cluster what is declared
+short_description: Patch the CIB of a Pacemaker cluster to match a declaration
 version_added: 0.1.0
 description:
   - Builds the wanted CIB beside the live one, has C(crm_verify) check it and C(crm_simulate) say what would move, and
     pushes nothing but the difference.
-  - The patch fits one version of the CIB only. When somebody else was quicker, it is made anew from a fresh one.
+  - A patch applies to one version of the CIB only. If another program changes the CIB first, the module tries again.
   - What operators switch by hand is left alone unless it is declared, in every scope. That is C(target-role),
     C(is-managed) and C(maintenance) of a resource, C(maintenance-mode) of the cluster, attributes of nodes, and the
     constraints that C(crm_resource --move) and C(--ban) leave.
   - Runs on one node of the cluster, for all of it.
 author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: steadfast.ha.pacemaker
 attributes:
   check_mode:
     description: Tells what it would do and what would move. Before the cluster runs, it compares with an empty one.
@@ -30,22 +31,22 @@ options:
   configuration:
     description:
       - What the cluster should have. The keys are those of the variables of the role C(steadfast.ha.pacemaker) without
-        C(pacemaker_), such as C(properties), C(resources), C(groups), C(fence_devices), and each means what is said
-        there.
+        C(pacemaker_), such as C(properties), C(resources), C(groups) and C(fence_devices). The role's argument specs
+        describe and check them.
       - Parameters are checked against the metadata of the agents that this node has.
     type: dict
     required: true
   secrets:
     description:
-      - Name of a resource, fence device or alert to parameters whose values nobody may see.
+      - Name of a resource, fence device or alert to parameters whose values are secrets.
       - A secret that the cluster has and that is not named here stays as it is, in every scope, since no export has it.
-        One that is null here is taken away.
+        One that is null here is removed.
     type: dict
     default: {}
   scope:
     description:
       - V(additive) changes what is declared and leaves the rest.
-      - V(full) takes away what is not declared.
+      - V(full) removes what is not declared.
       - V(refuse_on_drift) adds what is missing, and refuses when something is there that is not declared, or is not as
         declared.
     type: str
@@ -53,8 +54,8 @@ options:
     default: additive
   needs_agents:
     description:
-      - Whether an agent that this node does not have is refused. Otherwise, as before packages come, a request is
-        checked as far as its agents are here.
+      - Whether an agent that this node does not have is refused. If false, the parameters of a missing agent
+        are not checked.
     type: bool
     default: true
   nodes:
@@ -104,9 +105,10 @@ moves:
   type: list
   elements: dict
   returned: always
-  sample: [{resource: web-vip, action: start, from: "", to: node1, reason: "", says: "web-vip would start on node1"}]
+  sample:
+    - {resource: web-vip, action: start, source: "", target: node1, reason: "", message: "web-vip would start on node1"}
 undeclared:
-  description: What the cluster has and nobody declares. It stays with scope V(additive) and goes with V(full).
+  description: What the cluster has and is not declared. It stays with scope V(additive) and goes with V(full).
   type: list
   elements: str
   returned: always
@@ -118,20 +120,20 @@ kept_secrets:
   returned: always
   sample: {power: [password]}
 patch:
-  description: The patch as XML, the values of secrets hidden.
+  description: The patch as XML, with secrets hidden. Empty if nothing differs, or if Pacemaker is not installed.
   type: str
-  returned: when there is a difference and the programs to make one
+  returned: always
   sample: '<diff format="2">...</diff>'
 attempts:
   description: How many patches it took.
   type: int
-  returned: when changed
+  returned: always
   sample: 1
 not_started:
   description: What is declared and could not be started anywhere, one sentence each. The configuration has been taken.
   type: list
   elements: str
-  returned: when changed, but for check mode
+  returned: always
   sample: ["data does not run: start on node1 failed (no such device). ..."]
 checked_agents:
   description: Agents whose metadata the request was checked against.
@@ -142,13 +144,16 @@ checked_agents:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.cib import Declaration
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.tools import Failed, tools_of
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.words import Refused
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cib.merge import Scope
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cib.patch import CibPatcher
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import LAYOUT_OPTION
 
 
 def main() -> None:
-    """Run the module."""
+    """Run the module. The action of the same name has checked the keys and types of the configuration."""
     module = AnsibleModule(
         argument_spec={
             "configuration": {"type": "dict", "required": True},
@@ -158,22 +163,29 @@ def main() -> None:
             "nodes": {"type": "list", "elements": "str", "default": []},
             "attempts": {"type": "int", "default": 10},
             "wait_timeout": {"type": "int", "default": 120},
+            "layout": LAYOUT_OPTION,
         },
         supports_check_mode=True,
     )
-
-    given = module.params
-    declared = Declaration(tools_of(module), given["configuration"], given["secrets"], given["scope"], given["nodes"])
+    params = module.params
+    patcher = CibPatcher(
+        make_cli(module), params["configuration"], params["secrets"], Scope(params["scope"]), params["nodes"]
+    )
     try:
-        declared.read_agents(are_needed=given["needs_agents"])
+        patcher.load_agents(required=params["needs_agents"])
         if module.check_mode:
-            module.exit_json(**declared.compare(declared.current())[0])
+            report, _patch = patcher.compare(patcher.read_current_cib(params["layout"]))
         else:
-            module.exit_json(**declared.push(given["attempts"], given["wait_timeout"]))
-    except Refused as error:
+            report = patcher.push(params["attempts"], params["wait_timeout"])
+    except ValidationError as error:
         module.fail_json(msg=f"Nothing was changed. {error}")
-    except Failed as error:
+    except HostError as error:
         module.fail_json(msg=str(error))
+    else:
+        result = {key: value for key, value in report.items() if key != "diffs"}
+        if module._diff:
+            result["diff"] = [{"prepared": diff} for diff in report["diffs"]]
+        module.exit_json(**result)
 
 
 if __name__ == "__main__":

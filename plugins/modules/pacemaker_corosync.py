@@ -13,6 +13,7 @@ version_added: 0.1.0
 description:
   - A step of the role C(steadfast.ha.pacemaker). Of files that the role did not write, dated copies are kept.
 author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: steadfast.ha.pacemaker
 attributes:
   check_mode:
     description: The plan of the role says what would change.
@@ -38,7 +39,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Make a machine forget its cluster
+- name: Remove the cluster's files from a machine
   steadfast.ha.pacemaker_corosync:
     state: reset
 """
@@ -52,77 +53,12 @@ copies:
   sample: [/var/lib/pacemaker/cib.20260101T120000]
 """
 
-import base64
-import glob
-import os
-import time
-from pathlib import Path
-
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.common.files import text_of
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker import daemons, tree
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.corosync_syntax import HEADER, keys_of, nodes_in
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.renaming import rename
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.tools import (
-    CONF,
-    KEY,
-    LAST_KNOWN,
-    Failed,
-    Tools,
-    tools_of,
-)
-
-CIB = os.path.dirname(LAST_KNOWN)
-
-
-def copied(tools: Tools, *paths: str) -> list[str]:
-    """Make dated copies of those paths that are there."""
-    copies = {path: f"{path}.{time.strftime('%Y%m%dT%H%M%S')}" for path in paths if os.path.exists(path)}
-    for path, copy in copies.items():
-        tools.ask("cp", "--archive", path, copy)
-    return list(copies.values())
-
-
-def put(module: AnsibleModule, path: str, data: bytes, mode: int) -> bool:
-    """Put a file in place; return whether it was different."""
-    if os.path.exists(path) and Path(path).read_bytes() == data:
-        return False
-    Path(module.tmpdir, "new").write_bytes(data)
-    module.atomic_move(f"{module.tmpdir}/new", path)
-    os.chmod(path, mode)
-    return True
-
-
-def write(module: AnsibleModule, tools: Tools) -> None:
-    """Write the files, and end the module."""
-    content, cib = module.params["content"], tools.last_known()
-    copies = [] if text_of(CONF).startswith(HEADER) else copied(tools, CONF, KEY)
-    names = {str(number): node.name for number, node in nodes_in(keys_of(content)).items()}
-    if cib is not None and "pacemaker-based" in daemons.missing(set(daemons.programs())) and rename(cib, names):
-        copies += copied(tools, CIB)
-        # pacemaker would take the changed file for damaged
-        Path(f"{LAST_KNOWN}.sig").unlink(missing_ok=True)
-        put(module, LAST_KNOWN, tree.written(cib).encode(), 0o600)
-    if not os.path.isdir(CIB):
-        tools.ask("install", "--directory", "--owner=hacluster", "--group=haclient", "--mode=0750", CIB)
-    changes = [
-        put(module, KEY, base64.b64decode(module.params["authkey"]), 0o400),
-        put(module, CONF, content.encode(), 0o644),
-    ]
-    module.exit_json(changed=any(changes) or bool(copies), copies=copies)
-
-
-def stop(module: AnsibleModule, tools: Tools) -> None:
-    """Stop the daemons, set their files aside if that is asked for, and end the module."""
-    is_reset, files = module.params["state"] == "reset", (CONF, KEY, "/var/lib/pcsd/known-hosts")
-    for unit in filter(tools.has_unit, ("pacemaker", "corosync-qdevice", "corosync")):
-        for verb in ("stop", "disable") if is_reset else ("stop",):
-            tools.ask("systemctl", verb, f"{unit}.service")
-    copies = copied(tools, CIB, *files) if is_reset else []
-    # pacemaker would fall back on the older files beside cib.xml
-    for path in (*sorted(glob.glob(f"{CIB}/cib*")), *files) if is_reset else ():
-        Path(path).unlink(missing_ok=True)
-    module.exit_json(changed=True, copies=copies)
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker import files
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.corosync.parser import ParseError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import LAYOUT_OPTION
 
 
 def main() -> None:
@@ -132,15 +68,23 @@ def main() -> None:
             "state": {"type": "str", "choices": ["written", "stopped", "reset"], "default": "written"},
             "content": {"type": "str"},
             "authkey": {"type": "str", "no_log": True},
+            "layout": LAYOUT_OPTION,
         },
         required_if=[("state", "written", ("content", "authkey"))],
     )
-    # a new key must not be readable even for a moment
-    os.umask(0o077)
+    cli, state, layout = make_cli(module), module.params["state"], module.params["layout"]
     try:
-        (write if module.params["state"] == "written" else stop)(module, tools_of(module))
-    except Failed as error:
+        if state == "written":
+            changed, copies = files.write_files(cli, layout, module.params["content"], module.params["authkey"])
+        else:
+            files.stop_services(cli, layout, disable=state == "reset")
+            changed, copies = True, files.set_files_aside(cli, layout) if state == "reset" else []
+    except ParseError as error:
+        module.fail_json(msg=f"content, line {error.line}: {error}")
+    except (HostError, OSError) as error:
         module.fail_json(msg=str(error))
+    else:
+        module.exit_json(changed=changed, copies=copies)
 
 
 if __name__ == "__main__":

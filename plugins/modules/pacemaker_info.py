@@ -11,12 +11,12 @@ module: pacemaker_info
 short_description: Read the state of a Pacemaker cluster as one node sees it
 version_added: 0.1.0
 description:
-  - Asks C(crm_mon) for the state of the cluster and says in sentences what is wrong.
+  - Asks C(crm_mon) for the state of the cluster and lists its problems.
   - With O(export), it also gives the live configuration as variables of the role C(steadfast.ha.pacemaker). Declared
     again, they change nothing but what RV(not_expressible) names.
   - Changes nothing. A cluster that is not running is an answer, not a failure.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.pacemaker]
 options:
   expected_nodes:
     description: Nodes that have to be members and online. One that is missing is a problem.
@@ -49,19 +49,19 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Wait until the cluster is well
+- name: Wait until the cluster is healthy
   steadfast.ha.pacemaker_info:
     expected_nodes: [node1, node2, node3]
     wait: 60
   register: cluster
   failed_when: cluster.problems | length > 0
 
-- name: Take over a cluster that somebody made by hand
+- name: Export a cluster that was built by hand
   steadfast.ha.pacemaker_info:
     export: true
   register: cluster
 
-- name: Write its configuration down
+- name: Save its configuration as variables
   ansible.builtin.copy:
     content: "{{ cluster.variables | to_nice_yaml(sort_keys=false) }}"
     dest: group_vars/pacemaker/cluster.yml
@@ -76,12 +76,12 @@ running:
   returned: always
   sample: true
 quorate:
-  description: Whether this part of the cluster may decide.
+  description: Whether this part of the cluster has quorum.
   type: bool
   returned: always
   sample: true
 dc:
-  description: Node that decides, empty when there is none.
+  description: The designated coordinator, empty if there is none.
   type: str
   returned: always
   sample: node1
@@ -103,7 +103,7 @@ resources:
   returned: always
   sample: {vip: {agent: "ocf:heartbeat:IPaddr2", active: true, nodes: [node1], roles: {node1: Started}}}
 symmetric:
-  description: Whether resources may run on every node that nobody has excluded.
+  description: Whether resources may run on every node that no constraint excludes.
   type: bool
   returned: always
   sample: true
@@ -144,7 +144,7 @@ unfenced:
   returned: always
   sample: []
 problems:
-  description: What is wrong, one sentence each. Empty when all is well.
+  description: What is wrong, one sentence each. Empty when the cluster is healthy.
   type: list
   elements: str
   returned: always
@@ -156,7 +156,7 @@ notes:
   returned: always
   sample: []
 corosync:
-  description: Its file, the keys that it has loaded, the number of this node, its quorum, and the links that are down.
+  description: The keys of its file, the keys that it has loaded, its node id, its quorum, and links that are down.
   type: dict
   returned: always
   sample: {id: 1, quorate: true, links_down: []}
@@ -172,13 +172,13 @@ variables:
   sample: {pacemaker_properties: {no-quorum-policy: stop}}
 secrets:
   description: >-
-    Resource or alert to parameters that are secrets, to be declared in C(pacemaker_secrets) by whoever knows them.
+    Resource or alert to parameters that are secrets, and that belong into C(pacemaker_secrets).
   type: dict
   returned: when O(export) and the cluster runs
   sample: {power: [password]}
 not_expressible:
   description:
-    - What the configuration has and the variables have no words for, one sentence each that says where. Secrets of
+    - What the configuration has and the variables cannot express, one sentence each that says where. Secrets of
       operations, recipients and nodes are among it, and stay in the cluster.
     - Whole things, such as a bundle, are left alone by scope V(additive) and go with V(full). What is part of a
       declared thing, such as an option of an operation, goes in every scope once that is declared.
@@ -188,15 +188,15 @@ not_expressible:
   sample: ["in resource db: operations.monitor.10000ms from record-pending=true timeout=20s to timeout=20s"]
 """
 
-from typing import Any
-
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.common.waiting import until_healthy
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.export import export
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.health import KINDS, judged
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.state import state
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.tools import Failed, tools_of
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.words import Refused
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, poll
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cib.export import Export
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.health import KINDS, judge_node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import LAYOUT_OPTION
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.state import read_state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.types import State
 
 
 def main() -> None:
@@ -209,34 +209,35 @@ def main() -> None:
             "wait": {"type": "float", "default": 0},
             "wants_fencing": {"type": "bool", "default": False},
             "export": {"type": "bool", "default": False},
+            "layout": LAYOUT_OPTION,
         },
         supports_check_mode=True,
     )
-    given, tools = module.params, tools_of(module)
+    params, cli = module.params, make_cli(module)
 
-    def read() -> dict[str, Any]:
-        seen = state(tools)
-        return {
-            **seen,
-            **judged(
-                seen, given["expected_nodes"], given["absent"], given["tolerates"], wants_fencing=given["wants_fencing"]
-            ),
-        }
+    def read() -> State:
+        return judge_node(
+            read_state(cli, params["layout"]),
+            params["expected_nodes"],
+            params["absent"],
+            params["tolerates"],
+            wants_fencing=params["wants_fencing"],
+        )
 
     try:
-        found = until_healthy(read, given["wait"], 1)
-        if module.params["export"] and found["running"]:
-            exported = export(tools.query())
-            for sentence in exported.warnings:
-                module.warn(sentence)
-            found.update(
-                variables=exported.variables,
-                secrets=exported.secrets,
-                not_expressible=exported.not_expressible,
+        state = poll(read, lambda state: not state["problems"], params["wait"], 1)
+        result = dict(state)
+        if params["export"] and state["running"]:
+            export = Export(cli.query_cib())
+            for warning in export.warnings:
+                module.warn(warning)
+            result.update(
+                variables=export.to_variables(), secrets=export.secrets, not_expressible=export.not_expressible
             )
-    except (Refused, Failed) as error:
+    except (ValidationError, HostError) as error:
         module.fail_json(msg=str(error))
-    module.exit_json(changed=False, **found)
+    else:
+        module.exit_json(changed=False, **result)
 
 
 if __name__ == "__main__":

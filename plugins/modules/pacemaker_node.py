@@ -2,16 +2,16 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module pacemaker_node: what operators do with nodes and resources of a Pacemaker cluster, and a wait for it."""
+"""Module pacemaker_node: standby, maintenance, moves and cleanups in a Pacemaker cluster."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: pacemaker_node
-short_description: Put a node of a Pacemaker cluster into standby or maintenance, move a resource, forget failures
+short_description: Put a node of a Pacemaker cluster into standby or maintenance, move a resource, clean up failures
 version_added: 0.1.0
 description:
-  - Asks the cluster for one thing and waits until it is done. What is so already is left alone.
+  - Asks the cluster for one thing and waits until it is done. If there is nothing to do, nothing changes.
   - Runs on one node of the cluster, whichever node it is about.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
@@ -28,18 +28,28 @@ options:
       - V(maintenance) makes the cluster leave the resources of a node alone, or all resources without O(node), and
         V(unmaintenance) ends that. A maintenance that an interrupted run of the role C(steadfast.ha.pacemaker) has left
         becomes yours by V(maintenance), and the next run no longer ends it.
-      - V(cleanup) forgets failed actions, those of O(resource) and on O(node) where these are given.
-      - V(move) moves a resource, with all of its group, to O(node) or away from where it is. Once it is there, the
-        constraint that moved it is taken away, unless the resource would go back. That of a move that was interrupted
-        goes too, and so does that of one that failed; one that takes longer than O(wait_timeout) keeps it, and says so.
-        What C(crm_resource --move) or C(--ban) has left by hand stays, and is an error where it would keep the
-        resource from moving.
-      - V(clear) takes away constraints that moves have left, those by hand too.
-      - V(hold) and V(release) begin and end the maintenance of a run of the role. That of an operator stays.
-      - V(gone) waits until a node has left or was fenced. V(forget) then removes it from the CIB.
+      - V(cleanup) cleans up failed actions. O(resource) and O(node) limit that.
+      - V(move) moves a resource, with its whole group, to O(node) or away from its node. Afterwards the constraint of
+        the move is removed, unless the resource would move back. It is also removed after a move that failed or was
+        interrupted. It stays if the move takes longer than O(wait_timeout). A constraint of C(crm_resource --move) or
+        C(--ban) stays, and is an error if it prevents the move.
+      - V(clear) removes the constraints that moves have left, also those made by hand.
+      - V(start_run_maintenance) and V(end_run_maintenance) are for the role. An operator's maintenance stays.
+      - V(wait_offline) waits until a node has left or was fenced. V(remove) then removes it from the CIB.
     type: str
     required: true
-    choices: [standby, unstandby, maintenance, unmaintenance, cleanup, move, clear, hold, release, gone, forget]
+    choices:
+      - standby
+      - unstandby
+      - maintenance
+      - unmaintenance
+      - cleanup
+      - move
+      - clear
+      - start_run_maintenance
+      - end_run_maintenance
+      - wait_offline
+      - remove
   node:
     description: Name of the node in the cluster.
     type: str
@@ -49,7 +59,9 @@ options:
     type: str
     default: ''
   placement:
-    description: For V(release), what V(hold) has returned. The maintenance stays unless every resource is found there.
+    description:
+      - For V(end_run_maintenance), what V(start_run_maintenance) has returned.
+      - Maintenance mode stays on unless every resource is found there.
     type: dict
     default: {}
   wait_timeout:
@@ -72,15 +84,15 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-does:
+description:
   description: What is or would be done, in a sentence. Empty when there is nothing to do.
   type: str
   returned: always
-  sample: node node2 gives its resources away
+  sample: standby of node node2 is switched on
 placement:
   description: Each resource to the ids of the nodes that run it.
   type: dict
-  returned: when action is hold
+  returned: when action is start_run_maintenance
   sample: {vip: ["1"]}
 constraint_is_kept:
   description: Whether the constraint of a move had to stay, because the resource would go back without it.
@@ -95,21 +107,23 @@ nodes:
   sample: [node1]
 """
 
-from typing import Any
-
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.common.waiting import until_healthy
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker import moving, operate
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.status import facts
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.tools import Failed, tools_of
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.words import Refused
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.verbs import (
+    ACTIONS,
+    Outcome,
+    Request,
+    run_request,
+)
 
 
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(
         argument_spec={
-            "action": {"type": "str", "required": True, "choices": list(operate.ACTIONS)},
+            "action": {"type": "str", "required": True, "choices": list(ACTIONS)},
             "node": {"type": "str", "default": ""},
             "resource": {"type": "str", "default": ""},
             "placement": {"type": "dict", "default": {}},
@@ -117,37 +131,14 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    action, node, resource = (module.params[key] for key in ("action", "node", "resource"))
-    tools, timeout = tools_of(module), module.params["wait_timeout"]
-    result: dict[str, Any] = {}
+    outcome = Outcome()
     try:
-        if action in ("gone", "forget"):
-            until_healthy(lambda: {"problems": operate.may_run(node, facts(tools.status()))}, timeout, 1)
-        step = operate.decide(action, node, resource, facts(tools.status()), tools.query())
-        if action == "release" and step.command:
-            tools.settle(timeout)
-            operate.refuse_lost(module.params["placement"], facts(tools.status()), tools.query())
-        is_there = action == "move" and not step.command
-        if is_there:
-            left = operate.end_move(resource, tools.query())
-            step = left if left.command and not moving.would_go_back(tools, resource) else step
-        result.update(changed=bool(step.command), does=step.says)
-        if module._diff and step.command:
-            result["diff"] = step.diff()
-        if step.command and not module.check_mode:
-            for command in (step.command, *step.then):
-                tools.ask(*command)
-            if action == "move" and not is_there:
-                result["constraint_is_kept"] = moving.finish(tools, resource, node, timeout)
-            elif facts(tools.status())["quorate"]:
-                tools.settle(timeout)
-        if action == "hold":
-            result["placement"] = operate.placement(facts(tools.status()), tools.query())
-        if resource and not module.check_mode:
-            result["nodes"] = operate.places(resource, facts(tools.status()))
-    except (Refused, Failed) as error:
-        module.fail_json(msg=str(error), **result)
-    module.exit_json(**result)
+        run_request(make_cli(module), Request(**module.params), outcome, check_mode=module.check_mode)
+    except (ValidationError, HostError) as error:
+        module.fail_json(msg=str(error), **outcome)
+    if not module._diff:
+        outcome.pop("diff", None)
+    module.exit_json(**outcome)
 
 
 if __name__ == "__main__":

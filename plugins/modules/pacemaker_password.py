@@ -53,7 +53,10 @@ user:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.pacemaker.password import is_right, stored
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.password import (
+    read_password_hash,
+    verify_password,
+)
 
 
 def main() -> None:
@@ -68,14 +71,14 @@ def main() -> None:
     )
     user, password = module.params["user"], module.params["password"]
     if not password or "\n" in password:
-        module.fail_json(msg="password: has to be one line, and not empty")
-    is_other = not is_right(password, stored(user))
+        module.fail_json(msg="password: must be one line, and not empty")
+    differs = not verify_password(password, read_password_hash(user))
     hosts = [word for name, address in module.params["pcs_hosts"].items() for word in (name, f"addr={address}")]
-    if is_other and not module.check_mode:
+    if differs and not module.check_mode:
         module.run_command(["chpasswd"], data=f"{user}:{password}", check_rc=True)
     if hosts and not module.check_mode:
         module.run_command(["pcs", "host", "auth", "-u", user, *hosts], data=password, check_rc=True)
-    module.exit_json(changed=is_other or bool(hosts), user=user)
+    module.exit_json(changed=differs or bool(hosts), user=user)
 
 
 if __name__ == "__main__":

@@ -31,10 +31,12 @@ def recorded() -> Recorded:
 
 @pytest.fixture
 def pacemaker_programs(project: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Pacemaker's command line tools are on the path. The first test downloads them."""
+    """The tools of corosync and Pacemaker are on the path. The first test downloads them."""
     subprocess.run([project / "collection/tools/pacemaker-programs"], check=True)
     unpacked = project / "build/pacemaker/usr"
     monkeypatch.setenv("PATH", str(unpacked / "sbin"), prepend=os.pathsep)
-    monkeypatch.setenv("LD_LIBRARY_PATH", os.pathsep.join(map(str, {one.parent for one in unpacked.rglob("*.so.*")})))
+    monkeypatch.setenv(
+        "LD_LIBRARY_PATH", os.pathsep.join(map(str, {one.parent for one in unpacked.parent.rglob("*.so.*")}))
+    )
     monkeypatch.setenv("PCMK_schema_directory", str(unpacked / "share/pacemaker"))
     monkeypatch.setenv("CIB_shadow_dir", str(tmp_path))

@@ -1,158 +1,204 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Machines with corosync and pacemaker as plain data. They carry out real plans, and assert the daemons' rules."""
+"""Machines with corosync and Pacemaker as plain data. They carry out real plans, and assert the daemons' rules.
+
+Property tests plan thousands of runs. So the role's templates are compiled once with Jinja here; test_templates.py
+renders them through Ansible.
+"""
 
 from __future__ import annotations
 
+import base64
 import copy
+import hashlib
 from dataclasses import dataclass, field, replace
-from pathlib import Path
-from typing import Any
+from functools import cache
+from typing import Any, Optional
 
-import yaml
-from module_utils.common.cluster import Cluster, Plan
-from module_utils.pacemaker import draft, health, plan, request, status
-from module_utils.pacemaker.corosync_syntax import keys_of, nodes_in
-from module_utils.pacemaker.tools import KEY
+import jinja2
+from module_utils.pipeline.errors import raise_errors
+from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.templates import add_header, format_mark
+from module_utils.pipeline.types import Cluster, Host, HostInput
+from module_utils.systems.pacemaker.corosync.parser import index_nodes, parse_config
+from module_utils.systems.pacemaker.health import judge_node
+from module_utils.systems.pacemaker.state import summarize_cib, summarize_file
+from module_utils.systems.pacemaker.system import PACEMAKER
+from pacemaker_variables import make_bare_state, make_run
+from pipeline_run import ROOT
 
-_TEXT = (Path(__file__).resolve().parents[2] / "roles/pacemaker/defaults/main.yml").read_text()
-DEFAULTS = {name.removeprefix("pacemaker_"): value for name, value in yaml.safe_load(_TEXT).items()}
-TRIAL = {
-    name: []
-    for name in "missing upgrades environment restart certificate pcs objections changes moves undeclared".split()
+NOTHING_PENDING = {
+    **dict.fromkeys(("missing_packages", "upgrades", "restart_reasons", "cib_changes", "cib_moves", "undeclared"), ()),
+    **dict.fromkeys(("certificate_reason", "pcs_reason")),
+    "environment_differs": False,
 }
+
+
+@cache
+def _load_defaults() -> dict[str, Any]:
+    run = make_run(1)
+    run.parse_params("node1")
+    return {name.removeprefix("pacemaker_"): value for name, value in run._variables["node1"].items()}
+
+
+@cache
+def _compile(name: str) -> jinja2.Template:
+    environment = jinja2.Environment(trim_blocks=True, lstrip_blocks=True, keep_trailing_newline=True)
+    environment.filters.update(ternary=lambda value, yes, no: yes if value else no, combine=lambda a, b: {**a, **b})
+    source = (ROOT / "roles/pacemaker/templates" / name).read_text()
+    return environment.from_string(source.removeprefix("#jinja2: lstrip_blocks: True\n"))
 
 
 @dataclass
 class Machine:
-    """``loaded`` is empty while the daemons are stopped."""
+    """``loaded`` is empty while the daemons are stopped, and ``cib`` while there is none."""
 
     name: str
     addresses: list[str]
     conf: str = ""
     key: str = ""
     loaded: dict[str, str] = field(default_factory=dict)
-    number: int = 0
+    node_id: int = 0
     #: addresses that corosync does not use
-    others: list[str] = field(default_factory=list)
+    other_addresses: list[str] = field(default_factory=list)
     cib: dict[str, Any] = field(default_factory=dict)
 
 
-class World:
+class Simulator:
     """A running cluster that the role has built."""
 
     def __init__(self, count: int = 3, prefix: str = "db", net: int = 0, **variables: Any) -> None:
         self.machines = [Machine(f"{prefix}{n}", [f"10.{net}.0.{n}", f"10.{net}.1.{n}"]) for n in range(1, count + 1)]
         self.variables = {"cluster_name": "lab", "absent_members": [], **variables}
+        #: edits the rendered corosync.conf, as a user's template would
+        self.edit_text = lambda text: text
         self.run()
-        for one in self.machines:
-            one.cib.update(resources=[f"web{net}"], version=[0, 10])
+        for machine in self.machines:
+            machine.cib.update(resources=[f"web{net}"], version=[0, 10])
 
-    def peers(self, one: Machine) -> list[Machine]:
-        """The machines that one is in a membership with."""
-        return [other for other in self.machines if one.loaded and (other.loaded, other.key) == (one.loaded, one.key)]
+    def list_peers(self, machine: Machine) -> list[Machine]:
+        """The machines in the same membership."""
+        settings = machine.loaded, machine.key
+        return [other for other in self.machines if machine.loaded and (other.loaded, other.key) == settings]
 
-    def state(self, one: Machine) -> dict[str, Any]:
+    def read_state(self, machine: Machine) -> dict[str, Any]:
         """What pacemaker_info reads."""
-        nodes, online = nodes_in(one.loaded), [peer.number for peer in self.peers(one)]
-        is_quorate = len(online) * 2 + ("quorum.two_node" in one.loaded) > len(nodes)
+        nodes, online = index_nodes(machine.loaded), [peer.node_id for peer in self.list_peers(machine)]
+        is_quorate = len(online) * 2 + ("quorum.two_node" in machine.loaded) > len(nodes)
         flags = dict.fromkeys(("standby", "maintenance", "pending", "unclean"), False)
-        unit = {"pid": int(bool(one.loaded)), "is_enabled": True}
-        corosync = {
-            "conf": one.conf,
-            "loaded": dict(one.loaded),
-            "id": one.number if one.loaded else 0,
-            "quorate": is_quorate,
-        }
+        state = make_bare_state()
+        state["corosync"].update(
+            file=summarize_file(machine.conf, hashlib.sha256(machine.conf.encode()).hexdigest()),
+            loaded=dict(machine.loaded),
+            id=machine.node_id if machine.loaded else 0,
+            quorate=is_quorate,
+        )
+        state["cib"].update(copy.deepcopy(machine.cib))
+        for service in ("corosync", "pacemaker", "pcsd"):
+            state["units"][service] = {"pid": int(bool(machine.loaded)), "is_enabled": True}
         return {
-            **copy.deepcopy(status.NOT_RUNNING),
-            "running": bool(one.loaded),
+            **state,
+            "running": bool(machine.loaded),
             "quorate": is_quorate,
             "dc": nodes[min(online)].name if online else "",
-            "maintenance_mode": one.cib.get("is_held", False),
-            "nodes": {node.name: {**flags, "online": number in online} for number, node in nodes.items()},
-            "cib": copy.deepcopy(one.cib),
-            "corosync": {**corosync, "links_down": [], "device": "", "is_key_loaded": True},
-            "units": {"corosync": unit, "pacemaker": unit, "pcsd": unit, "corosync-qdevice": {"pid": 0}},
-            "interfaces": {"eth0": [{"address": address} for address in one.addresses + one.others]},
-            "host_name": "machine",
+            "maintenance_mode": state["cib"]["in_run_maintenance"],
+            "nodes": {node.name: {**flags, "online": node_id in online} for node_id, node in nodes.items()},
+            "interfaces": {"eth0": [{"address": address} for address in machine.addresses + machine.other_addresses]},
         }
 
-    def drafted(self, seen: dict[str, Any] | None = None) -> Cluster:
-        """All that the plan gets. ``seen``: path with '/' -> what all states have there instead."""
-        members = self.variables.get("members") or [one.name for one in self.machines]
-        requests, states = {}, {}
-        for one in self.machines:
-            if one.name in members and one.name not in self.variables["absent_members"]:
-                own = {"host": one.name, "node_name": one.name, "addresses": one.addresses, "found": {KEY: one.key}}
-                requests[one.name] = request.request({**DEFAULTS, "members": members, **own, **self.variables})
-                state = states[one.name] = self.state(one)
-                for path, value in (seen or {}).items():
-                    *way, last = path.split("/")
-                    place = state
-                    for name in way:
-                        place = place[name]
-                    place[last] = value
-                state.update(health.judged(state, absent=self.variables["absent_members"]))
-        known = Cluster(members, requests, states, dict.fromkeys(states, TRIAL), self.variables.get("inventory", {}))
-        return replace(known, drafts=draft.draft(known))
+    def check(self, overrides: Optional[dict[str, Any]] = None) -> Any:
+        """All that the plan gets. ``overrides``: path with '/' -> what all states have there instead."""
+        members = self.variables.get("members") or [machine.name for machine in self.machines]
+        params, states, variables = {}, {}, {}
+        for machine in self.machines:
+            host = machine.name
+            if host not in members or host in self.variables["absent_members"]:
+                continue
+            own = {"host": host, "node_name": host, "addresses": machine.addresses, "members": members}
+            variables[host] = {**_load_defaults(), **own, **self.variables}
+            key = base64.b64decode(machine.key)
+            params[host] = PACEMAKER.parse_params(HostInput(variables[host], [], lambda _path, key=key: key, bytes))
+            state = self.read_state(machine)
+            for path, value in (overrides or {}).items():
+                *parents, last = path.split("/")
+                place = state
+                for name in parents:
+                    place = place[name]
+                place[last] = value
+            states[host] = judge_node(state, absent=self.variables["absent_members"])
+        cluster = Cluster(members, params, states, inventory=self.variables.get("inventory", {}))
+        values = PACEMAKER.compute_values(cluster)
+        configs = {
+            host: PACEMAKER.render_config(
+                Host(params[host], states[host], values[host]), self._renderer(variables[host])
+            )
+            for host in params
+        }
+        cluster = replace(cluster, values=values, configs=configs, validations=dict.fromkeys(params, NOTHING_PENDING))
+        raise_errors(PACEMAKER.check_configs(cluster).errors)
+        return cluster
 
-    def plan(self, seen: dict[str, Any] | None = None) -> Plan:
+    def _renderer(self, variables: dict[str, Any]) -> Any:
+        def render(template: Any, computed: Any, path: str) -> Any:
+            prefixed = {f"pacemaker_{name}": value for name, value in variables.items()}
+            text = self.edit_text(_compile(template.name).render(prefixed, computed=computed))
+            content = add_header(text, [format_mark("pacemaker")], template.comment_style)
+            return {"path": path, "template": template.name, "text": text, "content": content}
+
+        return render
+
+    def plan(self, overrides: Optional[dict[str, Any]] = None) -> Plan:
         """The plan of a run."""
-        return plan.plan(self.drafted(seen))
+        return PACEMAKER.plan_change(self.check(overrides))
 
-    def run(self, steps: int | None = None) -> Plan:
+    def run(self, steps: Optional[int] = None) -> Plan:
         """Carry out a run, or only its first steps."""
-        cluster = self.drafted()
-        planned = plan.plan(cluster)
-        for step, host in [(step, host) for step, hosts in planned.details["hosts"].items() for host in hosts][:steps]:
-            self._do(step, next(one for one in self.machines if one.name == host), cluster.drafts[host])
-        return planned
+        cluster = self.check()
+        plan = PACEMAKER.plan_change(cluster)
+        for phase, host in [(phase, host) for phase, hosts in plan.details["hosts"].items() for host in hosts][:steps]:
+            self._apply(
+                phase, next(machine for machine in self.machines if machine.name == host), cluster.configs[host]
+            )
+        return plan
 
-    def _do(self, step: str, one: Machine, drafted: Any) -> None:
-        if step == "stop":
-            assert one.cib["is_held"], "its resources would stop"
-        if step in ("stop", "reset"):
-            one.loaded = {}
-        if step == "reset" and drafted["reset"]:
-            one.conf, one.key, one.cib = "", "", {}
-        if step == "write":
-            assert not one.loaded or one.key == drafted["authkey"]
-            one.conf, one.key = drafted["content"], drafted["authkey"]
-            for number, node in nodes_in(keys_of(one.conf)).items():
-                if not one.loaded and str(number) in one.cib.get("nodes", ()):
-                    one.cib["nodes"][str(number)] = node.name
-        for peer in self.peers(one) if step in ("hold", "release") else ():
-            peer.cib.update(is_held=step == "hold", version=[0, peer.cib["version"][1] + 1])
-        for peer in self.peers(one) if step == "reload" else ():
+    def _apply(self, phase: str, machine: Machine, config: Any) -> None:
+        if phase == "stop":
+            assert machine.cib["in_run_maintenance"], "its resources would stop"
+        if phase in ("stop", "reset"):
+            machine.loaded = {}
+        if phase == "reset" and config["values"]["reset_reason"]:
+            machine.conf, machine.key, machine.cib = "", "", {}
+        if phase == "write":
+            assert not machine.loaded or machine.key == config["values"]["authkey"]
+            machine.conf, machine.key = config["corosync_conf"]["content"], config["values"]["authkey"]
+            for node_id, name in config["node_names"].items():
+                if not machine.loaded and node_id in machine.cib.get("nodes", ()):
+                    machine.cib["nodes"][node_id] = name
+        for peer in self.list_peers(machine) if phase.startswith("maintenance") else ():
+            peer.cib.update(in_run_maintenance=phase == "maintenance_on", version=[0, peer.cib["version"][1] + 1])
+        for peer in self.list_peers(machine) if phase == "reload" else ():
             self._reload(peer)
-        if step == "start":
-            self.start(one)
+        if phase == "start":
+            self._start(machine)
 
-    def _reload(self, one: Machine) -> None:
-        before, after = nodes_in(one.loaded), nodes_in(keys_of(one.conf))
-        assert one.number in after, "the node would be fenced"
-        for number in before.keys() & after.keys():
-            assert before[number].name == after[number].name, "the node would be fenced"
-            pairs = zip(before[number].addresses.values(), after[number].addresses.values())
+    def _reload(self, machine: Machine) -> None:
+        keys = parse_config(machine.conf).keys
+        before, after = index_nodes(machine.loaded), index_nodes(keys)
+        assert machine.node_id in after, "the node would be fenced"
+        for node_id in before.keys() & after.keys():
+            assert before[node_id].name == after[node_id].name, "the node would be fenced"
+            pairs = zip(before[node_id].addresses.values(), after[node_id].addresses.values())
             assert all(old == new for old, new in pairs), "CS_ERR_INVALID_PARAM"
-        assert one.loaded["totem.cluster_name"] == keys_of(one.conf)["totem.cluster_name"]
-        one.loaded = keys_of(one.conf)
+        assert machine.loaded["totem.cluster_name"] == keys["totem.cluster_name"]
+        machine.loaded = keys
 
-    def start(self, one: Machine) -> None:
-        """Start the daemons. The CIB with the highest version wins."""
-        one.loaded = keys_of(one.conf)
-        nodes = nodes_in(one.loaded)
-        (one.number,) = [number for number, node in nodes.items() if node.addresses[0] == one.addresses[0]]
-        one.cib = one.cib or {
-            "version": [0, 0],
-            "resources": [],
-            "checksum": "",
-            "moves": {},
-            "has_probes": True,
-            "is_held": False,
-        }
-        newest = max((peer.cib for peer in self.peers(one)), key=lambda cib: cib["version"])
-        for peer in self.peers(one):
-            names = {str(number): node.name for number, node in nodes.items()}
-            peer.cib = {**newest, "nodes": names, "cluster_name": one.loaded["totem.cluster_name"]}
+    def _start(self, machine: Machine) -> None:
+        """The CIB with the highest version wins."""
+        machine.loaded = parse_config(machine.conf).keys
+        nodes = index_nodes(machine.loaded)
+        (machine.node_id,) = [node_id for node_id, node in nodes.items() if node.addresses[0] == machine.addresses[0]]
+        machine.cib = machine.cib or {**summarize_cib(None), "exists": True, "version": [0, 0]}
+        newest = max((peer.cib for peer in self.list_peers(machine)), key=lambda cib: cib["version"])
+        for peer in self.list_peers(machine):
+            names = {str(node_id): node.name for node_id, node in nodes.items()}
+            peer.cib = {**newest, "nodes": names, "cluster_name": machine.loaded["totem.cluster_name"]}

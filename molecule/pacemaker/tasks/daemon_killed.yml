@@ -85,7 +85,7 @@
   register: daemon_power
   changed_when: false
 
-# a daemon that went with it may not have been started again, see module_utils/pacemaker/daemons.py
+# a daemon that went with it may not have been started again, see module_utils/systems/pacemaker/daemons.py
 - name: Look whether all daemons are there again
   steadfast.ha.pacemaker_info:
     wait: 30
@@ -145,7 +145,7 @@
     budgets: "{{ daemon_is_fenced | bool | ternary(drill_allowed.lost, drill_allowed.untouched) }}"
   register: daemon_judged
 
-# pacemaker-fenced takes the monitor of a device with it that runs there: the cluster has started the device anew, and the failure is remembered
+# pacemaker-fenced takes the monitor of a device with it that runs there: the cluster has started the device again, and the failure is remembered
 - name: Forget what has failed with it
   steadfast.ha.pacemaker_node:
     action: cleanup

@@ -14,10 +14,10 @@ import pytest
 from steadfast_runs import Drills
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "plugins" / "module_utils"))
-from pacemaker import corosync_times
+from systems.pacemaker.corosync import timers
 
 #: What becomes of each daemon that is killed: it is started again, or its node is fenced. pacemaker-based takes the
-#: controller with it, which starts anew after it: whether that is back before the coordinator plans, half a second
+#: controller with it, which starts again after it: whether that is back before the coordinator plans, half a second
 #: later, is a race, and both were seen.
 DAEMONS = {
     "pacemaker-attrd": {"respawned"},
@@ -94,11 +94,11 @@ def test_a_lost_node_and_a_cut_off_one_were_fenced(fencings: list[int]) -> None:
 
 def test_the_outage_of_a_power_loss_is_what_timers_and_fencing_make_it(drills: Drills, fencings: list[int]) -> None:
     """T + consensus + fencing + 1.5 s, and three times that for a busy machine, as the drill's own budget."""
-    promised = corosync_times.promised(TOTEM, nodes=3, fencing=max(fencings))
+    promised = timers.compute_failover_bound(TOTEM, node_count=3, fencing_ms=max(fencings))
     outage = measure(drills["Power loss of the serving node"], "page", "outage_us") / 1000
     assert outage <= 3 * promised
     # and it is no accident that somebody else answered: the others waited for the token
-    assert outage >= corosync_times.token(TOTEM, nodes=3) / 2
+    assert outage >= timers.compute_token_timeout(TOTEM, node_count=3) / 2
 
 
 def test_what_comes_back_moves_nothing(drills: Drills) -> None:

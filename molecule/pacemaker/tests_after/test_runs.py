@@ -17,13 +17,13 @@ def test_a_run_after_failovers_changes_nothing(runs: Runs) -> None:
 @pytest.mark.full_list
 def test_what_was_stopped_by_hand_comes_back_and_nothing_else_changes(runs: Runs) -> None:
     ((_host, task),) = runs.behind("See that corosync runs with both", PLAY).changed
-    assert task.endswith(" : Start corosync and pacemaker")
+    assert task.endswith(" : Start corosync and Pacemaker")
 
 
 @pytest.mark.full_list
 def test_what_all_share_changes_while_resources_are_unmanaged(runs: Runs) -> None:
     done = [task.rsplit(" : ", 1)[-1] for _host, task in runs.behind("See that it is back", PLAY).changed]
-    for task in ("Stop corosync", "Start corosync and pacemaker"):
+    for task in ("Stop corosync", "Start corosync and Pacemaker"):
         assert done.count(task) == 3, task
     assert done[0] == "Enable maintenance mode"
     assert done[-1] == "Disable maintenance mode"

@@ -35,5 +35,5 @@ def test_the_third_party_knows_both(hosts: dict[str, Host]) -> None:
     assert len(re.findall(r"Node ID \d", said)) == 2
 
 
-def test_check_mode_on_bare_nodes_foretells_the_first_run(runs: Runs) -> None:
+def test_check_mode_on_bare_nodes_predicts_the_first_run(runs: Runs) -> None:
     assert differences(runs.first("converge-check"), runs.first("converge"), {}) == []

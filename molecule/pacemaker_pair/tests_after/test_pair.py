@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
 #: the plays of the playbook
-PLAYS = ("Third party that votes", "Pacemaker cluster", "Way of the members to the third party")
+PLAYS = ("Set up qnetd", "Pacemaker cluster", "Open the firewall of qnetd for the members")
 
 
 def test_a_run_after_a_failover_changes_nothing(runs: Runs) -> None:
@@ -21,10 +21,10 @@ def test_a_run_after_a_failover_changes_nothing(runs: Runs) -> None:
 
 
 @pytest.mark.full_list
-def test_check_mode_foretells_another_setting_of_the_device(runs: Runs, proof: Path) -> None:
-    foretold = [play for play in Runs.read(proof / "foretold").first("pacemaker-check") if play.name == PLAYS[1]]
+def test_check_mode_predicts_another_setting_of_the_device(runs: Runs, proof: Path) -> None:
+    predicted = [play for play in Runs.read(proof / "predicted").first("pacemaker-check") if play.name == PLAYS[1]]
     done = runs.behind("See that nothing was changed by it", PLAYS[1])
-    assert differences(tuple(foretold), (done,), {}) == []
+    assert differences(tuple(predicted), (done,), {}) == []
     restarted = [host for host, task in done.changed if "Stop the daemons of this node" in task]
     assert sorted(restarted) == ["node1", "node2"]
     assert runs.behind("See that the device's clients run with it", PLAYS[1]).changed == ()

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Who belongs together
+# Members
 pacemaker_group: pacemaker
 pacemaker_members: "{{ groups[pacemaker_group] | default([]) }}"
 pacemaker_absent_members: []
@@ -11,12 +11,12 @@ pacemaker_node_id: 0
 pacemaker_votes: 1
 pacemaker_cluster_name: "{{ pacemaker_group }}"
 
-# How they hear each other
+# Network and timers
 pacemaker_transport: knet
-pacemaker_use_cluster_network: true
+pacemaker_cluster_network_enabled: true
 pacemaker_addresses: >-
   {{ ((ansible_facts | steadfast.ha.node_own_addresses(node_cluster_address | default('')))[:1]
-  + ([node_cluster_address | default('') | split('/') | first] if pacemaker_use_cluster_network | bool and pacemaker_transport == 'knet' else []))
+  + ([node_cluster_address | default('') | split('/') | first] if pacemaker_cluster_network_enabled | bool and pacemaker_transport == 'knet' else []))
   | select | unique | list }}
 pacemaker_links: []
 pacemaker_link_mode: passive
@@ -25,38 +25,57 @@ pacemaker_crypto_hash: sha256
 pacemaker_totem: {}
 pacemaker_corosync_logging: {}
 
-# Who decides
+# Quorum
 pacemaker_quorum: {}
 pacemaker_qdevice: {}
+pacemaker_qnetd_ca: "{{ __pacemaker_qnetd_ca.content | default('') }}"
 
-# How they know each other
+# Templates
+pacemaker_config_template: corosync.conf.j2
+pacemaker_environment_template: pacemaker.j2
+
+# Paths, units and the user
+pacemaker_config_dir: /etc/corosync
+pacemaker_cib_dir: /var/lib/pacemaker/cib
+pacemaker_pcsd_dir: /var/lib/pcsd
+pacemaker_environment_file: ""
+pacemaker_user: hacluster
+pacemaker_user_group: haclient
+pacemaker_services:
+  corosync: corosync.service
+  qdevice: corosync-qdevice.service
+  pacemaker: pacemaker.service
+  pcsd: pcsd.service
+pacemaker_qnetd_database_dir: /etc/corosync/qnetd/nssdb
+pacemaker_qnetd_service_name: corosync-qnetd.service
+
+# Key and password
 pacemaker_authkey: ""
-pacemaker_authkey_is_renewed: false
+pacemaker_rotate_authkey: false
 pacemaker_hacluster_password: ""
-pacemaker_hacluster_is_renewed: false
+pacemaker_rotate_hacluster_password: false
 pacemaker_manage_pcs: true
-pacemaker_no_log: "{{ steadfast_no_log | default(true) }}"
 
-# What is installed
+# Packages and services
 pacemaker_packages: []
 pacemaker_agent_packages: []
 pacemaker_repository: ""
-pacemaker_is_upgraded: false
+pacemaker_upgrade: false
 pacemaker_manage_time_sync: true
 pacemaker_manage_selinux: true
 pacemaker_environment: {}
-pacemaker_is_enabled: true
+pacemaker_enabled: true
 
-# What the cluster runs: properties, resources, constraints, fencing (the CIB)
+# The CIB: properties, resources, constraints, fencing
 # CIB variables: begin
 pacemaker_scope: additive
 pacemaker_absent: []
 pacemaker_without_fencing: ""
 pacemaker_properties: {}
-pacemaker_usual_properties:
+pacemaker_default_properties:
   transition-delay: "{{ pacemaker_totem | steadfast.ha.pacemaker_settling_ms(pacemaker_members | length) }}ms"
 pacemaker_resource_defaults: {}
-pacemaker_usual_resource_defaults:
+pacemaker_default_resource_defaults:
   resource-stickiness: 100
 pacemaker_operation_defaults: {}
 pacemaker_secrets: {}
@@ -77,15 +96,15 @@ pacemaker_acl_users: []
 pacemaker_acl_groups: []
 pacemaker_tags: []
 pacemaker_operation_timeout: 120
-pacemaker_is_held: false
+pacemaker_maintenance: false
 # CIB variables: end
 
-# How it is changed
+# Changes
 pacemaker_reset_members: []
-pacemaker_removed_member: ""
+pacemaker_removed_members: []
 pacemaker_replace_config: false
 pacemaker_settle_timeout: 180
 
-# What it asks of the firewall; the role node carries it out
+# The ports that the role node opens
 pacemaker_firewall_openings: >-
   {{ __pacemaker_openings + (__pacemaker_sctp_openings if 'sctp' in pacemaker_links | map(attribute='transport', default='udp') | list else []) }}

@@ -6,13 +6,13 @@ argument_specs:
   main:
     short_description: Form a corosync and pacemaker cluster, and change it without stopping what it runs
     description:
-      - Installs corosync, pacemaker, pcs and agents, writes C(corosync.conf) from typed variables, gives all members one key, and brings
+      - Installs corosync, pacemaker, pcs and agents, writes C(corosync.conf) from a template, gives all members one key, and brings
         the cluster's configuration to what is declared.
       - Everything is checked on every node before any node is changed. A change of C(corosync.conf) is reloaded where corosync can do
         that, else carried out while resources are unmanaged, so that none of them stops.
       - Needs all members in the play, because each node's configuration depends on the others.
     options:
-      # Who belongs together
+      # Members
       pacemaker_group: &group
         type: str
         default: pacemaker
@@ -36,7 +36,7 @@ argument_specs:
       pacemaker_node_id:
         type: int
         default: 0
-        description: Number of this node. V(0) keeps the number that the running cluster knows it by, or takes the lowest free one.
+        description: Id of this node. V(0) keeps the id that it has in the cluster, or takes the lowest free one.
       pacemaker_votes:
         type: int
         default: 1
@@ -46,13 +46,13 @@ argument_specs:
         default: "{{ pacemaker_group }}"
         description: Name of the cluster. A change restarts corosync on all nodes while resources are unmanaged.
 
-      # How they hear each other
+      # Network and timers
       pacemaker_transport:
         type: str
         choices: [knet, udpu]
         default: knet
         description: V(knet) has up to eight links and signs and encrypts; V(udpu) has one link and does neither.
-      pacemaker_use_cluster_network:
+      pacemaker_cluster_network_enabled:
         type: bool
         default: true
         description: Add C(node_cluster_address), where it is set, to the default of O(pacemaker_addresses) as a second link? Needs knet.
@@ -61,7 +61,7 @@ argument_specs:
         elements: str
         default: >-
           {{ ((ansible_facts | steadfast.ha.node_own_addresses(node_cluster_address | default('')))[:1]
-          + ([node_cluster_address | default('') | split('/') | first] if pacemaker_use_cluster_network | bool and pacemaker_transport == 'knet' else []))
+          + ([node_cluster_address | default('') | split('/') | first] if pacemaker_cluster_network_enabled | bool and pacemaker_transport == 'knet' else []))
           | select | unique | list }}
         description:
           - Addresses of this node, one per link, in the order of the links. All nodes need as many. By default one link, on the first
@@ -113,7 +113,7 @@ argument_specs:
         type: str
         choices: [sha512, sha384, sha256, sha1, md5, none]
         default: sha256
-        description: How they are signed. V(none) lets everybody who reaches the port be a member.
+        description: How they are signed. V(none) lets any host join that reaches the port.
       pacemaker_totem:
         type: dict
         default: {}
@@ -136,7 +136,7 @@ argument_specs:
             description: How long to wait for an agreement before a new membership is tried. 1.2 times the token's time when left out, and at least that.
           merge: {type: int, description: How long to wait before looking for other partitions.}
           downcheck: {type: int, description: How long to wait before looking whether a network is back.}
-          fail_recv_const: {type: int, description: Rotations without a message that was expected after which a membership is formed anew.}
+          fail_recv_const: {type: int, description: Rotations without a message that was expected after which a membership is formed again.}
           seqno_unchanged_const: {type: int, description: Rotations without traffic after which holding of the token begins.}
           miss_count_const: {type: int, description: How often a lost message is asked for again.}
           max_messages: {type: int, description: Messages that a node may send while it has the token.}
@@ -163,7 +163,7 @@ argument_specs:
           debug:
             type: str
             choices: ["on", "off", trace]
-            description: Whether to log what only developers want to know.
+            description: Whether to log debug messages.
           timestamp:
             type: str
             choices: ["on", "off", hires]
@@ -171,7 +171,7 @@ argument_specs:
           syslog_facility: {type: str, description: Facility of syslog.}
           syslog_priority: {type: str, description: Least priority that goes to syslog.}
 
-      # Who decides
+      # Quorum
       pacemaker_quorum:
         type: dict
         default: {}
@@ -192,7 +192,7 @@ argument_specs:
         type: dict
         default: {}
         description:
-          - A third party that votes, C(corosync-qnetd) on a host outside of the cluster. Needed where two nodes, or two sites, have to know which of
+          - A quorum device, C(corosync-qnetd) on a host outside of the cluster. Needed where two nodes, or two sites, have to know which of
             them goes on. Not for C(two_node), C(auto_tie_breaker) and C(last_man_standing).
         options:
           host: {type: str, description: Address of the host that runs qnetd. Needed in a device.}
@@ -224,8 +224,65 @@ argument_specs:
             choices: ["on", "off", sync]
             description: When the heuristics are run. V(sync) when there are any.
           heuristics: {type: dict, description: "Name to command of programs that tell by exit code 0 that a node can serve, e.g. by a ping."}
+      pacemaker_qnetd_ca:
+        type: str
+        default: "{{ __pacemaker_qnetd_ca.content | default('') }}"
+        description: CA certificate of qnetd in base64. By default it is read from the host O(pacemaker_qdevice.qnetd).
 
-      # How they know each other
+      # Templates
+      pacemaker_config_template:
+        type: str
+        default: corosync.conf.j2
+        description: Template for C(corosync.conf). It must give the same text on all hosts.
+      pacemaker_environment_template:
+        type: str
+        default: pacemaker.j2
+        description: Template for the role's block in O(pacemaker_environment_file).
+
+      # Paths, units and the user
+      pacemaker_config_dir:
+        type: str
+        default: /etc/corosync
+        description: Directory from which corosync reads C(corosync.conf) and C(authkey).
+      pacemaker_cib_dir:
+        type: str
+        default: /var/lib/pacemaker/cib
+        description: Directory in which Pacemaker keeps the CIB.
+      pacemaker_pcsd_dir:
+        type: str
+        default: /var/lib/pcsd
+        description: Directory in which pcs keeps its tokens.
+      pacemaker_environment_file:
+        type: str
+        default: ""
+        description: File with the environment of Pacemaker. When empty, C(/etc/default/pacemaker), or C(/etc/sysconfig/pacemaker) on EL.
+      pacemaker_user:
+        type: str
+        default: hacluster
+        description: User that owns the CIB, and that pcs logs in as.
+      pacemaker_user_group:
+        type: str
+        default: haclient
+        description: Group that owns the CIB.
+      pacemaker_services:
+        type: dict
+        default: {corosync: corosync.service, qdevice: corosync-qdevice.service, pacemaker: pacemaker.service, pcsd: pcsd.service}
+        description: Full names of the systemd units.
+        options:
+          corosync: {type: str, default: corosync.service, description: Unit of corosync.}
+          qdevice: {type: str, default: corosync-qdevice.service, description: Unit of the client of the quorum device.}
+          pacemaker: {type: str, default: pacemaker.service, description: Unit of Pacemaker.}
+          pcsd: {type: str, default: pcsd.service, description: Unit of pcsd.}
+      pacemaker_qnetd_database_dir: &qnetd_database_dir
+        type: str
+        default: /etc/corosync/qnetd/nssdb
+        description: Directory with the certificates of qnetd, on its host.
+      pacemaker_qnetd_service_name: &qnetd_service_name
+        type: str
+        default: corosync-qnetd.service
+        description: Unit of qnetd, on its host.
+
+      # Key and password
       pacemaker_authkey:
         type: str
         default: ""
@@ -233,7 +290,7 @@ argument_specs:
         description:
           - The cluster's key in base64, 128 to 4096 bytes, best from a vault.
           - When empty, the key that any member has is used, and a random one is made only if none has one.
-      pacemaker_authkey_is_renewed:
+      pacemaker_rotate_authkey:
         type: bool
         default: false
         description: Make a new key in this run. Corosync restarts on all nodes while resources are unmanaged.
@@ -243,8 +300,8 @@ argument_specs:
         no_log: true
         description:
           - Password of the user C(hacluster), with which pcs and its web page let people in.
-          - When empty, nobody knows it; a new one is made whenever the nodes need it for each other.
-      pacemaker_hacluster_is_renewed:
+          - When empty, the role makes a random one whenever pcs has to log in, and does not keep it.
+      pacemaker_rotate_hacluster_password:
         type: bool
         default: false
         description: Make new tokens in this run, and a new password unless O(pacemaker_hacluster_password) is set.
@@ -252,12 +309,8 @@ argument_specs:
         type: bool
         default: true
         description: Install pcs and let all nodes reach each other by it? The role itself does not need it.
-      pacemaker_no_log:
-        type: bool
-        default: "{{ steadfast_no_log | default(true) }}"
-        description: Hides the checked variables, which have keys and passwords, from verbose output. Errors are always shown.
 
-      # What is installed
+      # Packages and services
       pacemaker_packages:
         type: list
         elements: str
@@ -274,15 +327,15 @@ argument_specs:
         type: str
         default: ""
         description: Repository that is enabled for the installation on EL. C(highavailability) when empty.
-      pacemaker_is_upgraded:
+      pacemaker_upgrade:
         type: bool
         default: false
         description:
-          - Bring newer packages in this run, one node at a time while resources are unmanaged. Lists of packages are read anew for it.
+          - Upgrade the packages in this run, one node at a time, in maintenance mode. The package lists are updated first.
       pacemaker_manage_time_sync:
         type: bool
         default: true
-        description: Install and run chrony where nobody keeps time? A container, whose time is its host's, wants none.
+        description: Install and run chrony if no time service runs? Set it to false in a container.
       pacemaker_manage_selinux:
         type: bool
         default: true
@@ -293,20 +346,20 @@ argument_specs:
         description:
           - Variables of pacemaker's own environment, such as C(PCMK_debug), for C(/etc/default/pacemaker) or C(/etc/sysconfig/pacemaker).
           - A change restarts pacemaker one node at a time while resources are unmanaged.
-      pacemaker_is_enabled:
+      pacemaker_enabled:
         type: bool
         default: true
-        description: Whether the cluster starts at boot. Started now it is either way, where it does not run.
+        description: Whether the cluster starts at boot. A run starts it in both cases.
 
-      # What the cluster runs
+      # The CIB
       # CIB variables: begin
       pacemaker_scope:
         type: str
         choices: [additive, full, refuse_on_drift]
         default: additive
         description:
-          - How much of the cluster these variables speak for.
-          - V(additive) changes what they name and leaves the rest. V(full) takes away what they do not name. V(refuse_on_drift) adds what is
+          - What happens to objects in the CIB that these variables do not declare.
+          - V(additive) changes what they name and leaves the rest. V(full) removes what they do not name. V(refuse_on_drift) adds what is
             missing and
             refuses when something is there that they do not name, or name otherwise.
           - Whatever the scope, what operators switch by hand (C(target-role), C(is-managed), C(maintenance), C(maintenance-mode), standby, the
@@ -323,46 +376,46 @@ argument_specs:
         default: ''
         choices: ['', I accept that data may be lost]
         description: >-
-          Words that switch fencing off. Without them, fencing is on, and the role refuses to configure a cluster that has no fence device.
+          The sentence that disables fencing. Without it, fencing is on, and the role refuses to configure a cluster that has no fence device.
       pacemaker_properties:
         type: dict
         default: {}
         description:
           - Properties of the cluster by Pacemaker's names, e.g. C(no-quorum-policy).
           - C(stonith-enabled) is not among them, see O(pacemaker_without_fencing).
-      pacemaker_usual_properties:
+      pacemaker_default_properties:
         type: dict
         default:
           transition-delay: "{{ pacemaker_totem | steadfast.ha.pacemaker_settling_ms(pacemaker_members | length) }}ms"
         description:
-          - The same, each of them only where neither O(pacemaker_properties) nor somebody else has chosen a value, whatever the scope. A value that the
-            role has set this way is replaced when it becomes another here.
+          - Defaults for O(pacemaker_properties). Each is set only while no operator has chosen another value, in every scope. A value that the role
+            has set follows this variable.
           - With the default, the coordinator lets its own updates of a lost node arrive before it plans. Without it, it would find them missing and
             sleep for a second, or for two. They take as long as an idle ring holds the token, which follows from O(pacemaker_totem).
       pacemaker_resource_defaults:
         type: dict
         default: {}
-        description: Meta attributes of all resources that do not say otherwise.
-      pacemaker_usual_resource_defaults:
+        description: Meta attributes of all resources that do not set their own.
+      pacemaker_default_resource_defaults:
         type: dict
         default:
           resource-stickiness: 100
         description:
-          - The same, each of them only where neither O(pacemaker_resource_defaults) nor somebody else has chosen a value, whatever the scope. A value
-            that the role has set this way is replaced when it becomes another here.
+          - Defaults for O(pacemaker_resource_defaults). Each is set only while no operator has chosen another value, in every scope. A value that the
+            role has set follows this variable.
           - With the default, a node that comes back does not take resources back.
       pacemaker_operation_defaults:
         type: dict
         default: {}
         description:
-          - Options of all operations that do not say otherwise.
+          - Options of all operations that do not set their own.
       pacemaker_secrets:
         type: dict
         default: {}
         description:
-          - Name of a resource, fence device or alert to parameters whose values nobody may see, e.g. power with its password.
+          - Name of a resource, fence device or alert to its secret parameters, e.g. power with its password.
           - They are hidden in logs and diffs. A parameter whose name tells that it is a secret is accepted here only.
-          - Such a parameter that the cluster has and that is not named here stays as it is, whatever the scope. One that is null here is taken away.
+          - Such a parameter that the cluster has and that is not named here stays as it is, whatever the scope. One that is null here is removed.
       pacemaker_fence_devices:
         type: list
         elements: dict
@@ -376,7 +429,7 @@ argument_specs:
             description: Name of the device.
           description:
             type: str
-            description: A word for people.
+            description: Free text.
           agent:
             type: str
             required: true
@@ -427,7 +480,7 @@ argument_specs:
                 description: How long to wait before the first.
               enabled:
                 type: bool
-                description: Is it done at all? It is, without a word.
+                description: Whether the operation runs. True by default.
               parameters:
                 type: dict
                 description: Parameters of the agent for this operation only.
@@ -483,7 +536,7 @@ argument_specs:
             description: Name of the resource.
           description:
             type: str
-            description: A word for people.
+            description: Free text.
           agent:
             type: str
             description: The agent, e.g. V(ocf:heartbeat:pgsql), V(systemd:nginx).
@@ -570,7 +623,7 @@ argument_specs:
                 description: How long to wait before the first.
               enabled:
                 type: bool
-                description: Is it done at all? It is, without a word.
+                description: Whether the operation runs. True by default.
               parameters:
                 type: dict
                 description: Parameters of the agent for this operation only.
@@ -630,7 +683,7 @@ argument_specs:
             description: Name of the group.
           description:
             type: str
-            description: A word for people.
+            description: Free text.
           members:
             type: list
             elements: str
@@ -653,7 +706,7 @@ argument_specs:
             description: Name of the clone.
           description:
             type: str
-            description: A word for people.
+            description: Free text.
           resource:
             type: str
             required: true
@@ -661,7 +714,7 @@ argument_specs:
           promotable:
             type: bool
             default: false
-            description: Has it two roles?
+            description: Whether instances can be promoted.
           meta:
             type: dict
             default: {}
@@ -675,7 +728,7 @@ argument_specs:
         options:
           name:
             type: str
-            description: Name of the constraint. It is made of what it joins, without a word.
+            description: Name of the constraint. By default it is made from the names of its resources.
           resource:
             type: str
             description: The resource, group or clone.
@@ -691,7 +744,7 @@ argument_specs:
             description: The node.
           score:
             type: str
-            description: How much it is preferred, V(-INFINITY) for never. V(INFINITY) without a word.
+            description: How much it is preferred, V(-INFINITY) for never. V(INFINITY) by default.
           role:
             type: str
             choices: [Started, Stopped, Promoted, Unpromoted]
@@ -736,7 +789,7 @@ argument_specs:
         options:
           name:
             type: str
-            description: Name of the constraint. It is made of what it joins, without a word.
+            description: Name of the constraint. By default it is made from the names of its resources.
           resource:
             type: str
             description: The resource that follows.
@@ -745,7 +798,7 @@ argument_specs:
             description: The one that it follows.
           score:
             type: str
-            description: How much, V(-INFINITY) for never together. V(INFINITY) without a word.
+            description: How much, V(-INFINITY) for never together. V(INFINITY) by default.
           role:
             type: str
             choices: [Started, Stopped, Promoted, Unpromoted]
@@ -772,10 +825,10 @@ argument_specs:
                 description: Names of the resources.
               sequential:
                 type: bool
-                description: Do the members of the set depend on each other, too? They do, without a word.
+                description: Do the members of the set depend on each other, too? True by default.
               require_all:
                 type: bool
-                description: Does it take all members? It does, without a word.
+                description: Does it take all members? True by default.
               action:
                 type: str
                 choices: [start, stop, promote, demote]
@@ -793,7 +846,7 @@ argument_specs:
         options:
           name:
             type: str
-            description: Name of the constraint. It is made of what it joins, without a word.
+            description: Name of the constraint. By default it is made from the names of its resources.
           first:
             type: str
             description: The first.
@@ -803,11 +856,11 @@ argument_specs:
           first_action:
             type: str
             choices: [start, stop, promote, demote]
-            description: Action of the first. V(start) without a word.
+            description: Action of the first. V(start) by default.
           then_action:
             type: str
             choices: [start, stop, promote, demote]
-            description: Action of the one after it. That of the first without a word.
+            description: Action of the one after it. That of the first by default.
           kind:
             type: str
             choices: [Mandatory, Optional, Serialize]
@@ -815,7 +868,7 @@ argument_specs:
             description: How strict it is.
           symmetrical:
             type: bool
-            description: Are they stopped in the opposite order? They are, without a word.
+            description: Are they stopped in the opposite order? True by default.
           sets:
             type: list
             elements: dict
@@ -828,10 +881,10 @@ argument_specs:
                 description: Names of the resources.
               sequential:
                 type: bool
-                description: Do the members of the set depend on each other, too? They do, without a word.
+                description: Do the members of the set depend on each other, too? True by default.
               require_all:
                 type: bool
-                description: Does it take all members? It does, without a word.
+                description: Does it take all members? True by default.
               action:
                 type: str
                 choices: [start, stop, promote, demote]
@@ -855,7 +908,7 @@ argument_specs:
         elements: dict
         default: []
         description:
-          - Programs that are told of events.
+          - Programs that Pacemaker runs for events.
         options:
           name:
             type: str
@@ -863,7 +916,7 @@ argument_specs:
             description: Name of the alert.
           description:
             type: str
-            description: A word for people.
+            description: Free text.
           path:
             type: str
             required: true
@@ -880,23 +933,23 @@ argument_specs:
             type: list
             elements: str
             choices: [nodes, fencing, resources, attributes]
-            description: Events that it is told of. All but attributes, without a word.
+            description: Events for which it runs. By default all but attributes.
           attributes:
             type: list
             elements: str
-            description: Names of the node attributes that it is told of.
+            description: Names of the node attributes for which it runs.
           recipients:
             type: list
             elements: dict
             default: []
-            description: Whom it tells.
+            description: Its recipients.
             options:
               name:
                 type: str
                 description: A name.
               description:
                 type: str
-                description: A word for people.
+                description: Free text.
               value:
                 type: str
                 required: true
@@ -922,7 +975,7 @@ argument_specs:
             description: Name of the role.
           description:
             type: str
-            description: A word for people.
+            description: Free text.
           permissions:
             type: list
             elements: dict
@@ -948,7 +1001,7 @@ argument_specs:
                 description: Those of O(pacemaker_acl_roles[].permissions[].object_type) with this attribute.
               description:
                 type: str
-                description: A word for people.
+                description: Free text.
       pacemaker_acl_users:
         type: list
         elements: dict
@@ -1001,19 +1054,17 @@ argument_specs:
         type: int
         default: 120
         description: Seconds that the cluster may take to carry out a change of its resources.
-      pacemaker_is_held:
+      pacemaker_maintenance:
         type: bool
         default: false
         description:
-          - Is the cluster held still, so that it knows its resources and neither looks at them nor touches them?
-          - For a cluster that is built while something else still runs its resources. C(maintenance-mode) is set; who ends it lets the cluster go
-            on.
-          - C(enable-startup-probes) is off meanwhile, which this role does not end, as it does not know whether the others have let go. Take it away
-            with C(crm_attribute --type crm_config --name enable-startup-probes --delete) once the cluster runs everything; until then, what runs
-            already on a node that joins is not looked for. C(verify) complains of it.
+          - Build the cluster in maintenance mode, and without startup probes?
+          - For a cluster that is built while something else still runs its resources. When you end the maintenance, the cluster starts them.
+          - The role does not enable the probes again. When the cluster runs everything, run
+            C(crm_attribute --type crm_config --name enable-startup-probes --delete). Until then C(verify) fails.
       # CIB variables: end
 
-      # How it is changed
+      # Changes
       pacemaker_reset_members:
         type: list
         elements: str
@@ -1021,10 +1072,14 @@ argument_specs:
         description:
           - Members whose leftovers may be set aside, that is the C(corosync.conf) of another cluster, or a CIB that would replace this cluster's.
             The cluster software is stopped there, dated copies are kept, and the machine joins empty. No effect on a member without leftovers.
-      pacemaker_removed_member:
-        type: str
-        default: ""
-        description: A former member whose files are set aside even if it is offline in the cluster. The playbook C(pacemaker_remove_node) sets it.
+      pacemaker_removed_members:
+        type: list
+        elements: str
+        default: []
+        description:
+          - Hosts that have left the group, and that the role may take out of the cluster. Their resources move, the cluster software is stopped and
+            disabled there, and their files are set aside as dated copies.
+          - A node that still runs is removed only if it is named here. An offline node is removed from the cluster anyway, but its machine is not touched.
       pacemaker_replace_config:
         type: bool
         default: false
@@ -1044,7 +1099,7 @@ argument_specs:
     description:
       - Asks every member and fails unless the cluster is quorate, all nodes are online, no action has failed, everything runs where it may and
         nothing twice, clones run on every node that they may run on and promotable ones have a promoted instance, fencing is on unless it was
-        declined in words, every fence device runs and every member is one that a device fences, and no link is down. Changes nothing.
+        disabled by O(pacemaker_without_fencing), every fence device runs and every member is one that a device fences, and no link is down. Changes nothing.
     options:
       pacemaker_group: *group
       pacemaker_members: *members
@@ -1054,17 +1109,17 @@ argument_specs:
         default: {}
         description: Properties that are declared. Without C(maintenance-mode) among them, a cluster that leaves its resources alone is not healthy;
           nor is one with C(enable-startup-probes) off and not among them.
-      pacemaker_is_held:
+      pacemaker_maintenance:
         type: bool
         default: false
-        description: Is the cluster held still on purpose?
+        description: Is the cluster in maintenance mode on purpose?
       pacemaker_without_fencing:
         type: str
         default: ''
         choices: ['', I accept that data may be lost]
-        description: Words that switch fencing off. Without them, a cluster whose fencing is off is not healthy.
+        description: The sentence that disables fencing. Without it, a cluster whose fencing is off is not healthy.
   qnetd:
-    short_description: Run the third party that votes
+    short_description: Run qnetd, the server of the quorum device
     description:
       - Installs C(corosync-qnetd) on a host outside of the clusters, which may serve many of them. Keeps its certificates.
     options:
@@ -1072,3 +1127,5 @@ argument_specs:
         type: str
         default: ""
         description: Repository that is enabled for the installation on EL. C(highavailability) when empty.
+      pacemaker_qnetd_database_dir: *qnetd_database_dir
+      pacemaker_qnetd_service_name: *qnetd_service_name

@@ -4,7 +4,7 @@
 
 galaxy_info:
   author: the steadfast.ha authors
-  description: A corosync and pacemaker cluster with fencing that has been seen to fire
+  description: A corosync and Pacemaker cluster with fencing
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

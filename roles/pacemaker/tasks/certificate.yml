@@ -2,13 +2,13 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Each node makes its own key, so no secret travels.
+# Each node makes its own key, so no secret leaves it.
 - name: Get a certificate for the quorum device
-  when: inventory_hostname in __pacemaker_plan.hosts.certificate
+  when: inventory_hostname in __pacemaker_hosts.certificate
   block:
     - name: Make a key and a certificate request
       ansible.builtin.shell:
-        chdir: /etc/corosync
+        chdir: "{{ pacemaker_config_dir }}"
         cmd: |
           set -e
           mkdir -p qdevice/net && cd qdevice/net
@@ -17,27 +17,27 @@
           corosync-qdevice-net-certutil -i -c qnetd.crt >&2
           corosync-qdevice-net-certutil -r -n {{ pacemaker_cluster_name | quote }} >&2
           base64 nssdb/qdevice-net-node.crq
-        stdin: "{{ __pacemaker_signer.content }}"
-      register: __pacemaker_unsigned
+        stdin: "{{ pacemaker_qnetd_ca }}"
+      register: __pacemaker_certificate_request
       changed_when: true
 
-    - name: Have qnetd sign the request
+    - name: Sign the request on qnetd
       ansible.builtin.shell:
-        chdir: /etc/corosync/qnetd/nssdb
+        chdir: "{{ pacemaker_qnetd_database_dir }}"
         cmd: |
           set -e
           base64 -d > node.crq
           corosync-qnetd-certutil -s -c node.crq -n {{ pacemaker_cluster_name | quote }} >&2
           base64 cluster-{{ pacemaker_cluster_name | quote }}.crt
-        stdin: "{{ __pacemaker_unsigned.stdout }}"
+        stdin: "{{ __pacemaker_certificate_request.stdout }}"
       delegate_to: "{{ pacemaker_qdevice.qnetd }}"
       throttle: 1
-      register: __pacemaker_signed
+      register: __pacemaker_certificate
       changed_when: true
 
     - name: Install the certificate
       ansible.builtin.shell:
-        chdir: /etc/corosync/qdevice/net/nssdb
+        chdir: "{{ pacemaker_config_dir }}/qdevice/net/nssdb"
         cmd: umask 077 && base64 -d > node.crt && corosync-qdevice-net-certutil -M -c node.crt
-        stdin: "{{ __pacemaker_signed.stdout }}"
+        stdin: "{{ __pacemaker_certificate.stdout }}"
       changed_when: true

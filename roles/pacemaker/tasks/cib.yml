@@ -4,15 +4,15 @@
 
 - name: Push the changes of the CIB
   steadfast.ha.pacemaker_cib:
-    configuration: "{{ __pacemaker_mine.trial.configuration }}"
+    configuration: "{{ __pacemaker_params.params.configuration }}"
     secrets: "{{ pacemaker_secrets }}"
     scope: "{{ pacemaker_scope }}"
-    nodes: "{{ __pacemaker_mine.names }}"
+    nodes: "{{ __pacemaker_render.config.node_names.values() | list }}"
     wait_timeout: "{{ pacemaker_operation_timeout }}"
   register: __pacemaker_cib
-  # shown with the plan
+  # The plan has shown the diff.
   diff: false
-  when: __pacemaker_speaks
+  when: inventory_hostname == __pacemaker_coordinator
 
 # Every host fails, so that a rescue goes on with all of them.
 - name: Stop if a declared resource could not be started
@@ -20,11 +20,11 @@
     msg: "The cluster has the new configuration. {{ __pacemaker_not_started | join('. ') }}"
   when: __pacemaker_not_started | length > 0
   vars:
-    __pacemaker_not_started: "{{ hostvars[__pacemaker_mine.speaker]['__pacemaker_cib'].not_started | default([]) }}"
+    __pacemaker_not_started: "{{ hostvars[__pacemaker_coordinator]['__pacemaker_cib'].not_started | default([]) }}"
 
 - name: Remove former members from the CIB
   steadfast.ha.pacemaker_node:
-    action: forget
+    action: remove
     node: "{{ item }}"
-  loop: "{{ __pacemaker_mine.departed | list }}"
-  when: __pacemaker_speaks
+  loop: "{{ __pacemaker_change.removed_nodes | map(attribute='name') | list }}"
+  when: inventory_hostname == __pacemaker_coordinator

@@ -2,24 +2,26 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Pacemaker stops everywhere before corosync stops anywhere, so no pacemaker sees the quorum go.
-- name: Stop pacemaker, while resources run on
+# Pacemaker stops everywhere before corosync stops anywhere, so that no Pacemaker sees the loss of quorum.
+- name: Stop Pacemaker, and leave the resources running
   ansible.builtin.systemd_service:
-    name: pacemaker.service
+    name: "{{ __pacemaker_layout.services.pacemaker }}"
     state: stopped
-  when: inventory_hostname in __pacemaker_plan.hosts.stop
+  when: inventory_hostname in __pacemaker_hosts.stop
 
 - name: Stop corosync
   steadfast.ha.pacemaker_corosync:
     state: stopped
-  when: inventory_hostname in __pacemaker_plan.hosts.stop
+    layout: "{{ __pacemaker_layout }}"
+  when: inventory_hostname in __pacemaker_hosts.stop
 
 - name: Write corosync.conf and the key
   steadfast.ha.pacemaker_corosync:
-    content: "{{ __pacemaker_mine.content }}"
-    authkey: "{{ __pacemaker_mine.authkey }}"
+    content: "{{ __pacemaker_render.config.corosync_conf.content }}"
+    authkey: "{{ __pacemaker_values.by_host[inventory_hostname].authkey }}"
+    layout: "{{ __pacemaker_layout }}"
 
 - name: Reload corosync everywhere
   ansible.builtin.command: corosync-cfgtool -R
   changed_when: true
-  when: inventory_hostname in __pacemaker_plan.hosts.reload
+  when: inventory_hostname in __pacemaker_hosts.reload

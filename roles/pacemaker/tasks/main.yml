@@ -2,47 +2,37 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Read the state of the node
-  steadfast.ha.cluster_state:
-    system: pacemaker
-    absent: "{{ pacemaker_absent_members }}"
-    expected: "{{ __pacemaker_expected }}"
-  register: __pacemaker_state
-
-- name: Check the variables
-  steadfast.ha.cluster_request:
-    system: pacemaker
-    facts: [distribution, network, platform]
-    reads_binary: [/etc/corosync/authkey]
-  register: __pacemaker_request
-
-- name: Draft the configuration of every node
-  steadfast.ha.cluster_plan:
-    system: pacemaker
-    step: draft
-  register: __pacemaker_draft
-  run_once: true
-
-- name: Read the certificate of qnetd
-  ansible.builtin.slurp:
-    src: /etc/corosync/qnetd/nssdb/qnetd-cacert.crt
-  delegate_to: "{{ pacemaker_qdevice.qnetd | default(inventory_hostname) }}"
-  # while qnetd is down, the certificates of the nodes stay as they are
-  ignore_unreachable: true
-  any_errors_fatal: false
-  failed_when: false
-  register: __pacemaker_signer
-  when: __pacemaker_draft.tasks | length == 0 and __pacemaker_mine.trial.is_signed
-
-- name: Compare the nodes with their drafts, and plan the change
+# This file and plan.yml are alike in the roles of all systems. See docs/roles/cluster.md.
+- name: Check the cluster, and plan the change
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/plan.yml"
+  # No tag can skip these checks.
+  tags: [always]
 
-# In check mode the plan has no tasks, unless it refuses: each node that would change has said so above.
-- name: Carry out the plan
+- name: Install packages, users and support files
   ansible.builtin.include_role:
     name: steadfast.ha.cluster
     rolespec_validate: false
+    apply: {tags: [always]}
   vars:
     cluster_system: pacemaker
-    cluster_expected: "{{ __pacemaker_expected }}"
+    cluster_tasks: "{{ __pacemaker_plan.install_tasks }}"
+  when: __pacemaker_plan.install_tasks | length > 0
+  tags: [install]
+
+- name: Apply the configuration, and check the health of the cluster
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    rolespec_validate: false
+    apply: {tags: [always]}
+  vars:
+    cluster_system: pacemaker
+    cluster_tasks: "{{ __pacemaker_plan.tasks }}"
   when: __pacemaker_plan.tasks | length > 0
+  tags: [config]
+
+- name: Verify the cluster without applying the configuration
+  ansible.builtin.include_tasks:
+    file: "{{ role_path }}/tasks/verify.yml"
+    apply: {tags: [always]}
+  when: __pacemaker_plan.verify
+  tags: [verify]

@@ -4,18 +4,18 @@
 
 - name: Start pcsd
   ansible.builtin.systemd_service:
-    name: pcsd.service
+    name: "{{ __pacemaker_layout.services.pcsd }}"
     state: started
     enabled: true
 
 - name: Set the password of hacluster
   steadfast.ha.pacemaker_password: &login
-    user: hacluster
-    password: "{{ __pacemaker_mine.password }}"
+    user: "{{ pacemaker_user }}"
+    password: "{{ __pacemaker_values.by_host[inventory_hostname].hacluster_password }}"
 
-- name: Log pcs in on all nodes
+- name: Authenticate pcs on all nodes
   steadfast.ha.pacemaker_password:
     <<: *login
-    pcs_hosts: "{{ __pacemaker_mine.present }}"
-  # pcs hands the tokens on to all members, and two at once would disagree about their version
+    pcs_hosts: "{{ __pacemaker_render.config.pcs_hosts }}"
+  # pcs sends the tokens to all members, and two at once would disagree about their version.
   throttle: 1

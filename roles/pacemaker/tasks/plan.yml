@@ -2,18 +2,52 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Compare the node with its draft
-  steadfast.ha.pacemaker_trial:
-    draft: "{{ __pacemaker_mine.trial | combine(__pacemaker_platform, {'signer': __pacemaker_signer.content | default('')}) }}"
-    secrets: "{{ pacemaker_secrets }}"
-    password: "{{ __pacemaker_request.request.hacluster_password }}"
-    # resources may refer to what the CIB has, so only a node can check them
-    variables_only: "{{ 'checked' in __pacemaker_draft.tasks }}"
-  register: __pacemaker_trial
-  when: "'refused' not in __pacemaker_draft.tasks"
+# No task of this file changes a node. Each step returns its errors, and the last task shows all of them.
+- name: Read the CA certificate of qnetd
+  ansible.builtin.slurp:
+    src: "{{ pacemaker_qnetd_database_dir }}/qnetd-cacert.crt"
+  delegate_to: "{{ pacemaker_qdevice.qnetd | default(inventory_hostname) }}"
+  # While qnetd is down, the certificates of the nodes stay as they are.
+  ignore_unreachable: true
+  any_errors_fatal: false
+  failed_when: false
+  register: __pacemaker_qnetd_ca
+  when: pacemaker_qdevice.qnetd is defined
 
-- name: Plan the change of the cluster
+- name: Check the variables
+  steadfast.ha.cluster_params:
+    system: pacemaker
+  register: __pacemaker_params
+
+- name: Read the state of the node
+  steadfast.ha.cluster_state:
+    system: pacemaker
+  register: __pacemaker_state
+
+- name: Compute the values that depend on several hosts
+  steadfast.ha.cluster_values:
+    system: pacemaker
+  register: __pacemaker_values
+  run_once: true
+
+- name: Render the templates
+  steadfast.ha.cluster_render:
+    system: pacemaker
+  register: __pacemaker_render
+
+- name: Validate the rendered files on the node
+  steadfast.ha.cluster_validate:
+    system: pacemaker
+  register: __pacemaker_validation
+
+- name: Plan the change
   steadfast.ha.cluster_plan:
     system: pacemaker
   register: __pacemaker_plan
   run_once: true
+
+# Every host fails, so that a rescue goes on with all of them. The first host prints the reason.
+- name: Stop if the change is refused
+  ansible.builtin.fail:
+    msg: "{{ (inventory_hostname == ansible_play_hosts[0]) | ternary(__pacemaker_plan.error, 'See ' ~ ansible_play_hosts[0] ~ '.') }}"
+  when: __pacemaker_plan.error | length > 0

@@ -2,32 +2,37 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# An entry point of its own, for a host that is no member.
+# An entry point of its own, for a host that is not a member.
 
-- name: Gather the facts that are missing
+- name: Gather the missing facts
   ansible.builtin.setup:
     gather_subset: ['!all', '!min', distribution]
   when: "'os_family' not in ansible_facts"
+  tags: [always]
 
 - name: Install qnetd
   ansible.builtin.include_role:
     name: steadfast.ha.cluster
     tasks_from: install
+    apply: {tags: [always]}
   vars:
     cluster_packages: [corosync-qnetd]
     cluster_os_family: "{{ ansible_facts['os_family'] }}"
-    cluster_repository: "{{ __pacemaker_platform.repository }}"
+    cluster_repository: "{{ pacemaker_repository or 'highavailability' }}"
+  tags: [install]
 
-- name: Make the certificates of qnetd
+- name: Create the CA of qnetd
   ansible.builtin.command:
     cmd: corosync-qnetd-certutil -i
-    creates: /etc/corosync/qnetd/nssdb/qnetd-cacert.crt
-  register: __pacemaker_authority
+    creates: "{{ pacemaker_qnetd_database_dir }}/qnetd-cacert.crt"
+  register: __pacemaker_new_ca
+  tags: [install]
 
 - name: Start qnetd
   ansible.builtin.systemd_service:
-    name: corosync-qnetd.service
+    name: "{{ pacemaker_qnetd_service_name }}"
     state: started
     enabled: true
-  # in check mode a bare host has no unit yet
-  when: not (ansible_check_mode and __pacemaker_authority is changed)
+  # In check mode a bare host has no unit yet.
+  when: not (ansible_check_mode and __pacemaker_new_ca | default({}) is changed)
+  tags: [config]

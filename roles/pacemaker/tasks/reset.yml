@@ -4,5 +4,6 @@
 
 - name: Stop nodes that are outside the cluster
   steadfast.ha.pacemaker_corosync:
-    state: "{{ 'reset' if __pacemaker_mine.reset else 'stopped' }}"
-  when: inventory_hostname in __pacemaker_plan.hosts.reset
+    state: "{{ 'reset' if __pacemaker_values.by_host[inventory_hostname].reset_reason else 'stopped' }}"
+    layout: "{{ __pacemaker_layout }}"
+  when: inventory_hostname in __pacemaker_hosts.reset

@@ -2,33 +2,35 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Write the environment of pacemaker
+- name: Write the environment of Pacemaker
   ansible.builtin.blockinfile:
     path: "{{ __pacemaker_platform.environment_file }}"
     marker: "# {mark} steadfast.ha.pacemaker"
-    block: "{% for name, value in pacemaker_environment | dictsort %}{{ name }}={{ value }}\n{% endfor %}"
+    block: "{{ __pacemaker_render.config.environment.content }}"
     create: true
     mode: "0644"
-  when: __pacemaker_trial.environment | length > 0
+  # The plan has shown the diff.
+  diff: false
+  when: __pacemaker_validation.validation.environment_differs
 
 - name: Disable the client of the quorum device
   ansible.builtin.systemd_service:
-    name: corosync-qdevice.service
+    name: "{{ __pacemaker_layout.services.qdevice }}"
     state: stopped
     enabled: false
-  when: __pacemaker_mine.drops_device
+  when: __pacemaker_change.removes_qdevice
 
 # The client exits with an error when a reload removes its device. A pattern, because the name of a unit that is not loaded is an error.
 - name: Clear the failed state of that client
   ansible.builtin.command:
-    argv: [systemctl, reset-failed, corosync-qdevice.*]
+    argv: [systemctl, reset-failed, "{{ __pacemaker_layout.services.qdevice }}*"]
   changed_when: true
-  when: __pacemaker_mine.drops_device
+  when: __pacemaker_change.removes_qdevice
 
-- name: Start corosync and pacemaker
+- name: Start corosync and Pacemaker
   ansible.builtin.systemd_service:
-    name: "{{ item }}.service"
+    name: "{{ __pacemaker_layout.services[item] }}"
     state: started
-    enabled: "{{ pacemaker_is_enabled }}"
+    enabled: "{{ pacemaker_enabled }}"
     masked: false
-  loop: "{{ __pacemaker_mine.units }}"
+  loop: "{{ __pacemaker_change.services }}"

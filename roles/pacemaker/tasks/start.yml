@@ -4,11 +4,12 @@
 
 - name: Set up the services
   ansible.builtin.import_tasks: services.yml
-  when: inventory_hostname in __pacemaker_plan.hosts.start
+  when: inventory_hostname in __pacemaker_hosts.start
 
 - name: Wait until all nodes have joined
   ansible.builtin.include_role:
     name: steadfast.ha.cluster
-    tasks_from: gate
+    tasks_from: wait_healthy
   vars:
-    cluster_gate: "{{ __pacemaker_plan.joined }}"
+    cluster_turn:
+      expected: "{{ __pacemaker_plan.details.joined }}"

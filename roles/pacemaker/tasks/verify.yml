@@ -2,10 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Gather the facts that variables may use
-  ansible.builtin.setup:
-    gather_subset: ['!all', '!min', distribution, network, platform]
-  when: "'interfaces' not in ansible_facts"
+- name: Check the variables
+  steadfast.ha.cluster_params:
+    system: pacemaker
+    # The name of the group may be known only to the play that built the cluster.
+    members: "{{ ansible_play_hosts_all }}"
+  register: __pacemaker_params
 
 - name: Verify the cluster
   ansible.builtin.include_role:
@@ -13,4 +15,6 @@
     tasks_from: verify
   vars:
     cluster_system: pacemaker
-    cluster_expected: "{{ __pacemaker_expected | combine({'tolerates': __cluster_request.request.tolerates | default([])}) }}"
+    # Unlike a run, verify fails for past failures, and for a maintenance that is not declared.
+    cluster_expected:
+      tolerates: "{{ __pacemaker_params.params.tolerates | default([]) }}"

@@ -2,36 +2,22 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-__pacemaker_mine: "{{ __pacemaker_draft.drafts[inventory_hostname] }}"
-__pacemaker_speaks: "{{ inventory_hostname == __pacemaker_mine.speaker }}"
+# Results of the steps in plan.yml.
+__pacemaker_layout: "{{ __pacemaker_params.params.layout }}"
+__pacemaker_coordinator: "{{ __pacemaker_values.by_host[inventory_hostname].coordinator }}"
+__pacemaker_change: "{{ __pacemaker_render.config.change }}"
+__pacemaker_platform: "{{ __pacemaker_validation.validation.platform }}"
+__pacemaker_hosts: "{{ __pacemaker_plan.details.hosts }}"
 
-# A run names past failures and an operator's maintenance. Only verify fails for them.
-__pacemaker_expected:
-  wants_fencing: "{{ pacemaker_without_fencing | length == 0 }}"
-  tolerates: "{{ ['failures', 'maintenance', 'probes'] + __pacemaker_checked_later | default([]) }}"
-
-# for the role node
+# For the role node.
 __pacemaker_needs:
-  # without it, the stop of a VIP removes all later addresses of its subnet
+  # Without it, stopping a VIP removes all later addresses of its subnet.
   sysctl: {net.ipv4.conf.all.promote_secondaries: 1}
   addresses: "{{ pacemaker_addresses }}"
   time: "{{ pacemaker_manage_time_sync | bool }}"
   selinux_booleans: "{{ {'daemons_enable_cluster_mode': true} if pacemaker_manage_selinux | bool else {} }}"
 
-__pacemaker_is_el: "{{ ansible_facts['os_family'] == 'RedHat' }}"
-# up to Debian 12 one package has all fence agents
-__pacemaker_has_one_package: "{{ ansible_facts['distribution'] == 'Debian' and ansible_facts['distribution_major_version'] is version('13', '<') }}"
-__pacemaker_platform:
-  packages: >-
-    {{ pacemaker_packages or ['corosync', 'pacemaker', 'pacemaker-cli' if __pacemaker_is_el else 'pacemaker-cli-utils']
-       + (['pcs'] if pacemaker_manage_pcs | bool else []) + (['corosync-qdevice'] if pacemaker_qdevice else []) }}
-  agent_packages: >-
-    {{ (pacemaker_agent_packages or ['resource-agents', 'fence-agents-all' if __pacemaker_is_el else 'fence-agents'])
-       | map('regex_replace', '^fence-agents' ~ ('-.+' if __pacemaker_has_one_package else '$'), 'fence-agents') | unique | list }}
-  repository: "{{ pacemaker_repository or ('highavailability' if __pacemaker_is_el else '') }}"
-  environment_file: "/etc/{{ 'sysconfig' if __pacemaker_is_el else 'default' }}/pacemaker"
-
-# what it asks of the firewall, and what it asks besides where a link goes over SCTP
+# The ports of every cluster, and those of links that use SCTP.
 __pacemaker_openings:
   - name: corosync
     protocol: udp

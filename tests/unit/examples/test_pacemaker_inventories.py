@@ -11,14 +11,20 @@ from typing import Any
 
 import pytest
 import yaml
-from module_utils.pacemaker import agents, compose, live
-from module_utils.pacemaker.words import Refused
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.pacemaker.cib import agents
+from module_utils.systems.pacemaker.cib.compose import DesiredCib
+from module_utils.systems.pacemaker.cib.existing import (
+    ExistingObjects,
+)
+from module_utils.systems.pacemaker.cib.types import CONFIGURATION_KEYS
+from pacemaker_variables import compose_variables
 
 ROOT = Path(__file__).resolve().parents[3]
-RECORDED = ROOT / "tests" / "unit" / "pacemaker" / "recorded" / "metadata"
+RECORDED = ROOT / "tests" / "unit" / "systems" / "pacemaker" / "recorded" / "metadata"
 #: as the agents of Debian 12 print it
 METADATA = {
-    name: agents.metadata(name, (RECORDED / f"{name.split(':')[-1]}.xml").read_text(encoding="utf-8"))
+    name: agents.parse_metadata(name, (RECORDED / f"{name.split(':')[-1]}.xml").read_text(encoding="utf-8"))
     for name in (
         "ocf:heartbeat:Filesystem",
         "ocf:heartbeat:IPaddr2",
@@ -42,11 +48,11 @@ def declared(path: Path) -> dict[str, Any]:
     return {key.removeprefix("pacemaker_"): value for key, value in yaml.safe_load(path.read_text()).items()}
 
 
-def composed(variables: dict[str, Any], members: Collection[str]) -> compose.Wanted:
+def composed(variables: dict[str, Any], members: Collection[str]) -> DesiredCib:
     """What comes out where these are the members, each of which has to be fenced."""
-    configuration = {key: value for key, value in variables.items() if key in compose.KEYS}
-    around = live.with_nodes(compose.Around(), members)
-    return compose.compose(configuration, variables.get("secrets", {}), METADATA, around)
+    configuration = {key: value for key, value in variables.items() if key in CONFIGURATION_KEYS}
+    around = ExistingObjects().with_members(members)
+    return compose_variables(configuration, variables.get("secrets", {}), METADATA, around)
 
 
 def members_of(folder: Path) -> list[str]:
@@ -59,7 +65,7 @@ def members_of(folder: Path) -> list[str]:
     return found
 
 
-def agents_of(wanted: compose.Wanted) -> set[str]:
+def agents_of(wanted: DesiredCib) -> set[str]:
     found = (entry for top in wanted.resources for entry in top.iter("primitive"))
     names = (":".join(filter(None, (one.get("class"), one.get("provider"), one.get("type")))) for one in found)
     return {name for name in names if not name.startswith("systemd:")}
@@ -73,7 +79,7 @@ def test_what_a_worked_inventory_runs_can_be_run(folder: Path) -> None:
     assert [found.get("id") for found in wanted.resources if found.tag == "group"]
     # none was let through because nobody knew its parameters
     assert agents_of(wanted) <= METADATA.keys()
-    with pytest.raises(Refused, match="fences another"):
+    with pytest.raises(ValidationError, match="fences another"):
         composed(variables, [*members, "another"])
 
 
@@ -86,7 +92,7 @@ def test_every_node_is_fenced_by_devices_that_know_their_parameters(file: Path) 
     # a word that the agent does not know is refused here as on a node
     wrong = copy.deepcopy(variables)
     wrong["fence_devices"][0].setdefault("parameters", {})["adress"] = "203.0.113.1"
-    with pytest.raises(Refused, match="adress"):
+    with pytest.raises(ValidationError, match="adress"):
         composed(wrong, ["web1", "web2", "web3"])
 
 

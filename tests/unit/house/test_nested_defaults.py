@@ -9,12 +9,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
-from xml.etree.ElementTree import Element, tostring
 
 import pytest
 import role_docs
 from module_utils.elasticsearch.settings import _tls
-from module_utils.pacemaker import compose, corosync_conf
 from module_utils.redis_cluster import draft as redis
 from tomcat_cluster import config_of, drafted
 
@@ -24,20 +22,6 @@ SUM = "sha256:" + "0" * 64
 ENTRIES: dict[str, Entries] = {
     "elasticsearch": {"transport_tls": {"cert_file": "/c"}},
     "mod_jk": {"sites": [{"name": "shop"}]},
-    "pacemaker": {
-        "qdevice": {"host": "c"},
-        "fence_devices": [{"name": "power", "agent": "fence_x", "nodes": ["a", "b"]}],
-        "resources": [{"name": name, "agent": "ocf:custom:thing"} for name in ("r1", "r2", "r3")],
-        "web_servers": [{"name": "web", "address": "192.0.2.1/24", "unit": "nginx.service"}],
-        "groups": [{"name": "g", "members": ["r1"]}],
-        "clones": [{"name": "c", "resource": "r2"}],
-        "locations": [
-            {"resource": "r3", "rule": {"score": 1, "expressions": [{"attribute": "x", "operation": "defined"}]}}
-        ],
-        "orders": [{"first": "r3", "then": "g"}],
-        "alerts": [{"name": "mail", "path": "/x", "recipients": [{"value": "me"}]}],
-        "acl_roles": [{"name": "reader"}],
-    },
     "redis_cluster": {
         "instances": [{"port": 7000}],
         "users": [{"name": "app", "rules": "+get", "passwords": ["x" * 20]}],
@@ -64,13 +48,6 @@ def of_role(role: str, entries: Entries) -> Entries:
     return {name[len(role) + 1 :]: option.get("default") for name, option in options_of(role).items()} | entries
 
 
-def of_pacemaker(entries: Entries) -> Any:
-    wanted = {name: value for name, value in entries.items() if name != "qdevice"}
-    found = compose.compose(wanted, {}, {}, compose.Around(nodes=("a", "b"), members=("a", "b")))
-    xml = [tostring(one) for kind in vars(found).values() for one in kind if isinstance(one, Element)]
-    return xml, corosync_conf._device(entries["qdevice"])
-
-
 def of_redis(entries: Entries) -> Any:
     request = of_role("redis_cluster", entries) | {"address": "192.0.2.1", "bind": [], "password": "x" * 20}
     return redis.files(request, request["password"], 2**30)
@@ -87,7 +64,6 @@ def of_mod_jk(entries: Entries) -> Any:
 READERS: dict[str, Callable[[Entries], Any]] = {
     "elasticsearch": lambda entries: _tls("transport", entries["transport_tls"]),
     "mod_jk": of_mod_jk,
-    "pacemaker": of_pacemaker,
     "redis_cluster": of_redis,
     "tomcat": of_tomcat,
 }
@@ -120,7 +96,7 @@ def variables() -> Iterator[str]:
     """Those of all roles that have entries with documented defaults."""
     for role in role_docs.roles():
         # its request is composed and tested as a whole
-        if role.name not in ("keepalived", "heartbeat", "node"):
+        if role.name not in ("keepalived", "heartbeat", "node", "pacemaker"):
             yield from (name for name, option in options_of(role.name).items() if has_defaults(option))
 
 

@@ -14,7 +14,12 @@ import pytest
 import yaml
 from hypothesis import given
 from hypothesis import strategies as st
-from module_utils.pacemaker import compose
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.pacemaker.cib.compose import WITHOUT_FENCING
+from module_utils.systems.pacemaker.cib.existing import (
+    ExistingObjects,
+)
+from pacemaker_variables import compose_variables
 
 from heartbeat.cli.migrate import as_yaml
 from heartbeat.migrate import yaml_text
@@ -59,10 +64,10 @@ def test_what_comes_out_is_a_configuration(name: str) -> None:
     variables = converted(name).variables
     keys = ("resource_defaults", "resources", "groups", "clones", "locations")
     given_ = {key: variables.get(f"pacemaker_{key}") for key in keys}
-    with pytest.raises(compose.Refused, match="can't fence"):
-        compose.compose(given_, {}, {}, compose.Around())
-    around = compose.Around(nodes=variables["pacemaker_members"])
-    found = compose.compose({**given_, "without_fencing": compose.WITHOUT_FENCING}, {}, {}, around)
+    with pytest.raises(ValidationError, match="Without fencing"):
+        compose_variables(given_, {}, {}, ExistingObjects())
+    around = ExistingObjects(nodes=variables["pacemaker_members"])
+    found = compose_variables({**given_, "without_fencing": WITHOUT_FENCING}, {}, {}, around)
     assert [top.get("id") for top in found.resources if top.tag == "group"] == [
         group["name"] for group in variables["pacemaker_groups"]
     ]

@@ -30,15 +30,15 @@ def test_an_agent_is_not_missed_before_its_package_comes(tmp_path: Path) -> None
     assert "this node does not have the agent ocf:heartbeat:NobodyHasThis" in refused["msg"]
     found = checked(tmp_path, request, needs_agents=False)
     assert found["checked_agents"] == []
-    # what is written is still looked at
-    request["resources"][0]["metta"] = "x"
-    assert "did you mean meta?" in checked(tmp_path, request, needs_agents=False)["msg"]
+    # the rest is still checked
+    request["resources"][0]["meta"] = {"priorty": 1}
+    assert "did you mean 'priority'?" in checked(tmp_path, request, needs_agents=False)["msg"]
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="Pacemaker wants to own the file")
 def test_a_node_comes_with_what_is_declared_about_it(tmp_path: Path) -> None:
     request = {"node_attributes": {"node2": {"site": "b"}}}
-    assert "nobody knows 'node2'" in checked(tmp_path, request)["msg"]
+    assert "unknown node 'node2'" in checked(tmp_path, request)["msg"]
     assert checked(tmp_path, request, nodes=["node1", "node2"])["checked_agents"] == []
 
 
@@ -61,7 +61,7 @@ def test_a_secret_that_is_not_declared_stays_and_is_named(tmp_path: Path) -> Non
     assert found["kept_secrets"] == {"power": ["password"]}
     assert "changes resource power: parameters.ip from 192.0.2.1 to 192.0.2.2" in found["changes"]
     told = found["diff"][1]["prepared"]
-    assert "# keeps password of power: a secret stays unless the declaration names another" in told
+    assert "# keeps password of power: a secret stays unless pacemaker_secrets sets it" in told
     assert "correct horse" not in str(found)
 
 

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pacemaker's own programs, asked by a module on a node. The one place here that runs something.
+"""Runs Pacemaker's command line tools on a node.
 
-What they get goes in by files that only root can read or by standard input, never by arguments: a CIB has secrets.
+A CIB has secrets. So it is passed in a file that only root can read, or on standard input, never as an argument.
 """
 
 from __future__ import annotations
@@ -13,213 +13,180 @@ import glob
 import os
 import shutil
 import tempfile
-from collections.abc import Callable, Sequence
-from typing import Any, Optional
-from xml.etree.ElementTree import Element, ParseError
+from collections.abc import Callable, Iterator, Sequence
+from typing import Optional
+from xml.etree.ElementTree import Element, ParseError, fromstring
 
-from .agents import Agent, metadata
-from .tree import read, written
-from .words import Refused, nearest
+from ansible.module_utils.basic import AnsibleModule
 
-#: Runs a command: (arguments, standard input) -> (exit code, standard output, standard error)
-Run = Callable[[Sequence[str], Optional[str]], "tuple[int, str, str]"]
-#: Exit codes of ``cibadmin --patch`` that say "the CIB is another by now" (CRM_EX_OLD).
-RACED = (103,)
+from ...host import systemd
+from ...host.process import HostError, run_checked
+from ...pipeline.errors import ValidationError, find_nearest
+from .cib.agents import Agent, parse_metadata
+from .cib.elements import to_text
+from .cib.simulate import Move, parse_moves
+from .layout import Layout, get_cib_path
+from .status import parse_status
+from .types import Status
+
+#: (arguments, standard input) -> (exit code, output, error output)
+RunWithInput = Callable[[Sequence[str], Optional[str]], "tuple[int, str, str]"]
+#: the exit code of a program that is not installed
+NOT_INSTALLED = 127
+#: the exit code of ``cibadmin --patch`` for a CIB that has changed since the patch was made (CRM_EX_OLD)
+_OUTDATED_PATCH = 103
+_TOOLS = ("cibadmin", "crm_diff", "crm_verify", "crm_simulate", "crm_resource", "crm_mon")
+_UNIT_SUFFIXES = (".service", ".socket", ".mount", ".timer", ".path")
 
 
-#: Where Pacemaker keeps the CIB while it does not run.
-LAST_KNOWN = "/var/lib/pacemaker/cib/cib.xml"
+class MissingAgentError(ValidationError):
+    """A declared agent is not installed on this node."""
 
 
-CONF, KEY = "/etc/corosync/corosync.conf", "/etc/corosync/authkey"
-#: What has to be there.
-PROGRAMS = ("cibadmin", "crm_diff", "crm_verify", "crm_simulate", "crm_resource", "crm_mon")
+class Cli:
+    """The tools of this node. Unless a method says otherwise, it raises HostError if a tool fails."""
 
-
-class Failed(Exception):
-    """A program of Pacemaker's did not do what it should; the text says which, and what it said."""
-
-
-class Tools:
-    """The programs of the node that we are on."""
-
-    def __init__(self, run: Run, directory: str) -> None:
-        """``directory``: where files may be written, readable by root only."""
+    def __init__(self, run: RunWithInput, temporary_dir: str) -> None:
         self._run = run
-        self._directory = directory
+        self._temporary_dir = temporary_dir
 
     def run(self, arguments: Sequence[str]) -> tuple[int, str, str]:
-        """Run a program; return its exit code, output and errors."""
+        """Return the exit code, output and error output of a program. Never raises."""
         return self._run(arguments, None)
 
-    def said(self, *arguments: str) -> str:
-        """Run a program that may fail or be missing, and return what it prints."""
+    def try_output(self, *arguments: str) -> str:
+        """Return the output of a program that may fail or be missing."""
         return self.run(arguments)[1]
 
-    def ask(self, *arguments: str) -> str:
-        """Run a program and return what it prints. Raises Failed."""
-        code, out, err = self._run(arguments, None)
-        if code != 0:
-            raise Failed(f"{arguments[0]} ended with {code}: {(err or out).strip()[-600:]}")
-        return out
+    def check_output(self, *arguments: str) -> str:
+        """Return the output of a program that must succeed."""
+        return run_checked(self.run, arguments)
 
-    def query(self) -> Element:
-        """Return the CIB of the running cluster. Raises Failed when there is none."""
-        return read(self.ask("cibadmin", "--query"))
+    @contextlib.contextmanager
+    def temporary_file(self, text: str) -> Iterator[str]:
+        """Yield the path of a file that only root can read."""
+        with tempfile.NamedTemporaryFile("w", encoding="utf-8", dir=self._temporary_dir) as file:
+            file.write(text)
+            file.flush()
+            yield file.name
 
-    def status(self) -> str:
-        """Return what crm_mon says of the running cluster, as XML. Raises Failed when there is none."""
-        return self.ask("crm_mon", "--one-shot", "--output-as=xml")
+    def query_cib(self) -> Element:
+        """Return the CIB of the running cluster."""
+        return fromstring(self.check_output("cibadmin", "--query"))
 
-    def last_known(self) -> Optional[Element]:
-        """Return the CIB that pacemaker would start with: cib.xml, else its newest backup. None without any."""
-        backups = sorted(glob.glob(LAST_KNOWN.replace(".xml", "-*.raw")), key=os.path.getmtime, reverse=True)
-        for path in (LAST_KNOWN, *backups):
-            with contextlib.suppress(OSError, ParseError, UnicodeError), open(path, encoding="utf-8") as file:
-                return read(file.read())
-        return None
-
-    def agent(self, name: str) -> Optional[Agent]:
-        """Return an agent of this node by its metadata, None when it is not there. Raises Refused."""
-        if name.startswith("systemd:") and not self.has_unit(name.partition(":")[2]):
-            return None
-        code, out, _err = self._run(["crm_resource", f"--show-metadata={name}"], None)
-        return metadata(name, out) if code == 0 and "<resource-agent" in out else None
+    def read_status(self) -> Status:
+        """Return the status of the running cluster."""
+        return parse_status(self.check_output("crm_mon", "--one-shot", "--output-as=xml"))
 
     def has_unit(self, name: str) -> bool:
-        """Tell whether systemd has a unit. Pacemaker makes metadata up for any name."""
-        unit = name if name.rpartition(".")[2] in ("service", "socket", "mount", "timer", "path") else f"{name}.service"
-        _code, out, _err = self._run(["systemctl", "show", "--property=LoadState", "--value", unit], None)
-        return out.strip() != "not-found"
+        """Return whether systemd knows a unit."""
+        unit = name if name.endswith(_UNIT_SUFFIXES) else f"{name}.service"
+        return systemd.read_unit(self.run, unit, "LoadState").get("LoadState") != "not-found"
 
-    def known_agent(self, name: str) -> Agent:
-        """Return an agent of this node by its metadata. Raises Refused, with the nearest name, when it is not there."""
-        found = self.agent(name)
-        if found is not None:
-            return found
-        family, _colon, kind = name.rpartition(":")
-        code, out, _err = self._run(["crm_resource", f"--list-agents={family}"], None)
-        choices = [line.strip() for line in out.splitlines() if line.strip()] if code == 0 else []
-        raise Refused(f"this node does not have the agent {name}, {nearest_of(kind, choices)}")
+    def find_agent(self, name: str) -> Optional[Agent]:
+        """Return the metadata of an agent, or None if it is not installed. Raises ValidationError."""
+        # Pacemaker invents metadata for any unit name
+        if name.startswith("systemd:") and not self.has_unit(name.removeprefix("systemd:")):
+            return None
+        code, output, _error_output = self.run(["crm_resource", f"--show-metadata={name}"])
+        return parse_metadata(name, output) if code == 0 and "<resource-agent" in output else None
 
-    def file(self, text: str) -> str:
-        """Write a temporary file, and return its path."""
-        handle, path = tempfile.mkstemp(dir=self._directory)
-        with os.fdopen(handle, "w", encoding="utf-8") as file:
-            file.write(text)
-        return path
+    def require_agent(self, name: str) -> Agent:
+        """Return the metadata of an agent. Raises MissingAgentError if it is not installed."""
+        agent = self.find_agent(name)
+        if agent is not None:
+            return agent
+        family, _colon, agent_type = name.rpartition(":")
+        installed = {word.lower(): word for word in self.try_output("crm_resource", f"--list-agents={family}").split()}
+        nearest = find_nearest(agent_type.lower(), installed)
+        hint = f"; did you mean {installed[nearest]!r}?" if nearest else ". Install its package, or correct the name"
+        raise MissingAgentError(f"this node does not have the agent {name}{hint}")
 
-    def _file(self, root: Element) -> str:
-        return self.file(written(root))
-
-    def verify(self, root: Element) -> list[str]:
-        """Return what crm_verify objects to, nothing when the CIB is fine. What it only warns of is no objection.
-
-        It is asked about the configuration alone: what runs now is another's business, and where a clone goes, it would
-        object to instances that are left on several nodes until the cluster has stopped them.
-        """
-        path = self._file(_without_status(root))
-        try:
-            code, out, err = self._run(["crm_verify", "--xml-file", path, "--verbose"], None)
-            lines = _objections(err + out, "error:")
-            if code != 0 and any("schema" in line for line in lines):
-                # where it does not fit the schema is said to those only who ask for more
-                _code, more, details = self._run(["crm_verify", "--xml-file", path, "-VVVVV"], None)
-                lines += _objections(details + more, "validity error")
-        finally:
-            os.unlink(path)
-        if code == 0 or (not lines and "warning" in (err + out).lower()):
+    def verify_cib(self, cib: Element) -> list[str]:
+        """Return the errors that crm_verify finds in the configuration of a CIB. Warnings do not count."""
+        # With the status, it would object to the instances of a removed clone that still run.
+        configuration = Element(cib.tag, cib.attrib)
+        configuration.extend(child for child in cib if child.tag != "status")
+        with self.temporary_file(to_text(configuration)) as path:
+            code, output, error_output = self.run(["crm_verify", "--xml-file", path, "--verbose"])
+            if code == 0:
+                return []
+            errors = _extract_errors(error_output + output, "error:")
+            if any("schema" in error for error in errors):
+                # only the highest verbosity names the element
+                _code, more_output, details = self.run(["crm_verify", "--xml-file", path, "-VVVVV"])
+                errors += _extract_errors(details + more_output, "validity error")
+        if not errors and "warning" in (error_output + output).lower():
             return []
-        return lines or [(err or out).strip() or f"crm_verify ended with {code}"]
+        return errors or [(error_output or output).strip() or f"crm_verify failed with exit code {code}"]
 
-    def simulate(self, root: Element) -> str:
-        """Return what crm_simulate says that the cluster would do with a CIB, as XML. Raises Failed."""
-        path = self._file(root)
-        try:
-            return self.ask("crm_simulate", "--simulate", "--output-as=xml", "--xml-file", path)
-        finally:
-            os.unlink(path)
+    def simulate(self, cib: Element) -> list[Move]:
+        """Return what the cluster would do with a CIB."""
+        with self.temporary_file(to_text(cib)) as path:
+            return parse_moves(self.check_output("crm_simulate", "--simulate", "--output-as=xml", "--xml-file", path))
 
-    def difference(self, before: Element, after: Element) -> str:
-        """Return the patch from one CIB to another, with the versions that it fits; '' when there is none."""
-        paths = [self._file(before), self._file(_next_version(after))]
-        try:
-            code, out, err = self._run(["crm_diff", "--original", paths[0], "--new", paths[1]], None)
-        finally:
-            for path in paths:
-                os.unlink(path)
+    def make_patch(self, before: Element, after: Element) -> str:
+        """Return the patch between two CIBs, or ''. It applies only to the version of ``before``."""
+        next_version = copy.deepcopy(after)
+        next_version.attrib.update(epoch=str(int(after.get("epoch", "0")) + 1), num_updates="0")
+        with self.temporary_file(to_text(before)) as old, self.temporary_file(to_text(next_version)) as new:
+            code, output, error_output = self.run(["crm_diff", "--original", old, "--new", new])
         if code not in (0, 1):
-            raise Failed(f"crm_diff ended with {code}: {err.strip()[-600:]}")
-        return out if "<diff" in out else ""
+            raise HostError(f"crm_diff failed with exit code {code}: {error_output.strip()[-600:]}")
+        return output if "<diff" in output else ""
 
-    def patch(self, text: str) -> bool:
-        """Push a patch; False when the CIB is another by now. Raises Failed for everything else."""
-        code, out, err = self._run(["cibadmin", "--patch", "--xml-pipe"], text)
-        if code == 0:
-            return True
-        if code in RACED:
-            return False
-        raise Failed(f"cibadmin --patch ended with {code}: {(err or out).strip()[-600:]}")
+    def apply_patch(self, patch: str) -> bool:
+        """Push a patch. Return False if the CIB has changed since the patch was made."""
+        code, output, error_output = self._run(["cibadmin", "--patch", "--xml-pipe"], patch)
+        if code not in (0, _OUTDATED_PATCH):
+            raise HostError(f"cibadmin --patch failed with exit code {code}: {(error_output or output).strip()[-600:]}")
+        return code == 0
 
-    def settle(self, timeout: float, unless: str = "") -> None:
-        """Wait until the cluster has nothing left to do.
-
-        Raises Failed after ``timeout`` seconds, which begins with what to know then (``unless``).
-        """
+    def wait_until_idle(self, timeout_s: float, on_timeout: str = "The cluster is still busy") -> None:
+        """Wait until the cluster has nothing left to do. ``on_timeout`` starts the message of the error."""
         try:
-            self.ask("crm_resource", "--wait", f"--timeout={timeout:g}s")
-        except Failed as error:
-            raise Failed(f"{unless}{error}") from None
+            self.check_output("crm_resource", "--wait", f"--timeout={timeout_s:g}s")
+        except HostError as error:
+            raise HostError(f"{on_timeout}: {error}") from None
 
 
-def _which(name: str) -> Optional[str]:
+def _extract_errors(output: str, marker: str) -> list[str]:
+    """The lines that have the marker, without the prefixes of crm_verify."""
+    lines = (line.partition("error: ")[2] or line for line in output.splitlines() if marker in line.lower())
+    return [line.partition(":1: ")[2] or line.strip() for line in lines]
+
+
+def read_cib_from_disk(layout: Layout) -> Optional[Element]:
+    """Return the CIB that Pacemaker would start with: cib.xml, or else its newest backup. None if there is none."""
+    backups = sorted(glob.glob(f"{layout['cib_dir']}/cib-*.raw"), key=os.path.getmtime, reverse=True)
+    for path in (get_cib_path(layout), *backups):
+        with contextlib.suppress(OSError, ParseError, UnicodeError), open(path, encoding="utf-8") as file:
+            return fromstring(file.read())
+    return None
+
+
+def _find_program(name: str) -> Optional[str]:
     return shutil.which(name) or shutil.which(name, path="/usr/sbin:/sbin")
 
 
-def are_installed() -> bool:
-    """Tell whether Pacemaker's programs are on this node."""
-    return all(map(_which, PROGRAMS))
+def are_tools_installed() -> bool:
+    """Return whether Pacemaker's tools are on this node."""
+    return all(map(_find_program, _TOOLS))
 
 
-def tools_of(module: Any) -> Tools:
-    """Return the programs, run by an AnsibleModule. One that is not installed ends with 127."""
+def make_cli(module: AnsibleModule) -> Cli:
+    """Return the tools of the node on which a module runs."""
 
     def run(arguments: Sequence[str], stdin: Optional[str]) -> tuple[int, str, str]:
-        program = _which(arguments[0])
+        program = _find_program(arguments[0])
         if not program:
-            return 127, "", "it is not installed on this node"
-        code, out, err = module.run_command(
+            return NOT_INSTALLED, "", "it is not installed on this node"
+        code, output, error_output = module.run_command(
             [program, *arguments[1:]],
             data=stdin,
             expand_user_and_vars=False,
             environ_update={"LC_ALL": "C", "LANGUAGE": "C", "CIB_shadow_dir": module.tmpdir},
         )
-        return code, out, err
+        return code, output, error_output
 
-    return Tools(run, module.tmpdir)
-
-
-def _objections(text: str, word: str) -> list[str]:
-    """Return the lines that have a word, without the program's own prefixes."""
-    found = (line.partition("error: ")[2] or line for line in text.splitlines() if word in line.lower())
-    return [line.partition(":1: ")[2] or line.strip() for line in found]
-
-
-def _without_status(root: Element) -> Element:
-    configuration = Element(root.tag, root.attrib)
-    configuration.extend(child for child in root if child.tag != "status")
-    return configuration
-
-
-def _next_version(root: Element) -> Element:
-    """Return the CIB with the version that it has after a change: a patch between equal versions fits nothing."""
-    later = copy.copy(root)
-    later.set("epoch", str(int(root.get("epoch", "0")) + 1))
-    later.set("num_updates", "0")
-    return later
-
-
-def nearest_of(kind: str, choices: Sequence[str]) -> str:
-    """Return a hint at the nearest name; there are too many agents to list them all."""
-    told = nearest(kind, choices)
-    return told if told.startswith("did you mean") else "and none of a similar name"
+    return Cli(run, module.tmpdir)

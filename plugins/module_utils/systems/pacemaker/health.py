@@ -1,117 +1,276 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Says whether a cluster is healthy. The end of every run, its gates, verify and drills all ask here."""
+"""Judges the health of a node and of the cluster: for the end of a run, between turns, for verify and for drills."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping
+from typing import NamedTuple
 
-from ..common.cluster import Told, who_holds
-from . import status
-from .corosync_change import differences
-from .corosync_syntax import HEADER, keys_of, nodes_in
+from ...pipeline.errors import group_by_message
+from ...pipeline.types import Health
+from ...pipeline.vips import describe_holders
+from .corosync import qdevice
+from .corosync.changes import compare_keys
+from .corosync.parser import get_link_port, index_nodes
+from .daemons import RESTART_COMMAND
+from .state import list_own_addresses
+from .types import Failure, State, Status
 
-WATCHES_PEERS = True
-LOGS = "'journalctl -u corosync -u pacemaker'"
-#: Kinds of findings that a caller may tolerate. A missing node or quorum is never tolerated.
+#: The kinds of findings that a caller may tolerate. A missing node or quorum is never tolerated.
 KINDS = ("resources", "fencing", "corosync", "device", "failures", "maintenance", "probes")
 
 
-def judged(
-    state: Told,
+class Finding(NamedTuple):
+    """Something that is wrong. ``kind`` is one of ``KINDS``, or 'nodes'."""
+
+    kind: str
+    message: str
+
+
+def judge_node(
+    state: State,
     expected_nodes: Collection[str] = (),
     absent: Collection[str] = (),
     tolerates: Collection[str] = (),
     *,
     wants_fencing: bool = False,
-) -> dict[str, list[str]]:
-    """Return the ``problems`` that one node sees, and as ``notes`` what is tolerated or only worth knowing."""
+) -> State:
+    """Return the state with its ``problems`` and ``notes``. By default, all nodes that are not absent are expected."""
     if not state["running"]:
-        return {"problems": ["pacemaker does not run here"], "notes": []}
-    down = {name.lower() for name in absent}
-    expected = expected_nodes or [name for name in state["nodes"] if name.lower() not in down]
-    found = [
-        *_of_corosync(state, expected),
-        *status.findings(state, expected, wants_fencing=wants_fencing),
-        *_of_switches(state),
+        return {**state, "problems": ["pacemaker does not run here"], "notes": []}
+    absent_names = {name.lower() for name in absent}
+    expected = expected_nodes or [name for name in state["nodes"] if name.lower() not in absent_names]
+    findings = [
+        *_check_corosync(state, expected),
+        *check_status(state, expected, wants_fencing=wants_fencing),
+        *_check_switches(state),
     ]
     moves = [
         f"a move has left the constraint {name}. Remove it with steadfast.ha.pacemaker_clear -e resource={resource}"
         for name, resource in state["cib"]["moves"].items()
     ]
     return {
-        "problems": [sentence for kind, sentence in found if kind not in tolerates],
-        "notes": [sentence for kind, sentence in found if kind in tolerates] + moves,
+        **state,
+        "problems": [message for kind, message in findings if kind not in tolerates],
+        "notes": [message for kind, message in findings if kind in tolerates] + moves,
     }
 
 
-def _of_corosync(state: Told, expected: Collection[str]) -> Iterator[tuple[str, str]]:
-    corosync, keys = state["corosync"], state["corosync"]["loaded"]
-    nodes = nodes_in(keys)
-    for link, number in corosync["links_down"]:
-        if number in nodes and nodes[number].name in expected:
-            name, port = nodes[number].name, keys.get(f"totem.interface.{link}.mcastport", 5405 + link)
-            yield (
-                # for a node that is missing, this is the cause
-                "corosync" if state["nodes"].get(name, {}).get("online") else "nodes",
-                f"corosync cannot reach {name} on link {link} ({nodes[number].addresses.get(link)}, port {port}). "
-                f"Check that corosync runs on {name}, then the network and the firewall",
+def check_health(states: Mapping[str, State]) -> Health:
+    """Return the verdict on the cluster. A problem that several nodes see is reported once."""
+    problems = group_by_message({host: state["problems"] for host, state in states.items()})
+    running = {host: state for host, state in states.items() if state["running"]}
+    if len({state["corosync"]["file"]["checksum"] for state in running.values()}) > 1:
+        problems.append(f"corosync.conf is not the same on {', '.join(running)}")
+    if len({state["dc"] for state in running.values()}) > 1:
+        problems.append(f"{', '.join(running)} are not one cluster: they follow different coordinators (DC)")
+    not_checked = {
+        host: [f"not checked whether corosync has loaded corosync.conf, which cannot be parsed: {error}"]
+        for host, state in running.items()
+        if (error := state["corosync"]["file"]["error"]) and not state["corosync"]["file"]["is_managed"]
+    }
+    return Health(problems, _summarize(states), group_by_message(not_checked))
+
+
+def _summarize(states: Mapping[str, State]) -> str:
+    state = next((state for state in states.values() if state["running"]), None)
+    if state is None:
+        return "Pacemaker runs on no node."
+    online = {name: node for name, node in state["nodes"].items() if node["online"]}
+    drained = [name for name, node in online.items() if node["standby"] or node["maintenance"]]
+    notes = dict.fromkeys(f"Note: {note}." for other in states.values() for note in other["notes"])
+    return "\n".join([describe_holders({name: list_resources_on(state, name) for name in online}, drained), *notes])
+
+
+def list_resources_on(status: Status, node: str) -> list[str]:
+    """Return the resources that run on a node, without fence devices."""
+    devices = status["fencing"]["devices"]
+    return [name for name, resource in status["resources"].items() if node in resource["nodes"] and name not in devices]
+
+
+def list_served_addresses(state: State) -> list[str]:
+    """Return the addresses of resources that this node has."""
+    return [address for address in list_own_addresses(state) if address in state["cib"]["addresses"]]
+
+
+def describe_unclean_node(name: str) -> str:
+    """Return what to do about a node that was lost and not fenced."""
+    return (
+        f"{name} may still run resources. Switch it off, "
+        f"run 'stonith_admin --confirm {name}' on a member, then run this again"
+    )
+
+
+def list_start_failures(status: Status, undeclared: Collection[str]) -> list[str]:
+    """Return one message for each declared resource that should run, and has failed wherever it was tried."""
+    if status["maintenance_mode"]:
+        return []
+    messages = []
+    for name, resource in status["resources"].items():
+        failures = [
+            f"{failure['action']} on {failure['node']} failed{_format_reason(failure)}"
+            for failure in status["failures"]
+            if failure["resource"] == name
+        ]
+        if failures and not resource["active"] and resource["target_role"] != "Stopped" and name not in undeclared:
+            messages.append(
+                f"{name} does not run: {'; '.join(failures)}. See 'journalctl --unit=pacemaker' there. "
+                f"After the repair, run 'crm_resource --cleanup --resource={name}'"
             )
-    if corosync["conf"].startswith(HEADER):
-        for sentence in differences(keys, keys_of(corosync["conf"])).values():
-            yield "corosync", f"corosync has not loaded corosync.conf: {sentence}"
-    if "quorum.device.model" in keys and "Connected" not in corosync["device"]:
-        where = f"{keys.get('quorum.device.net.host')}, TCP port {keys.get('quorum.device.net.port', 5403)}"
-        yield "device", f"the quorum device ({where}) is not connected. Check corosync-qnetd there, and the firewall"
+    return messages
 
 
-def _of_switches(state: Told) -> Iterator[tuple[str, str]]:
-    if state["maintenance_mode"]:
-        end = (
-            "pacemaker: a run was interrupted"
-            if state["cib"]["is_held"]
-            else "pacemaker_maintenance -e maintenance=false"
+def _format_reason(failure: Failure) -> str:
+    return f" ({failure['reason']})" if failure["reason"] else ""
+
+
+def _check_corosync(state: State, expected: Collection[str]) -> Iterator[Finding]:
+    corosync = state["corosync"]
+    keys, file = corosync["loaded"], corosync["file"]
+    nodes = index_nodes(keys)
+    for link, node_id in corosync["links_down"]:
+        if node_id not in nodes or nodes[node_id].name not in expected:
+            continue
+        name, port = nodes[node_id].name, get_link_port(keys, link)
+        is_online = name in state["nodes"] and state["nodes"][name]["online"]
+        yield Finding(
+            # for a missing node, this is the cause
+            "corosync" if is_online else "nodes",
+            f"corosync cannot reach {name} on link {link} ({nodes[node_id].addresses.get(link)}, port {port}). "
+            f"Check that corosync runs on {name}, then the network and the firewall",
         )
-        yield "maintenance", f"maintenance-mode is on: nothing fails over. To end it, run steadfast.ha.{end}"
+    if file["is_managed"] and file["error"]:
+        yield Finding("corosync", f"corosync.conf is damaged, so corosync would not start again: {file['error']}")
+    elif file["is_managed"]:
+        for difference in compare_keys(keys, file["keys"]).values():
+            yield Finding("corosync", f"corosync has not loaded corosync.conf: {difference}")
+    if qdevice.has_device(keys) and "Connected" not in corosync["device"]:
+        server = f"{keys.get('quorum.device.net.host')}, TCP port {keys.get('quorum.device.net.port', 5403)}"
+        yield Finding(
+            "device", f"the quorum device ({server}) is not connected. Check corosync-qnetd there, and the firewall"
+        )
+
+
+def _check_switches(state: State) -> Iterator[Finding]:
+    if state["maintenance_mode"]:
+        is_left_over = state["cib"]["in_run_maintenance"]
+        playbook = "pacemaker: a run was interrupted" if is_left_over else "pacemaker_maintenance -e maintenance=false"
+        yield Finding(
+            "maintenance", f"maintenance-mode is on: nothing fails over. To end it, run steadfast.ha.{playbook}"
+        )
     if not state["cib"]["has_probes"]:
-        yield (
+        yield Finding(
             "probes",
             "enable-startup-probes is off, so a resource may start twice. "
             "Run 'crm_attribute --type crm_config --name enable-startup-probes --delete'",
         )
 
 
-def complaints(states: Mapping[str, Told], present: Sequence[str]) -> list[str]:
-    """Return what is wrong with the cluster. What several nodes see is said once."""
-    seen: dict[str, list[str]] = {}
-    for host in present:
-        for sentence in states[host]["problems"]:
-            seen.setdefault(sentence, []).append(host)
-    found = [f"{', '.join(hosts)}: {sentence}" for sentence, hosts in seen.items()]
-    running = [host for host in present if states[host]["running"]]
-    if len({states[host]["corosync"]["conf"] for host in running}) > 1:
-        found.append(f"corosync.conf is not the same on {', '.join(running)}")
-    if len({states[host]["dc"] for host in running}) > 1:
-        found.append(f"{', '.join(running)} are not one cluster: they follow different coordinators (DC)")
-    return found
+def check_status(status: Status, expected_nodes: Collection[str] = (), *, wants_fencing: bool = False) -> list[Finding]:
+    """Return what is wrong with a running cluster. ``expected_nodes`` must be online; by default all."""
+    messages_by_kind = {
+        "nodes": _check_nodes(status, expected_nodes),
+        "resources": [*_check_resources(status), *_check_clones(status)],
+        "failures": _check_failures(status),
+        "fencing": _check_fencing(status, expected_nodes, wants_fencing),
+    }
+    return [Finding(kind, message) for kind, messages in messages_by_kind.items() for message in messages]
 
 
-def held_by(state: Told, node: str) -> list[str]:
-    """Return the resources that run on a node, without fence devices."""
-    devices = state["fencing"]["devices"]
-    return [name for name, one in state["resources"].items() if node in one["nodes"] and name not in devices]
+def _check_nodes(status: Status, expected_nodes: Collection[str]) -> Iterator[str]:
+    if not status["quorate"]:
+        yield "this part of the cluster has no quorum"
+    if not status["dc"]:
+        yield "no node has been elected as coordinator (DC)"
+    for name in expected_nodes or status["nodes"]:
+        node = status["nodes"].get(name)
+        if node is None:
+            yield f"node {name} is not a member"
+        elif node["unclean"]:
+            yield f"node {name} is unclean: it failed and has not been fenced"
+        elif node["pending"]:
+            yield f"node {name} is joining"
+        elif not node["online"]:
+            yield f"node {name} is offline"
+    for name in status["missing_daemons"]:
+        yield f"{name} does not run, and pacemakerd will not restart it. Run '{RESTART_COMMAND}'"
 
 
-def addresses_held(state: Told) -> list[str]:
-    """Return the addresses of resources that are on this node."""
-    own = [entry["address"] for entries in state["interfaces"].values() for entry in entries]
-    return [address for address in own if address in state["cib"].get("addresses", ())]
+def _list_available_nodes(status: Status) -> list[str]:
+    return [
+        name
+        for name, node in status["nodes"].items()
+        if node["online"] and not (node["standby"] or node["maintenance"] or node["pending"])
+    ]
 
 
-def summary(states: Mapping[str, Told]) -> str:
-    """Return who holds what, and one line for each note."""
-    state: Told = next(iter(states.values()), {"nodes": {}})
-    online = {name: node for name, node in state["nodes"].items() if node["online"]}
-    drained = [name for name, node in online.items() if node["standby"] or node["maintenance"]]
-    notes = dict.fromkeys(f"Note: {note}." for one in states.values() for note in one["notes"])
-    return "\n".join([who_holds({name: held_by(state, name) for name in online}, drained), *notes])
+def _check_resources(status: Status) -> Iterator[str]:
+    for name, resource in status["resources"].items():
+        if resource["failed"]:
+            yield f"resource {name} has failed on {', '.join(resource['nodes']) or 'no node'}"
+        if resource["blocked"]:
+            yield f"resource {name} is blocked: the cluster cannot start, stop or move it"
+        if resource["orphaned"]:
+            yield f"resource {name} runs and is no longer configured"
+        may_be_stopped = resource["target_role"] == "Stopped" or status["maintenance_mode"] or not resource["managed"]
+        if not resource["active"] and not may_be_stopped and not resource["agent"].startswith("stonith:"):
+            yield f"resource {name} runs nowhere{_explain_stop(status, name, resource['parent'])}"
+        if len(resource["nodes"]) > 1 and not resource["cloned"] and not resource["failed"]:
+            yield f"resource {name} runs on {' and '.join(resource['nodes'])} at once"
+
+
+def _explain_stop(status: Status, *names: str) -> str:
+    if not _list_available_nodes(status):
+        return ": every node is offline, in standby or in maintenance"
+    bans = dict.fromkeys(ban["id"] for ban in status["bans"] if ban["resource"] in names)
+    return f": see the constraints {', '.join(bans)}" if bans else ""
+
+
+def _check_failures(status: Status) -> Iterator[str]:
+    for failure in status["failures"]:
+        yield (
+            f"{failure['action']} of {failure['resource']} failed on {failure['node']} at {failure['at']}: "
+            f"{failure['status']}{_format_reason(failure)}. When it is repaired, run steadfast.ha.pacemaker_cleanup"
+        )
+
+
+def _check_clones(status: Status) -> Iterator[str]:
+    for name, clone in status["clones"].items():
+        if status["maintenance_mode"] or not clone["managed"] or clone["target_role"] == "Stopped":
+            continue
+        names = [name, *(member for member, resource in status["resources"].items() if resource["parent"] == name)]
+        banned = {ban["node"] for ban in status["bans"] if ban["resource"] in names and not ban["promoted_only"]}
+        allowed = [node for node in _list_available_nodes(status) if node not in banned]
+        expected_count = min(clone["instances"], len(allowed))
+        # Instances of a unique clone may share a node, and an opt-in cluster does not show where a clone may run.
+        # A clone that runs nowhere is reported through its members.
+        if 0 < len(clone["nodes"]) < expected_count and not clone["unique"] and status["symmetric"]:
+            missing = [node for node in allowed if node not in clone["nodes"]]
+            yield (
+                f"clone {name} runs on {len(clone['nodes'])} of the {expected_count} nodes that it may run on, "
+                f"not on {' and '.join(missing)}"
+            )
+        if clone["promotable"] and clone["nodes"] and not clone["promoted"] and clone["target_role"] != "Unpromoted":
+            yield f"clone {name} has no promoted instance"
+
+
+def _check_fencing(status: Status, expected_nodes: Collection[str], wants_fencing: bool) -> Iterator[str]:
+    fencing = status["fencing"]
+    for name, node in status["nodes"].items():
+        if node["unclean"] and expected_nodes and name not in expected_nodes:
+            yield describe_unclean_node(name)
+    if not fencing["enabled"]:
+        if wants_fencing:
+            yield "fencing is switched off (stonith-enabled): a node that fails is not fenced"
+        return
+    if not fencing["devices"]:
+        yield "fencing is on, and there is no device for it"
+        return
+    for name in status["unfenced"]:
+        if not expected_nodes or name in expected_nodes:
+            yield f"no fence device covers node {name}: if it fails, the cluster blocks"
+    for name in fencing["devices"]:
+        # maintenance mode starts no device, and is a finding of its own
+        if not status["resources"][name]["active"] and not status["maintenance_mode"]:
+            yield f"fence device {name} runs nowhere"

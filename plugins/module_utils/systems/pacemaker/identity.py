@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Finds out which machine is which node of the cluster, and what a machine brings from another cluster.
 
-A node is its number. Its name and its addresses may change. When pacemaker starts, the CIB with the highest version
-replaces all others, whichever cluster it comes from.
+A node is identified by its id. Its name and its addresses may change. When Pacemaker starts, the CIB with the highest
+version replaces all others, whichever cluster it comes from.
 """
 
 from __future__ import annotations
@@ -12,216 +12,268 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from ..common.cluster import Cluster, Told
-from ..common.refusal import Refused
-from .corosync_syntax import Node, keys_of, nodes_in
-from .tools import CONF, KEY, LAST_KNOWN
+from ...pipeline.errors import raise_errors
+from .corosync.parser import Keys, Node, index_nodes
+from .layout import get_cib_path, get_config_path
+from .state import list_own_addresses
+from .types import CibSummary, PacemakerCluster, Params, State
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class Machine:
-    """A host of this run, and the cluster that it remembers."""
+    """A host of this run, and the cluster that its files describe."""
 
     host: str
-    request: Told
-    state: Told
+    params: Params
+    state: State
 
     @cached_property
-    def keys(self) -> Mapping[str, str]:
-        """What corosync runs with, or would start with. The example of the package, on loopback, is nothing."""
-        keys = self.state["corosync"]["loaded"] or keys_of(self.state["corosync"]["conf"])
-        addresses = [address for node in nodes_in(keys).values() for address in node.addresses.values()]
+    def keys(self) -> Keys:
+        """What corosync runs with, or would start with. Empty for the package's example, which uses loopback."""
+        keys = self.state["corosync"]["loaded"] or self.state["corosync"]["file"]["keys"]
+        addresses = [address for node in index_nodes(keys).values() for address in node.addresses.values()]
         return {} if all(address.startswith("127.") for address in addresses) else keys
+
+    @property
+    def cib(self) -> CibSummary:
+        """Its CIB."""
+        return self.state["cib"]
 
     @cached_property
     def nodes(self) -> dict[int, Node]:
-        """The nodes of that cluster. Without corosync.conf, a CIB with resources still knows their names."""
-        named = self.state["cib"]["nodes"] if self.state["cib"].get("resources") else {}
-        return nodes_in(self.keys) or {int(number): Node(name, {}) for number, name in named.items()}
+        """The nodes of its cluster. Without corosync.conf, a CIB with resources still has their names."""
+        names = self.cib["nodes"] if self.cib["resources"] else {}
+        return index_nodes(self.keys) or {int(node_id): Node(name, {}) for node_id, name in names.items()}
 
     @property
     def cluster_name(self) -> str:
-        """The name of that cluster."""
-        return str(self.keys.get("totem.cluster_name") or self.state["cib"].get("cluster_name", ""))
+        """The name of its cluster."""
+        return self.keys.get("totem.cluster_name") or self.cib["cluster_name"]
 
     @property
-    def key(self) -> str:
-        """The key of corosync in base64."""
-        return str(self.request["found"].get(KEY, ""))
+    def has_declared_name(self) -> bool:
+        """Whether its cluster has the name from the inventory."""
+        return self.cluster_name == self.params["cluster_name"]
 
     @property
-    def version(self) -> list[int]:
-        """admin_epoch and epoch of the CIB."""
-        return list(self.state["cib"].get("version", ()))
+    def authkey(self) -> str:
+        """Its key in base64."""
+        return self.params["current_authkey"]
 
     @property
-    def has_own_cib(self) -> bool:
-        """Whether the CIB is empty, or about the nodes of corosync.conf."""
-        cib = self.state["cib"]
-        return not cib.get("resources") or any(node.name in cib["nodes"].values() for node in self.nodes.values())
+    def may_be_reset(self) -> bool:
+        """Whether the user allows to set its files aside."""
+        return self.host in self.params["reset_members"]
+
+    @property
+    def has_matching_cib(self) -> bool:
+        """Whether its CIB is empty, or belongs to the nodes of its corosync.conf."""
+        return not self.cib["resources"] or any(node.name in self.cib["nodes"].values() for node in self.nodes.values())
 
     @property
     def is_quorate(self) -> bool:
         """Whether corosync runs and has quorum."""
-        return bool(self.state["corosync"]["quorate"])
+        return self.state["corosync"]["quorate"]
 
 
 @dataclass(frozen=True)
 class Identity:
-    """Who is who. ``speaker`` knows the cluster best; ``nodes`` and ``key`` are the cluster's before this run."""
+    """The cluster before this run."""
 
-    speaker: str
-    nodes: Mapping[int, Node] = field(default_factory=dict)
-    key: str = ""
-    #: member -> its number, for those that have one
-    numbers: Mapping[str, int] = field(default_factory=dict)
+    #: the host that knows the cluster best
+    coordinator: str
     #: host -> why its files are set aside
-    resets: Mapping[str, str] = field(default_factory=dict)
+    resets: Mapping[str, str]
+    nodes: Mapping[int, Node] = field(default_factory=dict)
+    authkey: str = ""
+    #: member -> its node id, for the members that have one
+    node_ids: Mapping[str, int] = field(default_factory=dict)
+    #: the hosts that have a node id, but not the files of this cluster
+    replacements: Sequence[str] = ()
 
 
-def name_of(cluster: Cluster, host: str) -> str:
+def get_node_name(cluster: PacemakerCluster, host: str) -> str:
     """Return the name that a host of the inventory is to have in the cluster."""
-    return str((cluster.requests.get(host) or cluster.inventory.get(host, {})).get("node_name") or host)
+    if host in cluster.params:
+        return cluster.params[host]["node_name"]
+    return str(cluster.inventory.get(host, {}).get("node_name") or host)
 
 
-def identity(cluster: Cluster) -> Identity:
-    """Return who is who. Raises Refused for leftovers on a host that pacemaker_reset_members does not name."""
+def identify_cluster(cluster: PacemakerCluster) -> Identity:
+    """Return the cluster that the machines know. Raises ValidationError for leftovers that may not be set aside."""
     machines = [
-        Machine(host, cluster.requests[host], cluster.states[host])
-        for host in cluster.members
-        if host in cluster.states
+        Machine(host, cluster.params[host], cluster.states[host]) for host in cluster.members if host in cluster.params
     ]
-    ours = _ours(cluster, machines)
-    numbers = _numbers(cluster, ours[0].nodes, machines, ours) if ours else {}
-    resets, refusals = {}, []
+    ours = _select_our_machines(cluster, machines)
+    node_ids = _match_node_ids(cluster, ours[0].nodes, machines, ours) if ours else {}
+    resets, errors = {}, []
     for machine in machines:
-        leftover = _leftover(machine, ours, machine.host in numbers)
-        if leftover and machine.host not in machine.request["reset_members"]:
-            refusals.append(
-                f"{machine.host} has {leftover}. To stop the cluster software on {machine.host} and set its files "
-                f"aside, add it to pacemaker_reset_members; dated copies are kept"
+        host = machine.host
+        leftovers = _describe_leftovers(machine, ours, is_member=host in node_ids)
+        if leftovers and not machine.may_be_reset:
+            errors.append(
+                f"{host} has {leftovers}. To stop the cluster software on {host} and set its files aside, "
+                "add it to pacemaker_reset_members; dated copies are kept"
             )
-        elif leftover:
-            resets[machine.host] = f"it has {leftover}"
-        elif machine in ours and machine.host not in numbers:
-            resets[machine.host] = "it has files of this cluster, but is not a member"
-        elif machine not in ours and (machine.state["cib"] or machine.state["corosync"]["loaded"]):
-            resets[machine.host] = "it has an empty cluster of its own"
-    if refusals and not ours:
-        refusals.append(
+        elif leftovers:
+            resets[host] = f"it has {leftovers}"
+        elif machine in ours and host not in node_ids:
+            resets[host] = "it has files of this cluster, but is not a member"
+        elif machine not in ours and (machine.cib["exists"] or machine.state["corosync"]["loaded"]):
+            resets[host] = "it has an empty cluster of its own"
+    if errors and not ours:
+        errors.append(
             "These files do not match the inventory. If they are your cluster, do not reset it: "
             "set pacemaker_cluster_name, and pacemaker_node_name of each host, to the old names for one run"
         )
-    if refusals:
-        raise Refused(*refusals)
+    raise_errors(errors)
     if not ours:
-        return Identity(machines[0].host, resets=resets)
-    return Identity(ours[0].host, ours[0].nodes, next((one.key for one in ours if one.key), ""), numbers, resets)
+        return Identity(machines[0].host, resets)
+    return Identity(
+        coordinator=ours[0].host,
+        resets=resets,
+        nodes=ours[0].nodes,
+        authkey=next((machine.authkey for machine in ours if machine.authkey), ""),
+        node_ids=node_ids,
+        replacements=[machine.host for machine in machines if machine not in ours and machine.host in node_ids],
+    )
 
 
-def _ours(cluster: Cluster, machines: Sequence[Machine]) -> list[Machine]:
-    """The machines that remember the cluster of the inventory. The first one knows it best."""
-    kin = {one.host: [other for other in machines if _are_kin(one, other)] for one in machines}
+def _select_our_machines(cluster: PacemakerCluster, machines: Sequence[Machine]) -> list[Machine]:
+    """The machines whose files belong to the cluster of the inventory. The first one knows it best."""
+    peers = {machine: [other for other in machines if _share_cluster(machine, other)] for machine in machines}
 
-    def is_candidate(one: Machine) -> bool:
-        numbers = _numbers(cluster, one.nodes, machines, kin[one.host])
-        is_named = one.cluster_name == one.request["cluster_name"]
-        is_most = len(numbers) * 2 > len(one.nodes)
-        is_spread = len(kin[one.host]) > 1 or len(machines) == 1
-        runs = bool(one.state["corosync"]["loaded"]) and one.host not in one.request["reset_members"]
-        return one.host in numbers and (is_named + is_most + (is_spread and bool(one.keys)) > 1 or (is_named and runs))
+    def is_candidate(machine: Machine) -> bool:
+        node_ids = _match_node_ids(cluster, machine.nodes, machines, peers[machine])
+        if machine.host not in node_ids:
+            return False
+        if machine.has_declared_name and machine.state["corosync"]["loaded"] and not machine.may_be_reset:
+            return True
+        has_most_nodes_in_inventory = len(node_ids) * 2 > len(machine.nodes)
+        is_confirmed_by_peers = bool(machine.keys) and (len(peers[machine]) > 1 or len(machines) == 1)
+        return sum([machine.has_declared_name, has_most_nodes_in_inventory, is_confirmed_by_peers]) >= 2
 
-    def rank(one: Machine) -> tuple[object, ...]:
-        is_kept = any(other.host not in other.request["reset_members"] for other in kin[one.host])
-        of_cluster = (is_kept, one.cluster_name == one.request["cluster_name"], len(kin[one.host]), bool(one.keys))
-        agreeing = sum(other.nodes.keys() == one.nodes.keys() for other in kin[one.host])
-        of_quorum = (one.is_quorate, one.state["quorate"])
-        return (*of_cluster, *of_quorum, one.has_own_cib, agreeing, one.version, one.state["running"])
+    def rank(machine: Machine) -> tuple[object, ...]:
+        return (
+            # which cluster
+            not all(peer.may_be_reset for peer in peers[machine]),
+            machine.has_declared_name,
+            len(peers[machine]),
+            bool(machine.keys),
+            # which of its machines
+            machine.is_quorate,
+            machine.state["quorate"],
+            machine.has_matching_cib,
+            sum(peer.nodes.keys() == machine.nodes.keys() for peer in peers[machine]),
+            machine.cib["version"],
+            machine.state["running"],
+        )
 
     best = max(filter(is_candidate, machines), key=rank, default=None)
-    return [best, *(one for one in kin[best.host] if one is not best)] if best else []
+    return [best, *(peer for peer in peers[best] if peer is not best)] if best else []
 
 
-def _is_same(one: Node, other: Node) -> bool:
-    return one.name == other.name or not set(one.addresses.values()).isdisjoint(other.addresses.values())
+def _is_same_node(left: Node, right: Node) -> bool:
+    return left.name == right.name or not set(left.addresses.values()).isdisjoint(right.addresses.values())
 
 
-def _addresses(one: Machine) -> set[str]:
-    return {*one.request["addresses"], *(address for node in one.nodes.values() for address in node.addresses.values())}
+def _list_known_addresses(machine: Machine) -> set[str]:
+    in_nodelist = (address for node in machine.nodes.values() for address in node.addresses.values())
+    return {*machine.params["addresses"], *in_nodelist}
 
 
-def _are_kin(one: Machine, other: Machine) -> bool:
-    """Whether two machines remember the same cluster. One of them may have missed a change."""
-    if one.keys and other.keys and _addresses(one).isdisjoint(_addresses(other)):
+def _share_cluster(left: Machine, right: Machine) -> bool:
+    """Whether two machines have files of the same cluster. One of them may have missed a change."""
+    have_nodelists = bool(left.keys and right.keys)
+    if have_nodelists and _list_known_addresses(left).isdisjoint(_list_known_addresses(right)):
         return False
-    # an interrupted run may have given only one of them new names and a new key
-    marks = [[each.state["cib"].get(name) for name in ("is_held", "resources", "version")] for each in (one, other)]
-    if marks[0] == marks[1] and all(marks[0]):
+    # an interrupted run may have given new names and a new key to only one of them
+    if all(machine.cib["in_run_maintenance"] and machine.cib["resources"] for machine in (left, right)) and (
+        left.cib["resources"],
+        left.cib["version"],
+    ) == (right.cib["resources"], right.cib["version"]):
         return True
-    pairs = [(node, other.nodes[number]) for number, node in one.nodes.items() if number in other.nodes]
-    is_named = one.cluster_name == other.cluster_name
-    if one.key and one.key == other.key:
-        shared = sum(_is_same(*pair) for pair in pairs)
+    pairs = [(node, right.nodes[node_id]) for node_id, node in left.nodes.items() if node_id in right.nodes]
+    have_same_name = left.cluster_name == right.cluster_name
+    if left.authkey and left.authkey == right.authkey:
+        common_nodes = sum(_is_same_node(*pair) for pair in pairs)
+    elif not have_same_name:
+        common_nodes = 0
+    elif have_nodelists:
+        common_nodes = sum(_get_settings(node) == _get_settings(other) for node, other in pairs)
     else:
-        shared = is_named * sum(a == b if one.keys and other.keys else a.name == b.name for a, b in pairs)
-    return shared > 1 or (shared == 1 and is_named and (one.key == other.key or one.nodes == other.nodes))
+        common_nodes = sum(node.name == other.name for node, other in pairs)
+    if common_nodes == 1:
+        return have_same_name and (left.authkey == right.authkey or left.nodes == right.nodes)
+    return common_nodes > 1
 
 
-def _numbers(
-    cluster: Cluster, nodes: Mapping[int, Node], machines: Sequence[Machine], kin: Sequence[Machine]
+def _get_settings(node: Node) -> tuple[object, ...]:
+    return node.name, node.addresses, node.votes
+
+
+def _match_node_ids(
+    cluster: PacemakerCluster, nodes: Mapping[int, Node], machines: Sequence[Machine], peers: Sequence[Machine]
 ) -> dict[str, int]:
-    """Member -> its number: by what its corosync says, else by its name, else by its addresses or its own file."""
-    running = [(one, one.state["corosync"]["id"]) for one in sorted(kin, key=lambda one: not one.is_quorate)]
-    claims = [
-        (one.host, own)
-        for one, own in running
-        if own in nodes and own in one.nodes and _is_same(nodes[own], one.nodes[own])
-    ]
-    claims += [
-        (host, own) for host in cluster.members for own, node in nodes.items() if node.name == name_of(cluster, host)
-    ]
-    for one in machines:
-        wanted = Node(one.state["host_name"], dict(enumerate(one.request["addresses"])))
-        claims += [(one.host, own) for own, node in nodes.items() if _is_same(node, wanted)]
-    claims += [
-        (one.host, own)
-        for one in kin
-        for own, node in one.nodes.items()
-        if own in nodes and node.name == name_of(cluster, one.host)
-    ]
-    for one in kin:
-        there = {entry["address"] for entries in one.state["interfaces"].values() for entry in entries}
-        claims += [(one.host, own) for own, node in nodes.items() if there & set(node.addresses.values())]
-    numbers: dict[str, int] = {}
-    for host, number in claims:
-        if number not in numbers.values():
-            numbers.setdefault(host, number)
-    return numbers
+    """Return member -> its id among ``nodes``. ``peers`` are the machines that have files of that cluster."""
+    # the most reliable evidence comes first
+    claims: list[tuple[str, int]] = []
+    for peer in sorted(peers, key=lambda peer: not peer.is_quorate):
+        running_id = peer.state["corosync"]["id"]
+        if (
+            running_id in nodes
+            and running_id in peer.nodes
+            and _is_same_node(nodes[running_id], peer.nodes[running_id])
+        ):
+            claims.append((peer.host, running_id))
+    for host in cluster.members:
+        claims += [(host, node_id) for node_id, node in nodes.items() if node.name == get_node_name(cluster, host)]
+    for machine in machines:
+        declared = Node(machine.state["host_name"], dict(enumerate(machine.params["addresses"])))
+        claims += [(machine.host, node_id) for node_id, node in nodes.items() if _is_same_node(node, declared)]
+    for peer in peers:
+        in_own_file = [node_id for node_id, node in peer.nodes.items() if node.name == peer.params["node_name"]]
+        claims += [(peer.host, node_id) for node_id in in_own_file if node_id in nodes]
+    for peer in peers:
+        addresses = set(list_own_addresses(peer.state))
+        claims += [(peer.host, node_id) for node_id, node in nodes.items() if addresses & set(node.addresses.values())]
+    node_ids: dict[str, int] = {}
+    for host, node_id in claims:
+        if node_id not in node_ids.values():
+            node_ids.setdefault(host, node_id)
+    return node_ids
 
 
-def _leftover(machine: Machine, ours: Sequence[Machine], is_member: bool) -> str:
-    """What a machine has that would disturb the cluster or replace its configuration."""
-    cib = machine.state["cib"]
-    told = (
-        f"{LAST_KNOWN}: version {'.'.join(map(str, machine.version))}, "
-        f"resources {', '.join(cib.get('resources', ())) or 'none'}"
+def _format_version(cib: CibSummary) -> str:
+    return ".".join(map(str, cib["version"]))
+
+
+def _describe_leftovers(machine: Machine, ours: Sequence[Machine], *, is_member: bool) -> str:
+    """What a machine has that would disturb the cluster or replace its configuration; empty if there is nothing."""
+    cib, layout = machine.cib, machine.params["layout"]
+    details = (
+        f"{get_cib_path(layout)}: version {_format_version(cib)}, resources {', '.join(cib['resources']) or 'none'}"
     )
     if machine not in ours:
-        names = ", ".join(node.name for node in machine.nodes.values())
-        found = (
-            [f"the corosync.conf of another cluster ({CONF}: '{machine.cluster_name}' with {names})"]
-            if machine.keys
-            else []
-        )
-        return " and ".join(found + ([f"an old CIB ({told})"] if cib.get("resources") else []))
-    best = ours[0]
-    if not cib or machine.state["quorate"]:
+        leftovers = []
+        if machine.keys:
+            names = ", ".join(node.name for node in machine.nodes.values())
+            leftovers.append(
+                f"the corosync.conf of another cluster "
+                f"({get_config_path(layout)}: '{machine.cluster_name}' with {names})"
+            )
+        if cib["resources"]:
+            leftovers.append(f"an old CIB ({details})")
+        return " and ".join(leftovers)
+    if not cib["exists"] or machine.state["quorate"]:
         return ""
-    if not machine.has_own_cib:
-        return f"an old CIB ({told})"
-    # While the cluster is down, the newest CIB of its members is the right one. A running one wins over a removed node.
-    is_judged = best.state["quorate"] if is_member else not best.state["quorate"]
-    is_other = machine.version == best.version and cib["checksum"] != best.state["cib"]["checksum"]
-    if is_judged and (machine.version > best.version or is_other):
-        return f"a CIB ({told}) that would replace that of the cluster (version {'.'.join(map(str, best.version))})"
+    if not machine.has_matching_cib:
+        return f"an old CIB ({details})"
+    best = ours[0]
+    # While the cluster is down, the newest CIB of its members is the right one. A removed node is reset anyway while
+    # the cluster runs.
+    must_not_win = best.state["quorate"] if is_member else not best.state["quorate"]
+    has_diverged = cib["version"] == best.cib["version"] and cib["checksum"] != best.cib["checksum"]
+    if must_not_win and (cib["version"] > best.cib["version"] or has_diverged):
+        return f"a CIB ({details}) that would replace that of the cluster (version {_format_version(best.cib)})"
     return ""

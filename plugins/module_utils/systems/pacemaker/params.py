@@ -1,61 +1,142 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks the variables of one host: what can be found wrong with them without knowing any other host."""
+"""Step params: checks the variables of one host."""
 
 from __future__ import annotations
 
 import base64
-from collections.abc import Mapping
-from typing import Any
+import dataclasses
+import re
+from collections.abc import Iterator, Mapping
+from typing import Optional
 
-from ..common.cluster import membership
-from ..common.refusal import Refused, flag, unknown
-from .compose import KEYS
+from ...pipeline.errors import check_single_line, raise_errors, suggest
+from ...pipeline.members import check_members
+from ...pipeline.types import HostInput, Variables, select_keys
+from .cib.elements import to_xml_value
+from .cib.schema import parse_boolean
+from .cib.types import Configuration
+from .layout import DEFAULT_LAYOUT, Layout, get_key_path
+from .types import Params, VariableParams
+
+#: the variables whose values become lines of corosync.conf
+_COROSYNC_VARIABLES = (
+    "cluster_name",
+    "node_name",
+    "addresses",
+    "links",
+    "totem",
+    "quorum",
+    "qdevice",
+    "corosync_logging",
+)
 
 
-def request(variables: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the request of one host: the role's variables without ``pacemaker_``. Raises Refused.
-
-    Those for the CIB are put together as ``configuration``. ``tolerates`` has what they excuse in a health check.
-    """
-    wanted = {name: value for name, value in variables.items() if name not in KEYS}
-    # YAML makes a number of a password without quotes, and the command line makes a text of a list
-    for name in ("authkey", "hacluster_password", "cluster_name", "node_name"):
-        wanted[name] = "" if wanted[name] is None else str(wanted[name])
-    for name in ("addresses", "absent_members", "reset_members"):
-        wanted[name] = wanted[name].split(",") if isinstance(wanted[name], str) else wanted[name]
-    wanted["absent_members"] = [name for name in wanted["absent_members"] if name != wanted["removed_member"]]
-    wanted["authkey"] = "".join(wanted["authkey"].split())
-    refusals = membership("pacemaker", wanted)
-    refusals += [
-        f"pacemaker_reset_members: unknown member {unknown(name, wanted['members'])}"
-        for name in wanted["reset_members"]
-        if name not in wanted["members"]
+def parse_params(host_input: HostInput) -> Params:
+    """Return the params of one host, with the key that its node has now. Raises ValidationError."""
+    variables = dict(host_input.variables)
+    # a member that was down may still be listed as absent when it is removed
+    variables["absent_members"] = [
+        name for name in variables["absent_members"] if name not in variables["removed_members"]
     ]
-    if wanted["authkey"] and not _is_key(wanted["authkey"]):
-        refusals.append("pacemaker_authkey: must be 128 to 4096 bytes in base64, as from 'openssl rand -base64 256'")
-    if "\n" in wanted["hacluster_password"]:
-        refusals.append("pacemaker_hacluster_password: must be one line")
-    refusals += [
-        f"pacemaker_{name} is set, so the role cannot renew it. "
-        f"Change it in the inventory, and run steadfast.ha.pacemaker"
-        for name in ("authkey", "hacluster_password")
-        if wanted[name] and wanted["authkey_is_renewed"] and wanted["hacluster_is_renewed"]
-    ]
-    if refusals:
-        raise Refused(*refusals)
-    # without probes, a held cluster takes its resources to be stopped, and only starts them when it is let go
-    held = {"maintenance-mode": True, "enable-startup-probes": False} if wanted["is_held"] else {}
-    properties = {**variables["properties"], **held}
-    tolerates = ["probes"] if "enable-startup-probes" in properties else []
-    if flag("pacemaker_properties.maintenance-mode", properties.get("maintenance-mode")):
-        tolerates += ["maintenance", "probes"]
-    configuration = {**{name: variables[name] for name in KEYS}, "properties": properties}
-    return {**wanted, "configuration": configuration, "tolerates": tolerates}
+    variables["authkey"] = "".join((variables["authkey"] or "").split())
+    variables["hacluster_password"] = variables["hacluster_password"] or ""
+    variables["services"] = {**DEFAULT_LAYOUT["services"], **variables["services"]}
+    params = select_keys(VariableParams, variables)
+    configuration = select_keys(Configuration, variables)
+    if variables["maintenance"]:
+        # without probes, Pacemaker assumes that its resources are stopped, and starts them when the maintenance ends
+        switches = {"maintenance-mode": True, "enable-startup-probes": False}
+        configuration["properties"] = {**configuration["properties"], **switches}
+
+    errors = check_members("pacemaker", dataclasses.replace(host_input, variables=variables))
+    errors += [*_check_member_lists(params), *_check_secrets(params), *_check_transport(params)]
+    for name in _COROSYNC_VARIABLES:
+        errors += check_single_line(f"pacemaker_{name}", variables[name])
+        errors += _check_blanks(f"pacemaker_{name}", variables[name])
+    errors += check_single_line("pacemaker_environment", variables["environment"])
+    if params["qdevice"] and not params["qdevice"].get("host"):
+        errors.append("pacemaker_qdevice.host: is missing. Set it to the address of the host that runs qnetd")
+    maintenance_mode = configuration["properties"].get("maintenance-mode")
+    if maintenance_mode is not None and parse_boolean(to_xml_value(maintenance_mode)) is None:
+        errors.append(f"pacemaker_properties.maintenance-mode: must be true or false, not {maintenance_mode!r}")
+    raise_errors(errors)
+
+    layout = select_keys(Layout, variables)
+    return {
+        **params,
+        "layout": layout,
+        "configuration": configuration,
+        "current_authkey": base64.b64encode(host_input.read_node_file(get_key_path(layout))).decode(),
+        "open_ports": _list_open_ports(variables),
+        "tolerates": _list_declared_findings(configuration),
+    }
 
 
-def _is_key(text: str) -> bool:
+def _check_member_lists(params: VariableParams) -> Iterator[str]:
+    for name in params["reset_members"]:
+        if name not in params["members"]:
+            yield f"pacemaker_reset_members: unknown member {suggest(name, params['members'])}"
+    for name in params["removed_members"]:
+        if name in params["members"]:
+            yield f"pacemaker_removed_members: {name} is still a member. Remove it from the group, or from this list"
+
+
+def _check_secrets(params: VariableParams) -> Iterator[str]:
+    if params["authkey"] and not _is_valid_key(params["authkey"]):
+        yield "pacemaker_authkey: must be 128 to 4096 bytes in base64, as from 'openssl rand -base64 256'"
+    if "\n" in params["hacluster_password"]:
+        yield "pacemaker_hacluster_password: must be one line"
+    # the playbook pacemaker_rotate sets both
+    if params["rotate_authkey"] and params["rotate_hacluster_password"]:
+        for name, value in (("authkey", params["authkey"]), ("hacluster_password", params["hacluster_password"])):
+            if value:
+                yield (
+                    f"pacemaker_{name} is set, so the role cannot rotate it. "
+                    "Change it in the inventory, and run steadfast.ha.pacemaker"
+                )
+
+
+def _is_valid_key(text: str) -> bool:
     try:
         return 128 <= len(base64.b64decode(text, validate=True)) <= 4096
     except ValueError:
         return False
+
+
+def _check_transport(params: VariableParams) -> Iterator[str]:
+    if params["transport"] != "knet" and (params["crypto_cipher"], params["crypto_hash"]) != ("none", "none"):
+        yield (
+            f"pacemaker_transport: {params['transport']} neither signs nor encrypts. Use knet, or set "
+            "pacemaker_crypto_cipher and pacemaker_crypto_hash to 'none'. Then any host that reaches the port can join"
+        )
+
+
+def _check_blanks(variable: str, value: object) -> Iterator[str]:
+    """Corosync would remove the blanks, and read another value than the variable has."""
+    if isinstance(value, Mapping):
+        for key, entry in value.items():
+            yield from _check_blanks(f"{variable}.{key}", entry)
+    elif isinstance(value, list):
+        for index, entry in enumerate(value):
+            yield from _check_blanks(f"{variable}[{index}]", entry)
+    elif isinstance(value, str) and (not value or value != value.strip()):
+        yield f"{variable}: must not be empty, or start or end with a blank"
+
+
+def _list_open_ports(variables: Variables) -> Optional[dict[str, list[list[int]]]]:
+    """The role node reports a malformed opening."""
+    if not variables.get("node_manage_firewall"):
+        return None
+    ranges: dict[str, list[list[int]]] = {}
+    for opening in variables["firewall_openings"]:
+        for first, last in re.findall(r"(\d+)(?:[-:](\d+))?", str(opening.get("port"))):
+            ranges.setdefault(opening.get("protocol", "tcp"), []).append([int(first), int(last or first)])
+    return ranges
+
+
+def _list_declared_findings(configuration: Configuration) -> list[str]:
+    properties = configuration["properties"]
+    if parse_boolean(to_xml_value(properties.get("maintenance-mode"))):
+        return ["maintenance", "probes"]
+    return ["probes"] if "enable-startup-probes" in properties else []

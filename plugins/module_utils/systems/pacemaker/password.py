@@ -8,21 +8,17 @@ import ctypes
 import ctypes.util
 
 
-def stored(user: str) -> str:
-    """Return what /etc/shadow has for a user, '' for none."""
+def read_password_hash(user: str) -> str:
+    """Return the hash of a user from /etc/shadow, or '' for an unknown user."""
     with open("/etc/shadow", encoding="utf-8") as file:
-        for line in file:
-            fields = line.split(":")
-            if fields[0] == user:
-                return fields[1]
-    return ""
+        return next((line.split(":")[1] for line in file if line.startswith(f"{user}:")), "")
 
 
-def is_right(password: str, hashed: str) -> bool:
-    """Return whether a password has this hash; false for a locked user, or where there is no crypt to ask."""
+def verify_password(password: str, password_hash: str) -> bool:
+    """Return whether a password has this hash. False for a locked user, or if libcrypt is missing."""
     library = ctypes.util.find_library("crypt")
-    if not hashed.startswith("$") or not library:
+    if not password_hash.startswith("$") or not library:
         return False
     crypt = ctypes.CDLL(library).crypt
     crypt.argtypes, crypt.restype = (ctypes.c_char_p, ctypes.c_char_p), ctypes.c_char_p
-    return bool((crypt(password.encode(), hashed.encode()) or b"").decode() == hashed)
+    return bool((crypt(password.encode(), password_hash.encode()) or b"").decode() == password_hash)

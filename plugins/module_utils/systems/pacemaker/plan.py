@@ -1,177 +1,227 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Plans the change of the whole cluster from the drafts, states and trials of its nodes: who does what, and when."""
+"""Step plan: decides which node does what, and in which order."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import enum
+from collections.abc import Iterator, Mapping
+from typing import TypedDict
 
-from ..common.change import brief
-from ..common.cluster import Cluster, Plan, Step
-from ..common.refusal import Refused
+from ...pipeline.errors import raise_errors
+from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
 from . import health
-from .corosync_syntax import keys_of
-from .gates import GATES, Change
-
-#: steps in their order, and the task files of those that have none of their own
-ORDER = (
-    "prepare",
-    "certificate",
-    "leave",
-    "reset",
-    "hold",
-    "stop",
-    "write",
-    "reload",
-    "start",
-    "in_turn",
-    "release",
-    "cib",
-    "pcs",
-)
-_FILES = dict.fromkeys(("stop", "write", "reload"), "corosync")
-#: a step, and its row in the printed plan
-Row = tuple[str, Step]
+from .preconditions import ClusterChange, check_preconditions
+from .types import PacemakerCluster
 
 
-def plan(cluster: Cluster) -> Plan:
-    """Return what the run does. Raises Refused with every reason against it."""
-    speaker = next(iter(cluster.drafts.values()))["speaker"]
-    is_together = any(draft["action"] == "together" for draft in cluster.drafts.values())
-    turns = _turns(cluster, is_together)
-    is_restart = is_together or any("corosync" in units for units in turns.values())
-    change = Change(cluster, cluster.drafts[speaker], cluster.states[speaker], is_restart)
-    refusals = [f"{host}: {said}" for host, trial in cluster.trials.items() for said in trial["objections"]]
-    refusals += [sentence for gate in GATES for sentence in gate(change)]
-    if refusals:
-        raise Refused(*refusals)
-    rows = [row for host in cluster.drafts for row in _of_node(cluster, host, is_together)]
-    for host, units in turns.items():
-        why = brief(cluster.trials[host]["upgrades"] + cluster.trials[host]["restart"]) or "its settings change"
-        rows.append(("in_turn", Step(host, f"restart {', '.join(units)}", why)))
-    rows += _of_cluster(change, is_together or bool(turns))
-    rows.sort(key=lambda row: ORDER.index(row[0]))
-    hosts = {task: [step.node for name, step in rows if name == task] for task in ORDER}
-    # a node that has joined gets its attributes, and an agent that was just installed recommends operations
-    implied = {"start": hosts["reload"] or hosts["release"], "cib": hosts["start"] or hosts["prepare"]}
-    tasks = list(dict.fromkeys(_FILES.get(task, task) for task in ORDER if hosts[task] or implied.get(task)))
-    tasks += ["health"] if tasks or health.complaints(cluster.states, list(cluster.requests)) else []
-    joined = {"expected_nodes": list(change.draft["present"]), "tolerates": list(health.KINDS)}
-    details = {
-        "hosts": hosts,
-        "joined": joined,
-        "turns": turns,
-        "order": list(turns),
-        "hooks": {"act": "restart.yml"},
-        "gates": dict.fromkeys(turns, joined),
-    }
-    report = ""
-    if cluster.trials[speaker]["undeclared"]:
-        report = "" if tasks else f"Nothing to do. {health.summary(cluster.states)}\n"
-        report += f"Not declared, and left alone: {', '.join(cluster.trials[speaker]['undeclared'])}."
-    return Plan([step for _task, step in rows], tasks, list(_warnings(change, is_together)), details, report)
+class Phase(enum.Enum):
+    """The phases of a run, in their order. The value is the key in ``details.hosts``."""
+
+    CERTIFICATE = "certificate"
+    REMOVE = "remove"
+    RESET = "reset"
+    MAINTENANCE_ON = "maintenance_on"
+    STOP = "stop"
+    WRITE = "write"
+    RELOAD = "reload"
+    START = "start"
+    ROLLING = "rolling"
+    MAINTENANCE_OFF = "maintenance_off"
+    CIB = "cib"
+    PCS = "pcs"
 
 
-def _turns(cluster: Cluster, is_together: bool) -> dict[str, list[str]]:
-    """Host -> the units that restart in its turn. The coordinator comes last, so that it is elected once."""
-    turns = {}
+#: the phases whose task file has another name
+_TASK_FILES = {Phase.REMOVE: "remove_nodes", Phase.STOP: "corosync", Phase.WRITE: "corosync", Phase.RELOAD: "corosync"}
+_PhaseStep = tuple[Phase, Step]
+
+
+class Expected(TypedDict):
+    """Arguments for pacemaker_info."""
+
+    expected_nodes: list[str]
+    tolerates: list[str]
+
+
+class Details(TypedDict):
+    """What the role's task files read from the plan."""
+
+    #: phase -> the hosts that have a step in it
+    hosts: dict[str, list[str]]
+    #: true when all nodes of this run have joined
+    joined: Expected
+
+
+def plan_change(cluster: PacemakerCluster) -> Plan:
+    """Return what the run does. Raises ValidationError with every precondition that fails."""
+    coordinator = next(iter(cluster.values.values()))["coordinator"]
+    restarts_all = any(config["change"]["action"] == "restart" for config in cluster.configs.values())
+    restarts = _plan_rolling_restarts(cluster, restarts_all)
+    change = ClusterChange(
+        cluster, coordinator, restarts_all or any("corosync" in names for names in restarts.values())
+    )
+    raise_errors(check_preconditions(change))
+
+    reloading = [] if restarts_all else _select_reloading_hosts(change)
+    loses_quorum = bool(reloading) and not change.has_quorum(change.keys, change.list_node_ids(only_running=True))
+    steps = [
+        *(step for host in cluster.configs for step in _plan_node(cluster, host, restarts_all)),
+        *((Phase.ROLLING, _describe_restart(cluster, host, services)) for host, services in restarts.items()),
+        *_plan_removals(change),
+        *((Phase.RELOAD, Step(host, "reload corosync on all nodes", "corosync.conf changes")) for host in reloading),
+        *_plan_maintenance(change, is_needed=restarts_all or bool(restarts) or loses_quorum),
+        *_plan_cib(change),
+    ]
+    hosts = {phase: [step.node for other, step in steps if other is phase] for phase in Phase}
+    tasks = _list_task_files(hosts)
+    install_steps = [
+        Step(host, f"install {', '.join(validation['missing_packages'])}", "not installed")
+        for host, validation in cluster.validations.items()
+        if validation["missing_packages"]
+    ]
+    joined = Expected(expected_nodes=change.config["values"]["present_nodes"], tolerates=list(health.KINDS))
+    return Plan(
+        install_steps=install_steps,
+        install_tasks=["install", "replan"] if install_steps else [],
+        steps=[step for phase in Phase for other, step in steps if other is phase],
+        tasks=tasks,
+        turns=[
+            Turn(host, {host: {"services": services, "expected": joined}}, ["restart", "wait_healthy"])
+            for host, services in restarts.items()
+        ],
+        details=Details(hosts={phase.value: names for phase, names in hosts.items()}, joined=joined),
+        warnings=list(_list_warnings(change, restarts_all)),
+        report=_report_undeclared(change, has_work=bool(tasks or install_steps)),
+    )
+
+
+def _list_task_files(hosts: Mapping[Phase, list[str]]) -> list[str]:
+    phases = {phase for phase in Phase if hosts[phase]}
+    # start.yml also waits until all nodes have joined
+    if phases & {Phase.RELOAD, Phase.MAINTENANCE_OFF}:
+        phases.add(Phase.START)
+    # a node that has joined gets its attributes
+    if hosts[Phase.START]:
+        phases.add(Phase.CIB)
+    return list(dict.fromkeys(_TASK_FILES.get(phase, phase.value) for phase in Phase if phase in phases))
+
+
+def _plan_rolling_restarts(cluster: PacemakerCluster, restarts_all: bool) -> dict[str, list[str]]:
+    """Return host -> the services that restart in its turn. The DC comes last, so that there is one election."""
+    restarts = {}
     for host in sorted(
-        cluster.drafts, key=lambda host: cluster.states[host]["dc"] == cluster.requests[host]["node_name"]
+        cluster.configs, key=lambda host: cluster.states[host]["dc"] == cluster.params[host]["node_name"]
     ):
-        draft, trial = cluster.drafts[host], cluster.trials[host]
-        if trial["upgrades"]:
-            turns[host] = draft["units"]
-        elif not is_together and draft["action"] != "start":
-            is_outdated = draft["restarts_device"] or (
-                trial["certificate"] and cluster.states[host]["units"]["corosync-qdevice"]["pid"]
-            )
-            turns[host] = (["corosync-qdevice"] if is_outdated else []) + (["pacemaker"] if trial["restart"] else [])
-    return {host: units for host, units in turns.items() if units}
+        change, validation = cluster.configs[host]["change"], cluster.validations[host]
+        services = []
+        if validation["upgrades"]:
+            services = change["services"]
+        elif not restarts_all and change["action"] != "start":
+            gets_certificate = validation["certificate_reason"] and cluster.states[host]["units"]["qdevice"]["pid"]
+            if change["restarts_qdevice"] or gets_certificate:
+                services.append("qdevice")
+            if validation["restart_reasons"]:
+                services.append("pacemaker")
+        if services:
+            restarts[host] = services
+    return restarts
 
 
-def _of_node(cluster: Cluster, host: str, is_together: bool) -> Iterator[Row]:
-    draft, trial, state = cluster.drafts[host], cluster.trials[host], cluster.states[host]
-    why = brief(draft["reasons"])
-    if trial["missing"]:
-        yield "prepare", Step(host, "install", ", ".join(trial["missing"]))
-    if trial["certificate"]:
-        yield "certificate", Step(host, "get a certificate from qnetd", trial["certificate"])
-    if draft["is_stopped"]:
-        does = "stop, and set its files aside" if draft["reset"] else "stop"
-        held = ", ".join(health.held_by(state, state["host_name"]))
-        yield (
-            "reset",
-            Step(host, does, draft["reset"] or "it has missed a change", f"{held} stops" if held else "nothing"),
-        )
-    if is_together and draft["action"] != "start":
-        yield "stop", Step(host, "stop corosync, all at once", "a reload cannot make this change")
-    if draft["action"] != "none":
-        yield "write", Step(host, "write corosync.conf", why)
-    if is_together or draft["action"] == "start":
-        yield "start", Step(host, "start", "corosync is stopped")
-    elif draft["services"] or (trial["environment"] and not trial["restart"]):
-        yield "start", Step(host, "set up the services", brief(draft["services"] + trial["environment"]))
-    if trial["pcs"]:
-        yield "pcs", Step(host, "set up pcs", trial["pcs"])
+def _describe_restart(cluster: PacemakerCluster, host: str, services: list[str]) -> Step:
+    validation, units = cluster.validations[host], cluster.params[host]["layout"]["services"]
+    reasons = [*(f"a newer {package}" for package in validation["upgrades"]), *validation["restart_reasons"]]
+    names = ", ".join(units[service].removesuffix(".service") for service in services)
+    return Step(host, f"restart {names}", shorten_reasons(reasons) or "its settings change")
 
 
-def _of_cluster(change: Change, restarts: bool) -> Iterator[Row]:
-    cluster, speaker = change.cluster, change.draft["speaker"]
-    for name, host in change.draft["departed"].items():
-        held = ", ".join(health.held_by(change.state, name))
-        if change.state["nodes"].get(name, {}).get("online") or (
-            host and host == cluster.requests[speaker]["removed_member"]
-        ):
-            yield (
-                "leave",
-                Step(
-                    host,
-                    "stop, and set its files aside",
-                    "it is no member any more",
-                    f"{held} moves" if held else "nothing",
-                ),
-            )
-        yield "cib", Step(speaker, f"remove {name} from the CIB", "it is no member any more")
-    actions = {host: draft["action"] for host, draft in cluster.drafts.items()}
-    reloads = [host for host, action in actions.items() if action == "reload" and "together" not in actions.values()]
+def _select_reloading_hosts(change: ClusterChange) -> list[str]:
+    hosts = [host for host, config in change.cluster.configs.items() if config["change"]["action"] == "reload"]
     # one reload reaches a whole partition
-    for host in reloads[:1] if change.state["corosync"]["quorate"] else reloads:
-        yield "reload", Step(host, "reload corosync on all nodes", "corosync.conf changes")
-    is_short = reloads and not change.has_quorum(keys_of(change.draft["content"]), change.ids(only_running=True))
-    kept = [host for host in actions if not cluster.drafts[host]["reset"]]
-    running = [host for host in kept if cluster.states[host]["running"] and actions[host] != "start"]
-    # one node of each partition
-    holders = {cluster.states[host]["dc"] or host: host for host in sorted(running, key=lambda host: host == speaker)}
-    is_held = bool(holders and (restarts or is_short))
-    for host in holders.values() if is_held else ():
-        yield "hold", Step(host, "enable maintenance mode", "resources run on, without failover")
-    if is_held or any(cluster.states[host]["cib"].get("is_held") for host in kept):
-        yield (
-            "release",
-            Step(
-                speaker,
-                "disable maintenance mode",
-                "all nodes are back" if is_held else "an interrupted run has left it on",
-            ),
-        )
-    trial = cluster.trials[speaker]
-    for sentence in trial["changes"]:
-        yield "cib", Step(speaker, "change the CIB", sentence, "see below" if trial["moves"] else "nothing")
-    for sentence in trial["moves"]:
-        yield "cib", Step(speaker, "wait for the cluster", "the CIB changes", sentence)
+    return hosts[:1] if change.state["corosync"]["quorate"] else hosts
 
 
-def _warnings(change: Change, is_together: bool) -> Iterator[str]:
-    for host, request in change.cluster.requests.items():
-        name, host_name = request["node_name"], change.cluster.states[host]["host_name"]
-        former = change.state["cib"].get("nodes", {}).get(str(change.cluster.drafts[host]["id"]), name)
-        if former != name and not change.draft["reset"]:
-            yield f"{former} is renamed to {name}. Check that your fence devices and agents know the new name"
+def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iterator[_PhaseStep]:
+    change, validation, state = cluster.configs[host]["change"], cluster.validations[host], cluster.states[host]
+    if validation["certificate_reason"]:
+        yield Phase.CERTIFICATE, Step(host, "get a certificate from qnetd", validation["certificate_reason"])
+    if change["stops_first"]:
+        reset_reason = cluster.values[host]["reset_reason"]
+        resources = ", ".join(health.list_resources_on(state, state["host_name"]))
+        action = "stop, and set its files aside" if reset_reason else "stop"
+        clients = f"{resources} stops" if resources else "nothing"
+        yield Phase.RESET, Step(host, action, reset_reason or "it has missed a change", clients)
+    if restarts_all and change["action"] != "start":
+        yield Phase.STOP, Step(host, "stop corosync, all at once", "a reload cannot make this change")
+    if change["action"] != "none":
+        yield Phase.WRITE, Step(host, "write corosync.conf", shorten_reasons(change["reasons"]))
+    service_changes = list(change["service_changes"])
+    if validation["environment_differs"] and not validation["restart_reasons"]:
+        service_changes.append("the environment of pacemaker changes")
+    if restarts_all or change["action"] == "start":
+        yield Phase.START, Step(host, "start", "corosync is stopped")
+    elif service_changes:
+        yield Phase.START, Step(host, "set up the services", shorten_reasons(service_changes))
+    if validation["pcs_reason"]:
+        yield Phase.PCS, Step(host, "set up pcs", validation["pcs_reason"])
+
+
+def _plan_removals(change: ClusterChange) -> Iterator[_PhaseStep]:
+    reason = "it is no longer a member"
+    for node in change.config["change"]["removed_nodes"]:
+        # without consent an offline machine is left alone: it may be in another cluster by now
+        if node["host"] in change.config["params"]["removed_members"]:
+            resources = ", ".join(health.list_resources_on(change.state, node["name"]))
+            clients = f"{resources} moves" if resources else "nothing"
+            yield Phase.REMOVE, Step(node["host"], "stop, and set its files aside", reason, clients)
+        yield Phase.CIB, Step(change.coordinator, f"remove {node['name']} from the CIB", reason)
+
+
+def _plan_maintenance(change: ClusterChange, *, is_needed: bool) -> Iterator[_PhaseStep]:
+    cluster = change.cluster
+    kept = [host for host in cluster.configs if not cluster.values[host]["reset_reason"]]
+    # one host of each partition, if possible the coordinator
+    hosts_by_dc = {
+        cluster.states[host]["dc"] or host: host
+        for host in sorted(kept, key=lambda host: host == change.coordinator)
+        if is_needed and cluster.states[host]["running"] and cluster.configs[host]["change"]["action"] != "start"
+    }
+    for host in hosts_by_dc.values():
+        yield Phase.MAINTENANCE_ON, Step(host, "enable maintenance mode", "resources keep running, without failover")
+    if hosts_by_dc or any(cluster.states[host]["cib"]["in_run_maintenance"] for host in kept):
+        reason = "all nodes are back" if hosts_by_dc else "an interrupted run has left it on"
+        yield Phase.MAINTENANCE_OFF, Step(change.coordinator, "disable maintenance mode", reason)
+
+
+def _plan_cib(change: ClusterChange) -> Iterator[_PhaseStep]:
+    validation = change.cluster.validations[change.coordinator]
+    clients = "see below" if validation["cib_moves"] else "nothing"
+    for message in validation["cib_changes"]:
+        yield Phase.CIB, Step(change.coordinator, "change the CIB", message, clients)
+    for message in validation["cib_moves"]:
+        yield Phase.CIB, Step(change.coordinator, "wait for the cluster", "the CIB changes", message)
+
+
+def _report_undeclared(change: ClusterChange, *, has_work: bool) -> str:
+    undeclared = change.cluster.validations[change.coordinator]["undeclared"]
+    if not undeclared:
+        return ""
+    headline = "" if has_work else f"Nothing to do. {health.check_health(change.cluster.states).summary}\n"
+    return f"{headline}Not declared, and left alone: {', '.join(undeclared)}."
+
+
+def _list_warnings(change: ClusterChange, restarts_all: bool) -> Iterator[str]:
+    cluster = change.cluster
+    for host, config in cluster.configs.items():
+        name, host_name = cluster.params[host]["node_name"], cluster.states[host]["host_name"]
+        old_name = change.state["cib"]["nodes"].get(str(config["change"]["node_id"]), name)
+        if old_name != name and not change.config["values"]["reset_reason"]:
+            yield f"{old_name} is renamed to {name}. Check that your fence devices and agents know the new name"
         if host_name != name:
             yield (
                 f"{host}: the node name is {name}, but the host name is {host_name}. Some agents need both equal. "
                 "Set pacemaker_node_name, or node_manage_hostname=true"
             )
-    for host in change.cluster.members:
-        if is_together and host not in change.cluster.requests:
+    for host in cluster.members:
+        if restarts_all and host not in cluster.params:
             yield f"{host} is absent. The restarted cluster will fence it. Run this again when it is back"

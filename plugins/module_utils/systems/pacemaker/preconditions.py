@@ -1,146 +1,205 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Says why a change must not begin. docs/pacemaker-changes.md says whom each gate protects, and how it opens."""
+"""Says why a change must not start. docs/pacemaker-changes.md explains what each precondition protects."""
 
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
+from functools import cached_property
 
-from ..common.cluster import Cluster, Told
-from .corosync_syntax import HEADER, keys_of, nodes_in
-from .health import held_by
-from .identity import Machine, name_of
-from .status import unclean
-from .tools import CONF
+from .config import parse_rendered
+from .corosync.parser import Keys, get_number, index_nodes
+from .health import describe_unclean_node, list_resources_on
+from .identity import Machine
+from .layout import get_config_path
+from .rules import count_device_votes
+from .state import list_own_addresses
+from .types import Config, PacemakerCluster, State
 
 
 @dataclass(frozen=True)
-class Change:
-    """A drafted change. ``draft`` and ``state`` are those of the node that speaks for the cluster."""
+class ClusterChange:
+    """A change as a whole. ``config`` and ``state`` are those of the coordinator."""
 
-    cluster: Cluster
-    draft: Told
-    state: Told
+    cluster: PacemakerCluster
+    coordinator: str
     #: whether corosync restarts on a running member
-    is_restart: bool
+    restarts_corosync: bool
 
-    def ids(self, *, only_running: bool = False) -> list[int]:
-        """Return the numbers of the nodes of this run."""
-        return [one["id"] for one in self.cluster.drafts.values() if not only_running or one["action"] != "start"]
+    @property
+    def config(self) -> Config:
+        """The coordinator's config."""
+        return self.cluster.configs[self.coordinator]
 
-    def has_quorum(self, keys: Mapping[str, str], ids: Collection[int], *, is_restart: bool = False) -> bool:
-        """Tell whether these nodes have quorum under a configuration, by the rules of votequorum(5)."""
-        nodes = nodes_in(keys)
-        if is_restart and keys.get("quorum.wait_for_all", keys.get("quorum.two_node")) == "1":
-            return set(nodes) <= set(ids)
-        device = int(keys.get("quorum.device.votes", len(nodes) - 1)) if "quorum.device.model" in keys else 0
-        votes = sum(node.votes for number, node in nodes.items() if number in ids)
-        votes += device if "Connected" in self.state["corosync"]["device"] else 0
-        wins_tie = keys.get("quorum.two_node") == "1" or (
-            keys.get("quorum.auto_tie_breaker") == "1" and min(nodes) in ids
+    @property
+    def state(self) -> State:
+        """The cluster, as the coordinator sees it."""
+        return self.cluster.states[self.coordinator]
+
+    @cached_property
+    def keys(self) -> Keys:
+        """The keys of the new corosync.conf."""
+        return parse_rendered(self.config["corosync_conf"]).keys
+
+    def is_online(self, name: str) -> bool:
+        """Return whether the cluster sees a node as online."""
+        return name in self.state["nodes"] and self.state["nodes"][name]["online"]
+
+    def is_unclean(self, name: str) -> bool:
+        """Return whether the cluster has lost a node, and not fenced it."""
+        return name in self.state["nodes"] and self.state["nodes"][name]["unclean"]
+
+    def list_node_ids(self, *, only_running: bool = False) -> list[int]:
+        """Return the ids of the nodes in this run."""
+        changes = [config["change"] for config in self.cluster.configs.values()]
+        return [change["node_id"] for change in changes if not only_running or change["action"] != "start"]
+
+    def has_quorum(self, keys: Keys, node_ids: Collection[int], *, after_restart: bool = False) -> bool:
+        """Return whether these nodes have quorum under a configuration, by the rules of votequorum(5)."""
+        nodes, is_two_node = index_nodes(keys), get_number(keys, "quorum.two_node")
+        if after_restart and get_number(keys, "quorum.wait_for_all", is_two_node):
+            return set(nodes) <= set(node_ids)
+        device_votes = count_device_votes(keys)
+        total = sum(node.votes for node in nodes.values()) + device_votes
+        votes = sum(node.votes for node_id, node in nodes.items() if node_id in node_ids)
+        if "Connected" in self.state["corosync"]["device"]:
+            votes += device_votes
+        wins_tie = bool(is_two_node or (get_number(keys, "quorum.auto_tie_breaker") and min(nodes) in node_ids))
+        return votes * 2 > total or (votes * 2 == total and wins_tie)
+
+
+def check_preconditions(change: ClusterChange) -> Iterator[str]:
+    """Yield every reason against the change."""
+    for check in (_check_machines, _check_replacements, _check_removed_nodes, _check_quorum, _check_links, _check_dlm):
+        yield from check(change)
+
+
+def _check_machines(change: ClusterChange) -> Iterator[str]:
+    cluster, nodes = change.cluster, index_nodes(change.keys)
+    for host, config in cluster.configs.items():
+        params, state = cluster.params[host], cluster.states[host]
+        binds_again = config["change"]["action"] == "start" or change.restarts_corosync
+        for address in nodes[config["change"]["node_id"]].addresses.values():
+            is_needed = binds_again or address not in state["corosync"]["loaded"].values()
+            if is_needed and _lacks_address(state, address):
+                yield f"{host} does not have {address}. Add the address to an interface, or correct pacemaker_addresses"
+        is_other_node = (
+            state["host_name"] != params["node_name"] and state["host_name"] in config["node_names"].values()
         )
-        return votes * 2 + wins_tie > sum(node.votes for node in nodes.values()) + device
-
-
-def of_machines(change: Change) -> Iterator[str]:
-    """What a machine lacks, or would lose."""
-    for host, request in change.cluster.requests.items():
-        state, draft = change.cluster.states[host], change.cluster.drafts[host]
-        own = [entry["address"] for entries in state["interfaces"].values() for entry in entries]
-        is_new = draft["action"] == "start" or change.is_restart
-        for address in request["addresses"]:
-            if _is_missing(address, own) and (is_new or address not in state["corosync"]["loaded"].values()):
-                yield f"pacemaker_addresses: {host} does not have {address}. Add the address to an interface first"
-        if state["host_name"] != request["node_name"] and state["host_name"] in draft["names"]:
+        if is_other_node and "hostname" not in cluster.pending_prerequisites:
             yield (
                 f"{host} has the host name {state['host_name']}, so corosync would take it for that node. "
                 "Correct the host name, or set node_manage_hostname=true"
             )
-        is_foreign = keys_of(state["corosync"]["conf"]) and not state["corosync"]["conf"].startswith(HEADER)
-        if is_foreign and Machine(host, request, state).keys and not draft["reset"] and not request["replace_config"]:
+        file = state["corosync"]["file"]
+        is_foreign = not file["is_managed"] and (file["error"] or (file["keys"] and Machine(host, params, state).keys))
+        if is_foreign and not cluster.values[host]["reset_reason"] and not params["replace_config"]:
             yield (
-                f"{host}: this role did not write {CONF}. "
-                f"To replace it, set pacemaker_replace_config=true; a dated copy is kept"
+                f"{host}: this role did not write {get_config_path(params['layout'])}. "
+                "To replace it, set pacemaker_replace_config=true; a dated copy is kept"
             )
 
 
-def _is_missing(address: str, own: Collection[str]) -> bool:
+def _lacks_address(state: State, address: str) -> bool:
     try:
-        return str(ipaddress.ip_address(address)) not in own
+        return str(ipaddress.ip_address(address)) not in list_own_addresses(state)
     except ValueError:
         # a name, which corosync resolves
         return False
 
 
-def of_departed(change: Change) -> Iterator[str]:
-    """A node is forgotten only when it runs nothing."""
-    for name, host in change.draft["departed"].items():
-        node = change.state["nodes"].get(name, {})
-        # an interrupted run has passed this gate before it stopped the cluster
-        if not change.state["running"] and not change.state["cib"].get("is_held"):
+def _check_replacements(change: ClusterChange) -> Iterator[str]:
+    """If the new machine joined while the old one runs, the cluster would start its resources a second time."""
+    state = change.state
+    for node in change.config["values"]["known_nodes"]:
+        host, name = node["host"], node["name"]
+        if not (node["is_member"] and host in change.cluster.values and change.cluster.values[host]["is_replacement"]):
+            continue
+        replaces = f"{host} has no files of this cluster, so it would replace the node {name}"
+        if change.is_online(name) and not change.cluster.states[host]["corosync"]["quorate"]:
+            yield f"{replaces}, which is online. Switch the old machine off first"
+        elif change.is_unclean(name):
+            yield f"{replaces}. {describe_unclean_node(name)}"
+        elif not state["running"] and state["cib"]["resources"] and not state["cib"]["in_run_maintenance"]:
+            yield (
+                f"{replaces}. Only a running member can tell whether the old machine is off. "
+                f"Run 'systemctl start pacemaker' on {change.coordinator}, then run this again"
+            )
+
+
+def _check_removed_nodes(change: ClusterChange) -> Iterator[str]:
+    """A node is removed only when it runs nothing."""
+    state = change.state
+    for node in change.config["change"]["removed_nodes"]:
+        name, host = node["name"], node["host"]
+        resources = list_resources_on(state, name)
+        # an interrupted run has passed this check before it stopped the cluster
+        if not state["running"] and not state["cib"]["in_run_maintenance"]:
             yield (
                 f"{name} cannot be removed while the other members are stopped: it may run the resources. "
-                f"Start pacemaker on {change.draft['speaker']} ('systemctl start pacemaker'), then run this again"
+                f"Start pacemaker on {change.coordinator} ('systemctl start pacemaker'), then run this again"
             )
-        elif node.get("unclean"):
-            yield unclean(name)
-        elif node.get("online") and not host:
+        elif change.is_unclean(name):
+            yield describe_unclean_node(name)
+        elif change.is_online(name) and not host:
             yield (
                 f"{name} runs in the cluster, but is not in the inventory. To remove it, run "
                 "'systemctl disable --now pacemaker corosync' there, then run this again"
             )
-        elif held_by(change.state, name) and (node["maintenance"] or change.state["maintenance_mode"]):
+        elif resources and (state["nodes"][name]["maintenance"] or state["maintenance_mode"]):
             yield f"{name} cannot leave in maintenance mode: its resources would run twice. End the maintenance first"
+        elif change.is_online(name) and host not in change.config["params"]["removed_members"]:
+            effect = f"move {', '.join(resources)} away, " if resources else ""
+            yield (
+                f"{host} runs in the cluster, but is no longer a member. This run would {effect}stop it, and set its "
+                f"files aside. To do that, add it to pacemaker_removed_members"
+            )
 
 
-def of_quorum(change: Change) -> Iterator[str]:
-    """A cluster that has quorum must keep it. One that has none may do anything to get it back."""
-    loaded, wanted = change.state["corosync"]["loaded"], keys_of(change.draft["content"])
-    if not change.state["quorate"] or change.draft["reset"]:
+def _check_quorum(change: ClusterChange) -> Iterator[str]:
+    """A cluster that has quorum must keep it. One without quorum may do anything to get it back."""
+    if not change.state["quorate"] or change.config["values"]["reset_reason"]:
         return
-    leaving = [name for name in change.draft["departed"] if change.state["nodes"].get(name, {}).get("online")]
-    if leaving and not change.has_quorum(loaded, change.ids(only_running=True)):
+    leaving = [node["name"] for node in change.config["change"]["removed_nodes"] if change.is_online(node["name"])]
+    if leaving and not change.has_quorum(change.state["corosync"]["loaded"], change.list_node_ids(only_running=True)):
         yield (
             f"The cluster has no quorum without {', '.join(leaving)}. "
-            f"Start the other members first, or remove fewer at a time"
+            "Start the other members first, or remove fewer at a time"
         )
-    absent = [host for host in change.cluster.members if host not in change.cluster.requests]
-    is_changed = change.is_restart or change.draft["action"] == "reload"
-    for host in absent:
-        if is_changed and change.state["nodes"].get(name_of(change.cluster, host), {}).get("online"):
+    absent = [node for node in change.config["values"]["nodes"] if node["host"] not in change.cluster.params]
+    if not absent or not (change.restarts_corosync or change.config["change"]["action"] == "reload"):
+        return
+    for node in absent:
+        if change.is_online(node["name"]):
             yield (
-                f"pacemaker_absent_members: {host} is online, and would miss this change of corosync. "
+                f"pacemaker_absent_members: {node['host']} is online, and would miss this change of corosync. "
                 "Remove it from the list, or stop the cluster software there"
             )
-    if absent and is_changed and not change.has_quorum(wanted, change.ids(), is_restart=change.is_restart):
+    if not change.has_quorum(change.keys, change.list_node_ids(), after_restart=change.restarts_corosync):
         yield (
-            f"After this change the cluster has no quorum without {', '.join(absent)}. Bring that back first, "
-            "or remove it with steadfast.ha.pacemaker_remove_node"
+            f"After this change the cluster has no quorum without {', '.join(node['host'] for node in absent)}. "
+            "Bring that back first, or remove it from the group"
         )
-    links = nodes_in(wanted)[change.draft["id"]].addresses
-    for number, node in nodes_in(loaded).items():
-        is_cut = all([link, number] in change.state["corosync"]["links_down"] for link in links)
-        if (
-            is_cut
-            and not change.is_restart
-            and change.state["nodes"].get(node.name, {}).get("online")
-            and len(links) < len(node.addresses)
-        ):
-            yield (
-                f"pacemaker_addresses: this removes the only link that reaches {node.name}. Repair the other link first"
-            )
 
 
-def of_restart(change: Change) -> Iterator[str]:
-    """Resources run on while corosync restarts, unless they need corosync themselves."""
+def _check_links(change: ClusterChange) -> Iterator[str]:
+    if not change.state["quorate"] or change.config["values"]["reset_reason"] or change.restarts_corosync:
+        return
+    corosync = change.state["corosync"]
+    remaining_links = index_nodes(change.keys)[change.config["change"]["node_id"]].addresses.keys()
+    for node_id, node in index_nodes(corosync["loaded"]).items():
+        are_all_down = all([link, node_id] in corosync["links_down"] for link in remaining_links)
+        if are_all_down and change.is_online(node.name) and node.addresses.keys() - remaining_links:
+            yield f"This change removes the only link that reaches {node.name}. Repair the other link first"
+
+
+def _check_dlm(change: ClusterChange) -> Iterator[str]:
+    """Resources keep running while corosync restarts, unless they need corosync themselves."""
     for name, resource in change.state["resources"].items():
-        if change.is_restart and resource["active"] and resource["agent"].endswith(":controld"):
+        if change.restarts_corosync and resource["active"] and resource["agent"].endswith(":controld"):
             yield (
-                f"This change restarts corosync, and DLM would have the nodes fenced. "
+                "This change restarts corosync, and DLM would have the nodes fenced. "
                 f"Stop it first: pcs resource disable {name}"
             )
-
-
-GATES = (of_machines, of_departed, of_quorum, of_restart)

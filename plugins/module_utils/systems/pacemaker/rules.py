@@ -1,259 +1,226 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Makes corosync.conf out of the role's variables.
+"""Rules for a parsed corosync.conf. They need nothing but the file, so they also fit a cluster that others built.
 
-A request has the variables without ``pacemaker_``, and ``nodes``: mappings with ``host`` (inventory name), ``name``,
-``id`` (0: any), ``votes`` and ``addresses`` (one per link).
+Sources: corosync.conf(5), votequorum(5) and corosync-qdevice(8).
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterator
+from typing import NamedTuple
 
-from ..common.refusal import Refused
-from . import corosync_times
-from .corosync_syntax import HEADER, Section, render
-
-Request = Mapping[str, Any]
-Node = Mapping[str, Any]
+from .corosync import qdevice, timers
+from .corosync.changes import COMPARED_SECTIONS
+from .corosync.parser import (
+    MAX_LINKS,
+    Config,
+    Keys,
+    Node,
+    get_declared_link,
+    get_effective_link,
+    get_number,
+    list_nodes,
+    parse_number,
+)
 
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
-#: keys of a link that corosync knows by a longer word
-_LINK_WORDS = {
-    "priority": "knet_link_priority",
-    "ping_interval": "knet_ping_interval",
-    "ping_timeout": "knet_ping_timeout",
-    "ping_precision": "knet_ping_precision",
-    "pong_count": "knet_pong_count",
-    "transport": "knet_transport",
-    "mcastport": "mcastport",
-}
-#: what a vote of a device on a third host makes meaningless (votequorum(5))
-_WITHOUT_DEVICE = (
+_NAME_HINT = "Use letters, digits, '.', '-' and '_'"
+#: options of votequorum that a quorum device replaces
+_CONFLICTS_WITH_DEVICE = (
     "two_node",
     "auto_tie_breaker",
     "auto_tie_breaker_node",
     "last_man_standing",
     "last_man_standing_window",
 )
+#: option -> the option that enables it
+_DEPENDENT_OPTIONS = {"auto_tie_breaker_node": "auto_tie_breaker", "last_man_standing_window": "last_man_standing"}
 
 
-def configuration(request: Request, taken: Mapping[str, int]) -> str:
-    """Return the file, the same for all nodes.
+class Finding(NamedTuple):
+    """What is wrong, and where. Line 0 means the whole file."""
 
-    taken: name -> number of the nodes that are known already. Raises Refused.
-    """
-    found = refusals(request)
-    if found:
-        raise Refused(*found)
-    numbers = node_ids(request["nodes"], taken)
-    tree: Section = [
-        ("totem", _totem(request)),
-        ("nodelist", [("node", _node(node, numbers[node["name"]])) for node in request["nodes"]]),
-        ("quorum", _quorum(request)),
-        ("logging", _logging(request["corosync_logging"])),
-    ]
-    return HEADER + render(tree)
+    line: int
+    message: str
+    #: the variable from which the role's own template takes the setting
+    variable: str = ""
 
 
-def node_ids(nodes: Sequence[Node], taken: Mapping[str, int]) -> dict[str, int]:
-    """Return name -> number.
+def find_errors(config: Config) -> Iterator[Finding]:
+    """Yield why this file cannot give a working cluster."""
+    for rule in (_check_totem, _check_nodes, _check_node_uniqueness, _check_links, _check_quorum, _check_device):
+        yield from rule(config)
 
-    A number stays what it was; new nodes take what is declared, or the lowest that nobody has or had.
 
-    Raises Refused when a declared number is another than the one in use, or somebody else's.
-    """
-    numbers: dict[str, int] = {}
-    for node in nodes:
-        known, declared = taken.get(node["name"]), int(node.get("id") or 0)
-        if known and declared and known != declared:
-            raise Refused(
-                f"{node['host']}: pacemaker_node_id is {declared}, but the cluster knows {node['name']} as "
-                f"number {known}. To change a number, remove the node and add it again"
+def find_warnings(config: Config) -> Iterator[Finding]:
+    """Yield what works but is unsafe, and what these rules do not check."""
+    keys = config.keys
+    has_tie_breaker = _is_set(keys, "quorum.two_node") or _is_set(keys, "quorum.auto_tie_breaker")
+    votes = [node.votes for _id, node in list_nodes(keys)]
+    if len(votes) == 2 and votes[0] == votes[1] and not has_tie_breaker and not qdevice.has_device(keys):
+        message = "if one of the two nodes fails, the other has no quorum. Set two_node, or add a quorum device"
+        yield Finding(config.find_line("quorum."), message, "pacemaker_quorum")
+    for section in dict.fromkeys(key.partition(".")[0] for key in keys if not key.startswith(COMPARED_SECTIONS)):
+        message = (
+            f"not checked: the role reloads corosync when '{section}' changes, but cannot tell whether that is enough"
+        )
+        yield Finding(config.find_line(section), message)
+
+
+def get_transport(keys: Keys) -> str:
+    """Return the transport that corosync 3 uses."""
+    return keys.get("totem.transport", "knet")
+
+
+def get_crypto(keys: Keys) -> tuple[str, str]:
+    """Return the cipher and the hash. ``secauth: on`` gives both a default."""
+    cipher, digest = ("aes256", "sha256") if keys.get("totem.secauth") == "on" else ("none", "none")
+    return keys.get("totem.crypto_cipher", cipher), keys.get("totem.crypto_hash", digest)
+
+
+def find_node_line(config: Config, node: Node, option: str = "") -> int:
+    """Return the line of an option of a node, or the node's first line."""
+    prefix = f"nodelist.node.{node.position}."
+    return config.find_line(prefix + option) or config.find_line(prefix)
+
+
+def _is_set(keys: Keys, key: str) -> bool:
+    return keys.get(key, "") != "" and parse_number(keys[key]) != 0
+
+
+def _check_totem(config: Config) -> Iterator[Finding]:
+    keys = config.keys
+    name = keys.get("totem.cluster_name", "")
+    if not _NAME.fullmatch(name):
+        message = f"invalid cluster_name {name!r}. {_NAME_HINT}"
+        yield Finding(config.find_line("totem.cluster_name"), message, "pacemaker_cluster_name")
+    cipher, digest = get_crypto(keys)
+    crypto_line = config.find_line("totem.crypto_") or config.find_line("totem.secauth")
+    if get_transport(keys) != "knet" and (cipher, digest) != ("none", "none"):
+        yield Finding(crypto_line, f"{get_transport(keys)} neither signs nor encrypts. Use knet", "pacemaker_transport")
+    elif cipher != "none" and digest == "none":
+        yield Finding(crypto_line, f"crypto_cipher {cipher} needs a crypto_hash", "pacemaker_crypto_hash")
+    totem = {key.removeprefix("totem."): parse_number(value) for key, value in keys.items() if key.startswith("totem.")}
+    node_count, consensus = len(list_nodes(keys)), totem.get("consensus")
+    token = timers.compute_token_timeout(totem, node_count)
+    minimum = -(-token * 6 // 5)
+    if consensus is not None and consensus < minimum:
+        message = (
+            f"consensus is {consensus} ms, less than 1.2 times the token timeout of {node_count} nodes ({token} ms). "
+            f"Set it to at least {minimum}"
+        )
+        yield Finding(config.find_line("totem.consensus"), message, "pacemaker_totem")
+
+
+def _check_nodes(config: Config) -> Iterator[Finding]:
+    nodes = list_nodes(config.keys)
+    if not nodes:
+        yield Finding(0, "there is no nodelist. Add a section 'node' for each member")
+    for section in config.root.find_sections("nodelist")[1:]:
+        yield Finding(section.line, "this nodelist overwrites the first one. Put all nodes into one nodelist")
+    for node_id, node in nodes:
+        line, first = find_node_line(config, node), nodes[0][1]
+        if not _NAME.fullmatch(node.name):
+            message = f"invalid node name {node.name!r}. {_NAME_HINT}"
+            yield Finding(find_node_line(config, node, "name"), message, "pacemaker_node_name")
+        has_explicit_id = f"nodelist.node.{node.position}.nodeid" in config.keys
+        if node_id is None or node_id < 0 or (get_transport(config.keys) == "knet" and not has_explicit_id):
+            yield Finding(line, f"{node.name} needs a nodeid greater than 0", "pacemaker_node_id")
+        if node.votes < 0:
+            message = f"quorum_votes of {node.name} must not be negative"
+            yield Finding(find_node_line(config, node, "quorum_votes"), message, "pacemaker_votes")
+        if not node.addresses:
+            yield Finding(line, f"{node.name} has no address. Add ring0_addr", "pacemaker_addresses")
+        elif node.addresses.keys() != first.addresses.keys():
+            message = (
+                f"{node.name} has the links {_format_links(node)}, but {first.name} has {_format_links(first)}. "
+                "Give each node one address for each link"
             )
-        if not known and declared in taken.values():
-            raise Refused(f"{node['host']}: pacemaker_node_id {declared} belongs to another node. Choose a free number")
-        if known or declared:
-            numbers[node["name"]] = int(known or declared)
-    used = set(numbers.values()) | set(taken.values())
-    for node in nodes:
-        if node["name"] not in numbers:
-            numbers[node["name"]] = next(number for number in range(1, len(used) + 2) if number not in used)
-            used.add(numbers[node["name"]])
-    doubled = sorted(name for name, number in numbers.items() if list(numbers.values()).count(number) > 1)
-    if doubled:
-        raise Refused(f"{' and '.join(doubled)} have the same number {numbers[doubled[0]]}; correct pacemaker_node_id")
-    return numbers
+            yield Finding(line, message, "pacemaker_addresses")
 
 
-def refusals(request: Request) -> list[str]:
-    """Return why this can't be a cluster, one sentence per reason."""
-    return [*_about_nodes(request), *_about_links(request), *_about_quorum(request), *_about_times(request)]
+def _format_links(node: Node) -> str:
+    return ", ".join(map(str, node.addresses)) or "none"
 
 
-def _about_nodes(request: Request) -> Iterable[str]:
-    nodes: Sequence[Node] = request["nodes"]
-    if not _NAME.fullmatch(str(request["cluster_name"])):
-        yield f"pacemaker_cluster_name: letters, digits, '.', '-' and '_' only, not {request['cluster_name']!r}"
-    for node in nodes:
-        if not _NAME.fullmatch(str(node["name"])):
-            yield f"{node['host']}: pacemaker_node_name can't be {node['name']!r}"
-        if int(node["votes"]) < 0:
-            yield f"{node['host']}: pacemaker_votes can't be negative"
-        if len(node["addresses"]) != len(nodes[0]["addresses"]):
-            yield (
-                f"{node['host']}: pacemaker_addresses has {len(node['addresses'])} addresses, {nodes[0]['host']} has "
-                f"{len(nodes[0]['addresses'])}; each node needs one per link"
-            )
-        if not node["addresses"]:
-            yield f"{node['host']}: pacemaker_addresses is empty; a node needs an address on at least one link"
-    for title, found in (
-        ("pacemaker_node_name", [node["name"] for node in nodes]),
-        ("pacemaker_addresses", [address for node in nodes for address in node["addresses"]]),
-    ):
-        for value in sorted({str(value) for value in found if found.count(value) > 1}):
-            yield f"{title}: {value} is there more than once"
+def _check_node_uniqueness(config: Config) -> Iterator[Finding]:
+    first_lines: dict[tuple[str, object], int] = {}
+    for node_id, node in list_nodes(config.keys):
+        settings: list[tuple[str, object, str, str]] = [("name", node.name, "name", "pacemaker_node_name")]
+        if node_id is not None:
+            settings.append(("nodeid", node_id, "nodeid", "pacemaker_node_id"))
+        for link, address in node.addresses.items():
+            settings.append(("address", address, f"ring{link}_addr", "pacemaker_addresses"))
+        for kind, value, option, variable in settings:
+            line = find_node_line(config, node, option)
+            if (kind, value) in first_lines:
+                message = f"the {kind} {value} is already used in line {first_lines[kind, value]}. Change one of them"
+                yield Finding(line, message, variable)
+            first_lines.setdefault((kind, value), line)
 
 
-def _about_links(request: Request) -> Iterable[str]:
-    count = max((len(node["addresses"]) for node in request["nodes"]), default=0)
-    numbers = [int(link["number"]) for link in request["links"]]
-    for number in numbers:
-        if not 0 <= number < count:
-            yield f"pacemaker_links: there is no link {number}; pacemaker_addresses has {count} per node, from 0"
-        if numbers.count(number) > 1:
-            yield f"pacemaker_links: link {number} is described more than once"
-    if count > 8:
-        yield f"pacemaker_addresses: corosync has 8 links at most, not {count}"
-    encrypted = [word for word in (request["crypto_cipher"], request["crypto_hash"]) if word != "none"]
-    if request["transport"] == "knet":
-        if request["crypto_cipher"] != "none" and request["crypto_hash"] == "none":
-            yield "pacemaker_crypto_hash: can't be 'none' while pacemaker_crypto_cipher is not"
+def _check_links(config: Config) -> Iterator[Finding]:
+    transport = get_transport(config.keys)
+    links = {link for _id, node in list_nodes(config.keys) for link in node.addresses}
+    limit = MAX_LINKS if transport == "knet" else 1
+    if max(links, default=0) >= limit:
+        message = (
+            f"{transport} has at most {limit} link{'s' if limit > 1 else ''}, so ring{max(links)}_addr cannot work"
+        )
+        yield Finding(config.find_line(f"nodelist.node.0.ring{max(links)}_addr"), message, "pacemaker_addresses")
+    described = set()
+    for section in config.root.find_sections("totem", "interface"):
+        link = get_declared_link(section)
+        if link != get_effective_link(section):
+            message = f"corosync 3 ignores ringnumber, and applies this section to link 0. Write 'linknumber: {link}'"
+            yield Finding(section.options["ringnumber"].line, message)
+        if link not in links:
+            yield Finding(section.line, f"there is no link {link}: no node has ring{link}_addr", "pacemaker_links")
+        if link in described:
+            yield Finding(section.line, f"link {link} has two interface sections. Merge them", "pacemaker_links")
+        described.add(link)
+        for name, option in section.options.items():
+            if transport != "knet" and name.startswith("knet_"):
+                yield Finding(option.line, f"{name} has no effect with {transport}. Remove it", "pacemaker_links")
+
+
+def _check_quorum(config: Config) -> Iterator[Finding]:
+    keys, nodes = config.keys, [node for _id, node in list_nodes(config.keys)]
+
+    def report(option: str, message: str) -> Finding:
+        return Finding(config.find_line(f"quorum.{option}"), f"{option} {message}", "pacemaker_quorum")
+
+    if keys.get("quorum.provider") != "corosync_votequorum":
+        message = "Pacemaker needs 'provider: corosync_votequorum' in the section quorum"
+        yield Finding(config.find_line("quorum."), message)
+    if _is_set(keys, "quorum.two_node"):
+        if len(nodes) != 2:
+            yield report("two_node", f"is for two nodes, and there are {len(nodes)}. Remove it")
+        if _is_set(keys, "quorum.auto_tie_breaker"):
+            yield report("auto_tie_breaker", "cannot be used together with two_node. Remove one of them")
+    for option, switch in _DEPENDENT_OPTIONS.items():
+        if f"quorum.{option}" in keys and not _is_set(keys, f"quorum.{switch}"):
+            yield report(option, f"has no effect without {switch}")
+    for option in _CONFLICTS_WITH_DEVICE if qdevice.has_device(keys) else ():
+        if _is_set(keys, f"quorum.{option}"):
+            yield report(option, "cannot be used together with a quorum device. Remove it")
+    total = sum(node.votes for node in nodes) + count_device_votes(keys)
+    if get_number(keys, "quorum.expected_votes", total) != total:
+        yield report("expected_votes", f"differs from the {total} votes of the cluster, so quorum is wrong. Remove it")
+
+
+def count_device_votes(keys: Keys) -> int:
+    """Return the votes of the quorum device, or 0 without one."""
+    return get_number(keys, "quorum.device.votes", len(list_nodes(keys)) - 1) if qdevice.has_device(keys) else 0
+
+
+def _check_device(config: Config) -> Iterator[Finding]:
+    keys, line = config.keys, config.find_line("quorum.device.")
+    if not qdevice.has_device(keys):
         return
-    if count > 1:
-        yield f"pacemaker_addresses: {request['transport']} has one link, not {count}; knet has several"
-    if encrypted:
-        yield (
-            f"pacemaker_transport: {request['transport']} neither signs nor encrypts. Use knet, or set "
-            "pacemaker_crypto_cipher and pacemaker_crypto_hash to 'none': whoever reaches the port is a member then"
-        )
-    for link in request["links"]:
-        for key in sorted(key for key in link if key not in ("number", "mcastport") and link[key] is not None):
-            yield f"pacemaker_links: {key} of link {link['number']} means nothing to {request['transport']}"
-
-
-def _about_quorum(request: Request) -> Iterable[str]:
-    wanted = _set(request["quorum"])
-    count = len(request["nodes"])
-    if request["qdevice"]:
-        for key in _WITHOUT_DEVICE:
-            if wanted.get(key):
-                yield f"pacemaker_quorum.{key}: means nothing beside pacemaker_qdevice"
-        if not request["qdevice"].get("host"):
-            yield "pacemaker_qdevice.host: is missing, the address of the host that runs qnetd"
-        is_split = (request["qdevice"].get("algorithm") or "ffsplit") == "ffsplit"
-        if is_split and any(int(node["votes"]) != 1 for node in request["nodes"]):
-            yield "pacemaker_votes: the algorithm ffsplit of pacemaker_qdevice wants one vote for each node"
-    if wanted.get("two_node") and count != 2:
-        yield f"pacemaker_quorum.two_node: is for two nodes, and there are {count}"
-    if wanted.get("two_node") and wanted.get("auto_tie_breaker"):
-        yield "pacemaker_quorum.auto_tie_breaker: can't be together with two_node"
-    for key, other in (
-        ("auto_tie_breaker_node", "auto_tie_breaker"),
-        ("last_man_standing_window", "last_man_standing"),
-    ):
-        if key in wanted and not wanted.get(other):
-            yield f"pacemaker_quorum.{key}: means nothing without {other}"
-
-
-def _about_times(request: Request) -> Iterable[str]:
-    totem, count = request["totem"], len(request["nodes"])
-    token, agreed = corosync_times.token(totem, count), corosync_times.consensus(totem, count)
-    # what corosync works out for itself it rounds down
-    if totem.get("consensus") is not None and agreed * 5 < token * 6:
-        yield (
-            f"pacemaker_totem.consensus: {agreed} ms is less than 1.2 x {token} ms, what {count} nodes take: "
-            f"at least {-(-token * 6 // 5)}"
-        )
-
-
-def _totem(request: Request) -> Section:
-    section: Section = [
-        ("version", "2"),
-        ("cluster_name", str(request["cluster_name"])),
-        ("transport", request["transport"]),
-    ]
-    if request["transport"] == "knet":
-        section += [
-            ("link_mode", request["link_mode"]),
-            ("crypto_cipher", request["crypto_cipher"]),
-            ("crypto_hash", request["crypto_hash"]),
-        ]
-    section += [(key, _text(value)) for key, value in sorted(_set(request["totem"]).items())]
-    for link in sorted(request["links"], key=lambda link: int(link["number"])):
-        inner: Section = [("linknumber", str(link["number"]))]
-        inner += [(word, _text(link[key])) for key, word in _LINK_WORDS.items() if link.get(key) is not None]
-        section.append(("interface", inner))
-    return section
-
-
-def _node(node: Node, number: int) -> Section:
-    section: Section = [(f"ring{link}_addr", str(address)) for link, address in enumerate(node["addresses"])]
-    section += [("name", str(node["name"])), ("nodeid", str(number))]
-    if int(node["votes"]) != 1:
-        section.append(("quorum_votes", str(node["votes"])))
-    return section
-
-
-def _quorum(request: Request) -> Section:
-    wanted = _set(request["quorum"])
-    if len(request["nodes"]) == 2 and not request["qdevice"] and not wanted.get("auto_tie_breaker"):
-        wanted.setdefault("two_node", True)
-    section: Section = [("provider", "corosync_votequorum")]
-    section += [(key, _text(value)) for key, value in sorted(wanted.items())]
-    if request["qdevice"]:
-        section.append(("device", _device(request["qdevice"])))
-    return section
-
-
-def _device(qdevice: Mapping[str, Any]) -> Section:
-    section: Section = [("model", "net")]
-    algorithm = qdevice.get("algorithm") or "ffsplit"
-    if algorithm == "ffsplit":
-        section.append(("votes", "1"))
-    for key in ("timeout", "sync_timeout"):
-        if qdevice.get(key) is not None:
-            section.append((key, _text(qdevice[key])))
-    net: Section = [
-        ("host", str(qdevice["host"])),
-        ("algorithm", algorithm),
-        ("tls", qdevice.get("tls") or "required"),
-    ]
-    net += [
-        (key, _text(qdevice[key])) for key in ("port", "tie_breaker", "connect_timeout") if qdevice.get(key) is not None
-    ]
-    section.append(("net", net))
-    if qdevice.get("heuristics"):
-        heuristics: Section = [("mode", qdevice.get("heuristics_mode") or "sync")]
-        heuristics += [(f"exec_{name}", str(command)) for name, command in sorted(qdevice["heuristics"].items())]
-        section.append(("heuristics", heuristics))
-    return section
-
-
-def _logging(wanted: Mapping[str, Any]) -> Section:
-    section = {"to_logfile": "no", "to_syslog": "yes", "timestamp": "on"}
-    section.update({key: _text(value, yes=("yes", "no")) for key, value in _set(wanted).items()})
-    return sorted(section.items())
-
-
-def _set(options: Mapping[str, Any]) -> dict[str, Any]:
-    """The options that somebody has set: argument validation fills in the others as null."""
-    return {key: value for key, value in options.items() if value is not None}
-
-
-def _text(value: Any, yes: tuple[str, str] = ("1", "0")) -> str:
-    if isinstance(value, bool):
-        return yes[0] if value else yes[1]
-    return str(value)
+    if not keys.get("quorum.device.net.host"):
+        yield Finding(line, "the quorum device has no host. Set the address of qnetd", "pacemaker_qdevice")
+    if qdevice.get_algorithm(keys) == "ffsplit" and any(node.votes != 1 for _id, node in list_nodes(keys)):
+        yield Finding(line, "the algorithm ffsplit needs one vote for each node", "pacemaker_votes")

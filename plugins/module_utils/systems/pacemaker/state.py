@@ -1,93 +1,125 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reads what is true on the node where it runs: the cluster as seen from here, corosync, and the files of both."""
+"""Step state: reads the cluster as this node sees it, corosync, and the files of both. Changes nothing."""
 
 from __future__ import annotations
 
-import contextlib
 import hashlib
 import os
 import re
-from typing import Any, Optional
+from typing import Optional
 from xml.etree.ElementTree import Element
 
-from ..common import network, systemd
-from ..common.files import text_of
-from . import daemons, describe, live
-from .corosync_change import running_keys
-from .listed import is_of_a_move
-from .operate import is_of_a_run
-from .status import NOT_RUNNING, facts
-from .tools import CONF, KEY, Failed, Tools
+from ...host import network, systemd
+from ...host.files import hash_file, read_text
+from ...host.process import HostError
+from ...pipeline.templates import format_mark
+from . import daemons
+from .cib.describe import format_configuration
+from .cib.elements import get_id, is_move_constraint, make_empty_cib
+from .cib.existing import find_unfenced_members, is_in_run_maintenance, read_member_names, read_properties
+from .cib.schema import parse_boolean
+from .cli import Cli, read_cib_from_disk
+from .corosync import qdevice
+from .corosync.changes import COMPARED_SECTIONS
+from .corosync.parser import Keys, ParseError, parse_cmap, parse_config
+from .layout import Layout, get_config_path, get_key_path
+from .status import make_stopped_status
+from .types import CibSummary, ConfigFile, CorosyncState, State
 
-UNITS = ("corosync", "corosync-qdevice", "pacemaker", "pcsd")
 
-
-def state(tools: Tools) -> dict[str, Any]:
-    """Return what the module pacemaker_info documents, without ``problems`` and ``notes``."""
+def read_state(cli: Cli, layout: Layout) -> State:
+    """Return the state of this node, with empty ``problems`` and ``notes``. Raises ValidationError."""
     cib: Optional[Element]
     try:
-        found, cib = facts(tools.status()), tools.query()
-        found["missing_daemons"] = daemons.missing(set(daemons.programs()))
-        found["unfenced"] = live.unfenced(cib) if found["fencing"]["enabled"] else []
-    except Failed:
-        found, cib = dict(NOT_RUNNING), tools.last_known()
-    shown = systemd.units(
-        tools.said(*systemd.show(UNITS, "ActiveState", "MainPID", "UnitFileState", "ActiveEnterTimestamp"))
+        status, cib = cli.read_status(), cli.query_cib()
+        status["missing_daemons"] = daemons.find_missing_daemons(daemons.list_programs())
+        status["unfenced"] = find_unfenced_members(cib) if status["fencing"]["enabled"] else []
+    except HostError:
+        status, cib = make_stopped_status(), read_cib_from_disk(layout)
+    by_name = systemd.read_units(
+        cli.run, list(layout["services"].values()), "MainPID", "UnitFileState", "ActiveEnterTimestamp"
     )
-    units = {name: shown.get(f"{name}.service", {}) for name in UNITS}
+    units = {service: by_name.get(name, {}) for service, name in layout["services"].items()}
     return {
-        **found,
-        "cib": {} if cib is None else of_cib(cib),
-        "corosync": _corosync(tools, systemd.moment(units["corosync"], "ActiveEnterTimestamp")),
+        **status,
+        "cib": summarize_cib(cib),
+        "corosync": _read_corosync(cli, layout, systemd.parse_timestamp(units["corosync"], "ActiveEnterTimestamp")),
         "units": {
-            name: {"pid": int(unit.get("MainPID") or 0), "is_enabled": unit.get("UnitFileState") == "enabled"}
-            for name, unit in units.items()
+            service: {"pid": systemd.get_main_pid(unit), "is_enabled": unit.get("UnitFileState") == "enabled"}
+            for service, unit in units.items()
         },
-        "interfaces": network.interfaces(network.links(tools.run)),
+        "interfaces": network.read_interfaces(cli.run),
         "host_name": os.uname().nodename,
+        "problems": [],
+        "notes": [],
     }
 
 
-def of_cib(cib: Element) -> dict[str, Any]:
-    """Return what tells one CIB from another, and what health needs of it. No secret is in it."""
-    properties = {pair.get("name"): pair.get("value", "") for pair in cib.findall("configuration/crm_config/*/nvpair")}
-    shown = describe.shown(cib)
-    return {
-        "cluster_name": properties.get("cluster-name", ""),
-        "version": [int(cib.get("admin_epoch", "0")), int(cib.get("epoch", "0"))],
-        "checksum": hashlib.sha256("".join(sorted(re.findall(r'"[^"]*"', shown))).encode()).hexdigest(),
-        "nodes": live.members(cib),
-        "resources": [entry.get("id") for entry in cib.findall("configuration/resources/*")],
-        "addresses": [pair.get("value") for pair in cib.findall(".//primitive[@class='ocf']/*/nvpair[@name='ip']")],
-        "moves": {entry.get("id"): entry.get("rsc") for entry in cib.iter("rsc_location") if is_of_a_move(entry)},
-        "has_probes": properties.get("enable-startup-probes", "").lower() not in ("false", "no", "off", "n", "0"),
-        "is_held": is_of_a_run(cib),
-    }
+def list_own_addresses(state: State) -> list[str]:
+    """Return the addresses on the interfaces of a node."""
+    return [entry["address"] for entries in state["interfaces"].values() for entry in entries]
 
 
-def _corosync(tools: Tools, started: float) -> dict[str, Any]:
-    keys, links = running_keys(tools.said("corosync-cmapctl")), tools.said("corosync-cfgtool", "-s")
-    own = re.search(r"Local node ID (\d+)", links)
-    is_key_loaded = True
-    with contextlib.suppress(OSError):
-        is_key_loaded = os.stat(KEY).st_mtime <= started
-    return {
-        "conf": text_of(CONF),
-        "loaded": keys,
-        "id": int(own[1]) if own else 0,
-        "quorate": bool(re.search(r"(?m)^Quorate:\s+Yes", tools.said("corosync-quorumtool", "-s", "-i"))),
-        "links_down": links_down(links),
-        "device": tools.said("corosync-qdevice-tool", "-s", "-v") if "quorum.device.model" in keys else "",
-        "is_key_loaded": is_key_loaded,
-    }
+def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
+    """Return what distinguishes a CIB from others, and what the health check needs of it."""
+    cib = make_empty_cib() if cib_or_none is None else cib_or_none
+    properties = read_properties(cib)
+    # the order of elements and attributes differs between the live CIB and its file
+    values = sorted(re.findall(r'"[^"]*"', format_configuration(cib)))
+    return CibSummary(
+        exists=cib_or_none is not None,
+        cluster_name=properties.get("cluster-name", ""),
+        version=[] if cib_or_none is None else [int(cib.get("admin_epoch", "0")), int(cib.get("epoch", "0"))],
+        checksum=hashlib.sha256("".join(values).encode()).hexdigest(),
+        nodes=read_member_names(cib),
+        resources=list(map(get_id, cib.findall("configuration/resources/*"))),
+        addresses=[pair.get("value", "") for pair in cib.findall(".//primitive[@class='ocf']/*/nvpair[@name='ip']")],
+        moves={get_id(entry): entry.get("rsc", "") for entry in cib.iter("rsc_location") if is_move_constraint(entry)},
+        has_probes=parse_boolean(properties.get("enable-startup-probes")) is not False,
+        in_run_maintenance=is_in_run_maintenance(cib),
+    )
 
 
-def links_down(said: str) -> list[list[int]]:
+def is_managed(text: str) -> bool:
+    """Return whether the role has written a corosync.conf."""
+    return f"# {format_mark('pacemaker')}" in text.split("\n")[:2]
+
+
+def summarize_file(text: str, checksum: str) -> ConfigFile:
+    """Return what the state has about a corosync.conf."""
+    try:
+        keys, error = _drop_secret(parse_config(text).keys), ""
+    except ParseError as parse_error:
+        keys, error = {}, f"line {parse_error.line}: {parse_error}"
+    return ConfigFile(checksum=checksum, is_managed=is_managed(text), keys=keys, error=error)
+
+
+def _drop_secret(keys: Keys) -> dict[str, str]:
+    return {key: value for key, value in keys.items() if key != "totem.key"}
+
+
+def _read_corosync(cli: Cli, layout: Layout, started_at: float) -> CorosyncState:
+    cmap = _drop_secret(parse_cmap(cli.try_output("corosync-cmapctl")))
+    link_status = cli.try_output("corosync-cfgtool", "-s")
+    own_id = re.search(r"Local node ID (\d+)", link_status)
+    config_path, key_path = get_config_path(layout), get_key_path(layout)
+    return CorosyncState(
+        file=summarize_file(read_text(config_path), hash_file(config_path)),
+        loaded={key: value for key, value in cmap.items() if key.startswith(COMPARED_SECTIONS)},
+        id=int(own_id[1]) if own_id else 0,
+        quorate=bool(re.search(r"(?m)^Quorate:\s+Yes", cli.try_output("corosync-quorumtool", "-s", "-i"))),
+        links_down=parse_links_down(link_status),
+        device=cli.try_output("corosync-qdevice-tool", "-s", "-v") if qdevice.has_device(cmap) else "",
+        is_key_loaded=not os.path.exists(key_path) or os.path.getmtime(key_path) <= started_at,
+    )
+
+
+def parse_links_down(output: str) -> list[list[int]]:
     """Return [link, node id] for each peer that ``corosync-cfgtool -s`` shows as not connected."""
     return [
-        [int(block.split()[0]), int(number)]
-        for block in said.split("LINK ID ")[1:]
-        for number, word in re.findall(r"nodeid:\s*(\d+):\s*(\S+)", block)
-        if word not in ("localhost", "connected")
+        [int(block.split()[0]), int(node_id)]
+        for block in output.split("LINK ID ")[1:]
+        for node_id, status in re.findall(r"nodeid:\s*(\d+):\s*(\S+)", block)
+        if status not in ("localhost", "connected")
     ]

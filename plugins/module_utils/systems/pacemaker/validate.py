@@ -1,155 +1,178 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tries a draft on the node where it runs: what is missing here, and what do corosync and pacemaker object to?"""
+"""Step validate: lets corosync and Pacemaker test the new configuration on a node, and finds what the node lacks."""
 
 from __future__ import annotations
 
 import base64
-import fnmatch
 import os
 import re
-from collections.abc import Sequence
-from typing import Any
+from typing import Optional
 
-from ..common.cluster import Told
-from ..common.files import diffs, text_of
-from ..common.refusal import Refused
-from . import password, tree
-from .cib import Declaration
-from .corosync_change import of_ours, restart_reasons
-from .corosync_syntax import keys_of, nodes_in
-from .renaming import rename
-from .tools import CONF, Failed, Tools
+from ansible.module_utils.common.sys_info import get_distribution, get_distribution_version
 
-_CERTIFICATES = ("certutil", "-L", "-d", "/etc/corosync/qdevice/net/nssdb", "-n")
+from ...host.files import diff_texts, read_text
+from ...host.packages import detect_os_family
+from ...host.process import HostError, read_environment
+from ...pipeline.errors import ValidationError
+from ...pipeline.templates import RenderedFile, format_location
+from . import environment, packages
+from .cib.elements import make_empty_cib
+from .cib.merge import Scope
+from .cib.patch import CibPatcher
+from .cib.rename import rename_nodes
+from .cli import NOT_INSTALLED, Cli, MissingAgentError
+from .corosync import qdevice
+from .corosync.parser import Keys, parse_config
+from .layout import get_pcs_tokens_path
+from .password import read_password_hash, verify_password
+from .types import Config, Validation
 
 
-def trial(tools: Tools, draft: Told, declared: Declaration, secret: str) -> dict[str, Any]:
-    """Return what the module pacemaker_trial documents. ``secret``: the declared password of hacluster."""
-    missing = _missing(tools, draft["packages"] + draft["agent_packages"])
-    written, wanted = (
-        of_ours(text_of(draft["environment_file"])),
-        {name: str(value) for name, value in draft["environment"].items()},
+def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
+    """Return what the new configuration takes on this node. Raises HostError if the package lists cannot be read."""
+    params, file = config["params"], config["corosync_conf"]
+    keys = parse_config(file["text"]).keys
+    release = get_distribution() or "", get_distribution_version() or ""
+    platform = packages.choose_platform(params, detect_os_family(), release, has_qdevice=qdevice.has_device(keys))
+    missing = packages.find_missing_packages(cli, platform)
+    upgradable = [name for name in platform["packages"] if name not in missing and params["upgrade"]]
+    old_block = environment.extract_block(read_text(platform["environment_file"]))
+    new_block = config["environment"]["text"]
+    diffs = [
+        diff_texts(file["path"], read_text(file["path"]), file["content"], secret_keywords=["key"]),
+        diff_texts(platform["environment_file"], old_block, new_block),
+    ]
+    test_errors = run_corosync_test(cli, file)
+    validation = Validation(
+        errors=[error for error in test_errors if not is_about_names(error)],
+        unmet=[
+            {"prerequisites": ["network", "hosts", "hostname"], "message": error}
+            for error in filter(is_about_names, test_errors)
+        ],
+        warnings=[],
+        is_pending=False,
+        diffs=list(filter(None, diffs)),
+        platform=platform,
+        missing_packages=missing,
+        upgrades=packages.find_upgrades(cli, platform, upgradable),
+        environment_differs=old_block != new_block,
+        restart_reasons=_list_restart_reasons(config["units"]["pacemaker"]["pid"], old_block, new_block),
+        certificate_reason=_check_certificate(cli, config, keys),
+        pcs_reason=_check_pcs(cli, config) if params["manage_pcs"] else None,
+        cib_changes=[],
+        cib_moves=[],
+        undeclared=[],
     )
-    found: dict[str, Any] = {
-        "missing": missing,
-        "upgrades": _upgrades(tools, [name for name in draft["packages"] if name not in missing], draft)
-        if draft["is_upgraded"]
-        else [],
-        "environment": [] if written == wanted else ["pacemaker_environment changes"],
-        "restart": [],
-        "certificate": certificate(tools, draft["signer"], keys_of(draft["content"])["totem.cluster_name"])
-        if draft["is_signed"]
-        else "",
-        "pcs": _pcs(tools, draft, secret) if draft["manage_pcs"] else "",
-        "objections": _tested(tools, draft["content"]),
-        "changes": [],
-        "moves": [],
-        "undeclared": [],
-        "diff": diffs([(CONF, text_of(CONF), draft["content"])]),
-    }
-    process = f"/proc/{draft['pid']}"
-    if os.path.exists(f"{process}/exe"):
-        found["restart"] = restart_reasons(
-            text_of(f"{process}/environ").split("\0"), os.readlink(f"{process}/exe"), wanted, list(written)
-        )
-    if found["certificate"] and not draft["signer"] and not draft["is_check"]:
-        found["objections"].append(
+    # in check mode, qnetd may not be set up yet
+    if validation["certificate_reason"] and not params["qnetd_ca"] and not check_mode:
+        validation["errors"].append(
             "qnetd cannot be asked for a certificate. "
             "Run steadfast.ha.pacemaker with that host up, and in the group pacemaker_qnetd"
         )
-    try:
-        declared.read_agents(are_needed=not missing)
-        if draft["speaks"]:
-            told = _compared(draft, declared)
-            found.update(
-                changes=told["changes"],
-                moves=[move["says"] for move in told["moves"]],
-                diff=found["diff"] + told["diff"],
-            )
-            found["undeclared"] = told["undeclared"] if declared.scope == "additive" else []
-    except (Refused, Failed) as error:
-        found["objections"].append(str(error))
-    return found
+    _validate_cib(cli, config, validation)
+    validation["is_pending"] = _is_pending(config, validation)
+    return validation
 
 
-def check(draft: Told, declared: Declaration) -> list[str]:
-    """Return what is wrong with the declared CIB. The node is not prepared yet, so agents may be missing."""
-    try:
-        if draft["speaks"]:
-            declared.read_agents(are_needed=False)
-            _compared(draft, declared)
-    except (Refused, Failed) as error:
-        return [str(error)]
-    return []
-
-
-def _compared(draft: Told, declared: Declaration) -> dict[str, Any]:
-    live = tree.empty_cib() if draft["reset"] else declared.current()
-    rename(live, {str(number): node.name for number, node in nodes_in(keys_of(draft["content"])).items()})
-    return declared.compare(live)[0]
-
-
-def _is_debian() -> bool:
-    return os.path.exists("/usr/bin/dpkg-query")
-
-
-def _missing(tools: Tools, names: Sequence[str]) -> list[str]:
-    if not _is_debian():
-        return [
-            name
-            for name in names
-            if tools.run(["rpm", "-q", name])[0] and tools.run(["rpm", "-q", "--whatprovides", name])[0]
-        ]
-    said = tools.said(
-        "dpkg-query", "--show", "--showformat=${db:Status-Status} ${Package} ${Package}=${Version} ${Provides}\n"
-    )
-    there = [word for line in said.splitlines() if line.startswith("installed ") for word in re.split("[ ,]+", line)]
-    return [name for name in names if not fnmatch.filter(there, name)]
-
-
-def _upgrades(tools: Tools, names: Sequence[str], draft: Told) -> list[str]:
-    """Read the package lists anew, and name what is newer there. Raises Failed."""
-    if not names:
+def run_corosync_test(cli: Cli, file: RenderedFile) -> list[str]:
+    """Return the error of ``corosync -t``. While corosync is not installed there is none; the run tests again."""
+    # The real key may not be written yet. The last keyfile wins, and the line numbers stay.
+    with (
+        cli.temporary_file("k" * 256) as key,
+        cli.temporary_file(f"{file['text']}totem {{\nkeyfile: {key}\n}}\n") as path,
+    ):
+        code, output, error_output = cli.run(["corosync", "-t", "-c", path])
+    if code in (0, NOT_INSTALLED):
         return []
-    if _is_debian():
-        tools.ask("apt-get", "update")
-        newer = re.findall(
-            r"(?m)^Inst (\S+)", tools.ask("apt-get", "--simulate", "--no-install-recommends", "install", *names)
-        )
-    else:
-        asked = ("dnf", "repoquery", "--quiet", "--refresh", "--upgrades", f"--enablerepo={draft['repository']}")
-        newer = tools.ask(*asked, *names).split()
-    return [f"a newer {name}" for name in newer]
+    line = re.search(rf"{re.escape(path)}:(\d+): ", output + error_output)
+    message = " ".join(re.sub(rf"parser error: |{re.escape(path)}:\d+: ", "", output + error_output).split())
+    return [f"{format_location(file, int(line[1]) if line else 0)}: corosync does not accept it: {message}"]
 
 
-def certificate(tools: Tools, signer: str, cluster_name: str) -> str:
-    """Return why this node needs a certificate. ``signer``: that of qnetd in base64, empty while it is down."""
-    if f'Subject: "CN={cluster_name}"' not in tools.said(*_CERTIFICATES, "Cluster Cert"):
+def is_about_names(error: str) -> bool:
+    """Return whether corosync cannot resolve a name, or cannot find this node in the nodelist."""
+    return re.search(r"No valid name found for local host|failed to parse (bindnet|node) address", error) is not None
+
+
+def _list_restart_reasons(pid: int, old_block: str, new_block: str) -> list[str]:
+    if not os.path.exists(f"/proc/{pid}/exe"):
+        return []
+    managed = re.findall(r"(?m)^\s*(\w+)\s*=", old_block)
+    desired = environment.parse_environment(new_block)
+    return environment.list_restart_reasons(read_environment(pid), os.readlink(f"/proc/{pid}/exe"), desired, managed)
+
+
+def _check_certificate(cli: Cli, config: Config, keys: Keys) -> Optional[str]:
+    params = config["params"]
+    if not (params["qdevice"].get("qnetd") and qdevice.has_device(keys)) or keys.get("quorum.device.net.tls") == "off":
+        return None
+    database = f"{params['layout']['config_dir']}/qdevice/net/nssdb"
+    return check_certificate(cli, database, params["qnetd_ca"], params["cluster_name"])
+
+
+def check_certificate(cli: Cli, database: str, qnetd_ca: str, cluster_name: str) -> Optional[str]:
+    """Return why this node needs a new certificate, or None. ``qnetd_ca`` is in base64, and empty if it is unknown."""
+    show = ("certutil", "-L", "-d", database, "-n")
+    if f'Subject: "CN={cluster_name}"' not in cli.try_output(*show, "Cluster Cert"):
         return f"it has none for the cluster {cluster_name}"
-    signing = "".join(base64.b64decode(signer).decode().split())
-    trusted = "".join(tools.said(*_CERTIFICATES, "QNet CA", "-a").split())
-    return "qnetd has another authority" if signing and not (trusted and trusted in signing) else ""
+    current_ca = "".join(base64.b64decode(qnetd_ca).decode().split())
+    trusted_ca = "".join(cli.try_output(*show, "QNet CA", "-a").split())
+    return "qnetd has a new CA" if current_ca and not (trusted_ca and trusted_ca in current_ca) else None
 
 
-def _pcs(tools: Tools, draft: Told, secret: str) -> str:
-    if draft["hacluster_is_renewed"] or (secret and not password.is_right(secret, password.stored("hacluster"))):
-        return "the password of hacluster changes"
-    hosts = text_of("/var/lib/pcsd/known-hosts")
-    is_known = (
-        draft["runs_pcsd"]
-        and not draft["reset"]
-        and all(f'"{address}"' in hosts for address in draft["present"].values())
+def _check_pcs(cli: Cli, config: Config) -> Optional[str]:
+    params, hosts, pcsd = config["params"], config["pcs_hosts"], config["units"]["pcsd"]
+    user, password = params["layout"]["user"], params["hacluster_password"]
+    if params["rotate_hacluster_password"] or (password and not verify_password(password, read_password_hash(user))):
+        return f"the password of {user} changes"
+    tokens = "" if config["values"]["reset_reason"] else read_text(get_pcs_tokens_path(params["layout"]))
+    is_set_up = pcsd["pid"] and pcsd["is_enabled"] and all(f'"{address}"' in tokens for address in hosts.values())
+    if is_set_up and cli.try_output("pcs", "pcsd", "status", *hosts).count(": Online") == len(hosts):
+        return None
+    return "pcs does not reach all nodes"
+
+
+def _validate_cib(cli: Cli, config: Config, validation: Validation) -> None:
+    """Every node needs the agents. Only the coordinator compares the CIB."""
+    params, values = config["params"], config["values"]
+    scope, members = Scope(params["scope"]), list(config["node_names"].values())
+    patcher = CibPatcher(cli, params["configuration"], params["secrets"], scope, members)
+    try:
+        try:
+            patcher.load_agents(required=not validation["missing_packages"])
+        except MissingAgentError as error:
+            # the role node may be about to install the package, or the unit
+            validation["unmet"].append({"prerequisites": ["packages", "services"], "message": str(error)})
+            patcher.load_agents(required=False)
+        if params["host"] != values["coordinator"]:
+            return
+        live = make_empty_cib() if values["reset_reason"] else patcher.read_current_cib(params["layout"])
+        rename_nodes(live, config["node_names"])
+        report, _patch = patcher.compare(live)
+    except (ValidationError, HostError) as error:
+        validation["errors"].append(str(error))
+        return
+    validation["cib_changes"] = report["changes"]
+    validation["cib_moves"] = [move["message"] for move in report["moves"]]
+    validation["undeclared"] = report["undeclared"] if scope is Scope.ADDITIVE else []
+    validation["diffs"] += report["diffs"]
+
+
+def _is_pending(config: Config, validation: Validation) -> bool:
+    change = config["change"]
+    return any(
+        (
+            change["action"] != "none",
+            change["service_changes"],
+            change["restarts_qdevice"],
+            change["removed_nodes"],
+            config["in_run_maintenance"],
+            validation["diffs"],
+            validation["missing_packages"],
+            validation["upgrades"],
+            validation["restart_reasons"],
+            validation["certificate_reason"],
+            validation["pcs_reason"],
+        )
     )
-    is_let_in = is_known and tools.said("pcs", "pcsd", "status", *draft["present"]).count(": Online") == len(
-        draft["present"]
-    )
-    return "" if is_let_in else "pcs does not reach all nodes"
-
-
-def _tested(tools: Tools, content: str) -> list[str]:
-    """What ``corosync -t`` objects to; nothing while it is not installed."""
-    path = tools.file(content.replace("totem {\n", f"totem {{\n    keyfile: {tools.file('k' * 256)}\n", 1))
-    code, out, err = tools.run(["corosync", "-t", "-c", path])
-    said = " ".join(re.sub(rf"parser error: |{re.escape(path)}:\d+: ", "", out + err).split())
-    return [] if code in (0, 127) else [f"corosync does not accept its configuration: {said}"]

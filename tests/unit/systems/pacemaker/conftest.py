@@ -12,7 +12,14 @@ from typing import Any, Optional
 from xml.etree.ElementTree import Element, SubElement
 
 import pytest
-from module_utils.pacemaker import agents, compose, merge, tools, tree
+from module_utils.systems.pacemaker.cib import agents, elements
+from module_utils.systems.pacemaker.cib.compose import DesiredCib
+from module_utils.systems.pacemaker.cib.existing import (
+    find_existing_objects,
+)
+from module_utils.systems.pacemaker.cib.merge import MergeResult, Scope, merge_cib
+from module_utils.systems.pacemaker.cli import Cli
+from pacemaker_variables import compose_variables
 
 RECORDED = Path(__file__).parent / "recorded"
 
@@ -121,19 +128,19 @@ def metadata() -> dict[str, agents.Agent]:
         "systemd:nginx": "systemd-nginx.xml",
         "stonith:fence_ipmilan": "fence_ipmilan.xml",
     }
-    return {name: agents.metadata(name, recorded(f"metadata/{file}")) for name, file in names.items()}
+    return {name: agents.parse_metadata(name, recorded(f"metadata/{file}")) for name, file in names.items()}
 
 
 @pytest.fixture
 def new_cib() -> Element:
     """A cluster of two nodes that has just been started."""
-    root = tree.empty_cib()
-    crm_config = tree.section(root, "crm_config")
+    root = elements.make_empty_cib()
+    crm_config = elements.ensure_section(root, "crm_config")
     own = SubElement(crm_config, "cluster_property_set", {"id": "cib-bootstrap-options"})
     for name, value in (("have-watchdog", "false"), ("cluster-name", "test")):
         SubElement(own, "nvpair", {"id": f"cib-bootstrap-options-{name}", "name": name, "value": value})
     for number in ("1", "2"):
-        SubElement(tree.section(root, "nodes"), "node", {"id": number, "uname": f"node{number}"})
+        SubElement(elements.ensure_section(root, "nodes"), "node", {"id": number, "uname": f"node{number}"})
     return root
 
 
@@ -143,12 +150,12 @@ class Make:
     def __init__(self, metadata: dict[str, agents.Agent]) -> None:
         self.metadata = metadata
 
-    def wanted(
+    def desired(
         self, configuration: dict[str, Any], live: Element, secrets: Optional[dict[str, Any]] = None
-    ) -> compose.Wanted:
-        from module_utils.pacemaker.live import around
-
-        return compose.compose(configuration, SECRETS if secrets is None else secrets, self.metadata, around(live))
+    ) -> DesiredCib:
+        return compose_variables(
+            configuration, SECRETS if secrets is None else secrets, self.metadata, find_existing_objects(live)
+        )
 
     def merged(
         self,
@@ -156,8 +163,8 @@ class Make:
         live: Element,
         scope: str = "additive",
         secrets: Optional[dict[str, Any]] = None,
-    ) -> merge.Merged:
-        return merge.merge(live, self.wanted(configuration, live, secrets), merge.Scope(scope))
+    ) -> MergeResult:
+        return merge_cib(live, self.desired(configuration, live, secrets), Scope(scope))
 
     @staticmethod
     def find(root: Element, path: str) -> Element:
@@ -175,15 +182,15 @@ def make(metadata: dict[str, agents.Agent]) -> Make:
 @pytest.fixture
 def live(everything: dict[str, Any], new_cib: Element, make: Make) -> Element:
     """A cluster that has what is declared."""
-    return make.merged(everything, new_cib).root
+    return make.merged(everything, new_cib).cib
 
 
 @pytest.fixture
-def programs(tmp_path: Path) -> tools.Tools:
+def programs(tmp_path: Path) -> Cli:
     """Pacemaker's programs of this machine."""
 
     def run(arguments: Sequence[str], stdin: Optional[str]) -> tuple[int, str, str]:
         done = subprocess.run(list(arguments), input=stdin, capture_output=True, text=True, check=False, timeout=60)
         return done.returncode, done.stdout, done.stderr
 
-    return tools.Tools(run, str(tmp_path))
+    return Cli(run, str(tmp_path))

@@ -8,14 +8,22 @@ from typing import Any
 from xml.etree.ElementTree import Element, SubElement
 
 import pytest
-from module_utils.pacemaker import compose, describe, live, tree
-from module_utils.pacemaker.words import Refused, duration_ms, is_secret, score
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.pacemaker.cib import describe, elements
+from module_utils.systems.pacemaker.cib.checks import normalize_score
+from module_utils.systems.pacemaker.cib.compose import WITHOUT_FENCING, DesiredCib
+from module_utils.systems.pacemaker.cib.existing import (
+    ExistingObjects,
+    find_existing_objects,
+)
+from module_utils.systems.pacemaker.cib.schema import is_secret, parse_duration_ms
+from pacemaker_variables import compose_variables
 
-BASE = {"without_fencing": compose.WITHOUT_FENCING}
+BASE = {"without_fencing": WITHOUT_FENCING}
 
 
-def composed(configuration: dict[str, Any], metadata: Any = (), **around: Any) -> compose.Wanted:
-    return compose.compose({**BASE, **configuration}, {}, dict(metadata), compose.Around(**around))
+def composed(configuration: dict[str, Any], metadata: Any = (), **around: Any) -> DesiredCib:
+    return compose_variables({**BASE, **configuration}, {}, dict(metadata), ExistingObjects(**around))
 
 
 def operations(found: Element) -> dict[str, tuple[str, str]]:
@@ -32,7 +40,7 @@ def test_a_vip_becomes_an_address_with_its_operations(metadata: Any) -> None:
     found = composed({"resources": [{"name": "vip", "vip": {"address": "192.0.2.1/24", "device": "eth0"}}]}, metadata)
     (vip,) = found.resources
     assert (vip.get("class"), vip.get("provider"), vip.get("type")) == ("ocf", "heartbeat", "IPaddr2")
-    assert tree.dictionary(vip, "instance_attributes") == {"ip": "192.0.2.1", "cidr_netmask": "24", "nic": "eth0"}
+    assert elements.read_pairs(vip, "instance_attributes") == {"ip": "192.0.2.1", "cidr_netmask": "24", "nic": "eth0"}
     # monitor is the helper's, start and stop are what the agent recommends
     assert operations(vip) == {"monitor": ("5s", "20s"), "start": ("0s", "20s"), "stop": ("0s", "20s")}
 
@@ -77,25 +85,25 @@ def test_start_and_stop_of_a_web_server_may_be_given_less_time(action: str) -> N
 
 def test_fencing_is_on_with_a_device_and_off_only_in_words() -> None:
     device = {"fence_devices": [{"name": "power", "agent": "fence_apc", "nodes": ["node1"]}]}
-    found = compose.compose(device, {}, {}, compose.Around())
-    assert found.properties["stonith-enabled"] == "true"
-    assert tree.dictionary(found.resources[0], "instance_attributes") == {"pcmk_host_list": "node1"}
-    assert composed({}).properties["stonith-enabled"] == "false"
-    with pytest.raises(Refused, match="can't fence"):
-        compose.compose({}, {}, {}, compose.Around())
-    with pytest.raises(Refused, match="word for word"):
-        compose.compose({"without_fencing": "yes"}, {}, {}, compose.Around())
+    found = compose_variables(device, {}, {}, ExistingObjects())
+    assert found.properties.declared["stonith-enabled"] == "true"
+    assert elements.read_pairs(found.resources[0], "instance_attributes") == {"pcmk_host_list": "node1"}
+    assert composed({}).properties.declared["stonith-enabled"] == "false"
+    with pytest.raises(ValidationError, match="Without fencing"):
+        compose_variables({}, {}, {}, ExistingObjects())
+    with pytest.raises(ValidationError, match="must be one of"):
+        compose_variables({"without_fencing": "yes"}, {}, {}, ExistingObjects())
     # a device that nobody declares here is a device
-    around = compose.Around(fence_devices={"old": None})
-    assert compose.compose({}, {}, {}, around).properties["stonith-enabled"] == "true"
-    with pytest.raises(Refused, match="can't fence"):
-        compose.compose({"absent": ["old"]}, {}, {}, around)
+    around = ExistingObjects(fence_devices={"old": None})
+    assert compose_variables({}, {}, {}, around).properties.declared["stonith-enabled"] == "true"
+    with pytest.raises(ValidationError, match="Without fencing"):
+        compose_variables({"absent": ["old"]}, {}, {}, around)
 
 
 def test_ports_become_a_map_and_secrets_are_merged() -> None:
     device = {"name": "power", "agent": "fence_apc", "ports": {"node1": 1, "node2": "7"}}
-    found = compose.compose({"fence_devices": [device]}, {"power": {"password": "x"}}, {}, compose.Around())
-    assert tree.dictionary(found.resources[0], "instance_attributes") == {
+    found = compose_variables({"fence_devices": [device]}, {"power": {"password": "x"}}, {}, ExistingObjects())
+    assert elements.read_pairs(found.resources[0], "instance_attributes") == {
         "pcmk_host_map": "node1:1;node2:7",
         "password": "x",
     }
@@ -104,60 +112,67 @@ def test_ports_become_a_map_and_secrets_are_merged() -> None:
 VIP = {"name": "vip", "vip": {"address": "192.0.2.1"}}
 
 
+def with_expression(expression: dict[str, Any]) -> dict[str, Any]:
+    return {"resources": [VIP], "locations": [{"resource": "vip", "rule": {"score": 1, "expressions": [expression]}}]}
+
+
 @pytest.mark.parametrize(
     ("configuration", "complaint"),
     [
-        ({"resurces": []}, "resurces: nobody knows it, did you mean resources?"),
+        ({"resurces": []}, "unknown key 'resurces'; did you mean 'resources'?"),
         (
             {"resources": [{"name": "vip", "vpi": {}}]},
-            "pacemaker_resources[vip]: nobody knows 'vpi', did you mean vip?",
+            "pacemaker_resources.vpi. Supported parameters include: agent",
         ),
-        ({"resources": [{"vip": {"address": "192.0.2.1"}}]}, "pacemaker_resources[0].name: is missing"),
+        ({"resources": [{"vip": {"address": "192.0.2.1"}}]}, "pacemaker_resources: missing required arguments: name"),
         (
             {"resources": [{"name": "1st", "agent": "systemd:x"}]},
-            "pacemaker_resources[1st].name: '1st' can't be a name",
+            "pacemaker_resources[1st].name: invalid name '1st'",
         ),
         (
             {"resources": [{"name": "x"}]},
             "pacemaker_resources[x]: needs exactly one of agent, vip, service, filesystem",
         ),
-        ({"resources": [{"name": "x", "agent": "IPaddr2"}]}, "pacemaker_resources[x].agent: 'IPaddr2' is no agent"),
+        ({"resources": [{"name": "x", "agent": "IPaddr2"}]}, "pacemaker_resources[x].agent: invalid agent 'IPaddr2'"),
         (
             {"resources": [{"name": "vip", "vip": {"address": "192.0.2.300"}}]},
-            "pacemaker_resources[vip].vip.address: '192.0.2.300' is no IP address",
+            "pacemaker_resources[vip].vip.address: invalid IP address '192.0.2.300'",
         ),
-        ({"resources": [{"name": "vip", "vip": {"address": "192.0.2.1/33"}}]}, "vip.prefix: '33' is no prefix length"),
+        (
+            {"resources": [{"name": "vip", "vip": {"address": "192.0.2.1/33"}}]},
+            "vip.prefix: invalid prefix length '33'",
+        ),
         (
             {"resources": [{**VIP, "parameters": {"cidr_netmsk": 24}}]},
-            "pacemaker_resources[vip].parameters.cidr_netmsk: ocf:heartbeat:IPaddr2 does not know it, "
-            "did you mean cidr_netmask?",
+            "pacemaker_resources[vip].parameters: ocf:heartbeat:IPaddr2 has no parameter 'cidr_netmsk'; "
+            "did you mean 'cidr_netmask'?",
         ),
         (
             {"resources": [{"name": "data", "agent": "ocf:heartbeat:Filesystem", "parameters": {"device": "/dev/x"}}]},
-            "pacemaker_resources[data].parameters.directory: ocf:heartbeat:Filesystem can't do without it",
+            "pacemaker_resources[data].parameters.directory: is required by ocf:heartbeat:Filesystem",
         ),
-        ({"resources": [{**VIP, "parameters": {"arp_count": "many"}}]}, "arp_count: has to be a whole number"),
-        ({"resources": [{**VIP, "parameters": {"lvs_support": "maybe"}}]}, "lvs_support: has to be true or false"),
+        ({"resources": [{**VIP, "parameters": {"arp_count": "many"}}]}, "arp_count: must be a whole number"),
+        ({"resources": [{**VIP, "parameters": {"lvs_support": "maybe"}}]}, "lvs_support: must be true or false"),
         (
             {"resources": [{**VIP, "meta": {"migration-treshold": 3}}]},
-            "pacemaker_resources[vip].meta: nobody knows 'migration-treshold', did you mean migration-threshold?",
+            "pacemaker_resources[vip].meta: unknown option 'migration-treshold'; did you mean 'migration-threshold'?",
         ),
         (
             {"resources": [{**VIP, "operations": [{"action": "moniter"}]}]},
-            "pacemaker_resources[vip].operations[0].action: nobody knows 'moniter', did you mean monitor?",
+            "got: moniter found in pacemaker_resources -> operations",
         ),
         (
             {"resources": [{**VIP, "operations": [{"action": "monitor", "interval": "often"}]}]},
-            "pacemaker_resources[vip].operations[0].interval: has to be a time such as 10s, and is 'often'",
+            "pacemaker_resources[vip].operations[0].interval: must be a time such as 10s, not 'often'",
         ),
         (
             {"resources": [{**VIP, "operations": [{"action": "monitor", "interval": "0"}]}]},
-            "operations[monitor].interval: a monitor needs one above 0",
+            "operations[monitor].interval: must be greater than 0",
         ),
-        ({"resources": [VIP, VIP]}, "pacemaker_resources[vip]: there is another resource of this name"),
+        ({"resources": [VIP, VIP]}, "pacemaker_resources: vip is listed twice"),
         (
             {"resources": [VIP], "groups": [{"name": "web", "members": ["vpi"]}]},
-            "pacemaker_groups[web].members: nobody knows 'vpi', did you mean vip?",
+            "pacemaker_groups[web].members: unknown resource 'vpi'; did you mean 'vip'?",
         ),
         (
             {"resources": [VIP], "groups": [{"name": "a", "members": ["vip"]}, {"name": "b", "members": ["vip"]}]},
@@ -165,38 +180,38 @@ VIP = {"name": "vip", "vip": {"address": "192.0.2.1"}}
         ),
         (
             {"resources": [VIP], "locations": [{"resource": "vip", "node": "nod1"}]},
-            "pacemaker_locations[0].node: nobody knows 'nod1', did you mean node1?",
+            "pacemaker_locations[0].node: unknown node 'nod1'; did you mean 'node1'?",
         ),
         (
             {"resources": [VIP], "locations": [{"resource": "vip", "node": "node1", "score": "high"}]},
-            "pacemaker_locations[0].score: 'high' is no score",
+            "pacemaker_locations[0].score: invalid score 'high'",
         ),
         ({"resources": [VIP], "colocations": [{"resource": "vip"}]}, "pacemaker_colocations[0].with: is missing"),
         (
             {"resources": [VIP], "orders": [{"first": "vip", "then": "web"}]},
-            "pacemaker_orders[0].then: nobody knows 'web', known: vip",
+            "pacemaker_orders[0].then: unknown resource 'web'; known: vip",
         ),
         (
             {"resources": [VIP], "locations": [{"resource": "vip", "rule": {"score": 1, "expressions": [{}]}}]},
-            "pacemaker_locations[0].rule.expressions[0]: needs exactly one of attribute, date, rule, and has none",
+            "pacemaker_locations[0].rule.expressions[0]: needs exactly one of attribute, date, rule, but has none",
         ),
         (
             {"properties": {"no-qorum-policy": "stop"}},
-            "pacemaker_properties: nobody knows 'no-qorum-policy', did you mean",
+            "pacemaker_properties: unknown option 'no-qorum-policy'; did you mean",
         ),
-        ({"properties": {"dc-version": "1"}}, "pacemaker_properties: nobody knows 'dc-version'"),
-        ({"properties": {"stonith-enabled": True}}, "pacemaker_properties.stonith-enabled: is on"),
+        ({"properties": {"dc-version": "1"}}, "pacemaker_properties: unknown option 'dc-version'"),
+        ({"properties": {"stonith-enabled": True}}, "pacemaker_properties.stonith-enabled: is set by the role"),
         (
             {"fence_devices": [{"name": "p", "agent": "fence_x", "parameters": {"password": "x"}}]},
             "pacemaker_fence_devices[p].parameters.password: looks like a secret",
         ),
         (
             {"fence_devices": [{"name": "p", "agent": "fence_x", "nodes": ["node1", "node22"]}]},
-            "pacemaker_fence_devices[p].nodes: nobody knows 'node22', did you mean node2?",
+            "pacemaker_fence_devices[p].nodes: unknown node 'node22'; did you mean 'node2'?",
         ),
         (
             {"fence_devices": [{"name": "p", "agent": "fence_x", "ports": {"nod1": "1"}}]},
-            "pacemaker_fence_devices[p].ports: nobody knows 'nod1', did you mean node1?",
+            "pacemaker_fence_devices[p].ports: unknown node 'nod1'; did you mean 'node1'?",
         ),
         (
             {"fence_devices": [{"name": "p", "agent": "fence_x", "nodes": []}]},
@@ -205,7 +220,7 @@ VIP = {"name": "vip", "vip": {"address": "192.0.2.1"}}
         (
             {"resources": [{**VIP, "operations": [{"action": "monitor", "parameters": {"passwd": "x"}}]}]},
             "pacemaker_resources[vip].operations[monitor].parameters.passwd: looks like a secret, and would be shown "
-            "in logs and diffs; put it in pacemaker_secrets.vip.passwd",
+            "in logs and diffs. Move it to pacemaker_secrets.vip.passwd",
         ),
         (
             {"alerts": [{"name": "snmp", "path": "/a", "options": {"trap_community": "x"}}]},
@@ -214,37 +229,52 @@ VIP = {"name": "vip", "vip": {"address": "192.0.2.1"}}
         (
             {"alerts": [{"name": "m", "path": "/a", "recipients": [{"value": "x", "options": {"token": "x"}}]}]},
             "pacemaker_alerts[m].recipients[0].options.token: looks like a secret, and would be shown in logs and "
-            "diffs; put it in pacemaker_secrets.m.token",
+            "diffs. Move it to pacemaker_secrets.m.token",
         ),
         (
             {"fence_levels": [{"node": "node1", "level": 1, "devices": ["x"]}]},
-            "pacemaker_fence_levels[0].devices: nobody knows",
+            "pacemaker_fence_levels[0].devices: unknown device",
         ),
-        ({"acl_users": [{"name": "alice", "roles": ["x"]}]}, "pacemaker_acl_users[alice].roles: nobody knows 'x'"),
+        ({"acl_users": [{"name": "alice", "roles": ["x"]}]}, "pacemaker_acl_users[alice].roles: unknown role 'x'"),
         (
             {"web_servers": [{"name": "web", "address": "192.0.2.1", "unit": "x", "start_timeout": "soon"}]},
-            "pacemaker_web_servers[web].start_timeout: has to be a time such as 10s, and is 'soon'",
+            "pacemaker_web_servers[web].start_timeout: must be a time such as 10s, not 'soon'",
         ),
         (
             {"web_servers": [{"name": "web", "address": "192.0.2.300", "unit": "x"}]},
-            "pacemaker_web_servers[web].address: '192.0.2.300' is no IP address",
+            "pacemaker_web_servers[web].address: invalid IP address '192.0.2.300'",
         ),
         (
             {"web_servers": [{"name": "web", "address": "192.0.2.1", "unit": "x", "meta": {"priorty": 1}}]},
-            "pacemaker_web_servers[web].meta: nobody knows 'priorty', did you mean priority?",
+            "pacemaker_web_servers[web].meta: unknown option 'priorty'; did you mean 'priority'?",
         ),
-        ({"without_fencing": "yes"}, "pacemaker_without_fencing: has to be"),
-        ({"resources": [VIP], "absent": ["vip"]}, "pacemaker_absent: vip is declared too"),
+        ({"without_fencing": "yes"}, "pacemaker_without_fencing must be one of"),
+        ({"resources": [VIP], "absent": ["vip"]}, "pacemaker_absent: vip is also declared"),
         (
             {"node_attributes": {"node9": {"a": 1}}},
-            "pacemaker_node_attributes: nobody knows 'node9', did you mean node",
+            "pacemaker_node_attributes: unknown node 'node9'; did you mean 'node",
         ),
-        ({"resources": "vip"}, "pacemaker_resources: has to be a list"),
-        ({"resources": [{**VIP, "parameters": ["ip"]}]}, "pacemaker_resources[vip].parameters: has to be a dictionary"),
+        ({"resources": [{**VIP, "description": ["a"]}]}, "description: must be a single value"),
+        ({"resources": [{**VIP, "meta": {"priority": [1]}}]}, "meta.priority: must be a single value"),
+        ({"node_attributes": {"node1": "a"}}, "pacemaker_node_attributes.node1: must be a dictionary"),
+        (
+            {"resources": [VIP], "groups": [{"name": "vip", "members": ["vip"]}]},
+            "pacemaker_groups[vip]: another resource has the same name",
+        ),
+        (with_expression({"atribute": "a"}), "rule.expressions[0]: atribute. Supported parameters"),
+        (with_expression({"attribute": "a", "operation": "is"}), "rule.expressions[0]: value of operation must be"),
+        (with_expression({"attribute": "a"}), "rule.expressions[0].value: is required by the operation eq"),
+        (with_expression({"date": {"start": "2030"}}), "missing required arguments: operation"),
+        (
+            with_expression({"rule": {"expressions": [{"dat": {}}]}}),
+            "expressions[0].rule.expressions[0]: dat. Supported",
+        ),
+        ({"resources": "vip"}, "pacemaker_resources: "),
+        ({"resources": [{**VIP, "parameters": ["ip"]}]}, "'parameters' is of type"),
     ],
 )
 def test_what_cannot_be_is_named_with_its_path(configuration: dict[str, Any], complaint: str, metadata: Any) -> None:
-    with pytest.raises(Refused) as refused:
+    with pytest.raises(ValidationError) as refused:
         composed(configuration, metadata, nodes=["node1", "node2"])
     assert complaint in str(refused.value)
     # a place is a variable as people write it; only a key that no variable has is told as it is
@@ -257,14 +287,14 @@ def test_a_node_that_is_about_to_join_can_be_meant() -> None:
         "locations": [{"resource": "vip", "node": "node3"}],
         "node_attributes": {"node3": {"site": "b"}},
     }
-    known = compose.Around(nodes=("node1", "node2"))
-    with pytest.raises(Refused, match="nobody knows 'node3'"):
-        compose.compose({**BASE, **more}, {}, {}, known)
-    assert live.with_nodes(known, ["node2", "node3"]).nodes == ("node1", "node2", "node3")
-    compose.compose({**BASE, **more}, {}, {}, live.with_nodes(known, ["node2", "node3"]))
+    known = ExistingObjects(nodes=("node1", "node2"))
+    with pytest.raises(ValidationError, match="unknown node 'node3'"):
+        compose_variables({**BASE, **more}, {}, {}, known)
+    assert known.with_members(["node2", "node3"]).nodes == ("node1", "node2", "node3")
+    compose_variables({**BASE, **more}, {}, {}, known.with_members(["node2", "node3"]))
     # where the cluster knows nobody yet, those are meant that are declared
-    with pytest.raises(Refused, match=r"pacemaker_locations.*nobody knows 'node3', did you mean node2"):
-        compose.compose({**BASE, **more}, {}, {}, live.with_nodes(compose.Around(), ["node1", "node2"]))
+    with pytest.raises(ValidationError, match=r"pacemaker_locations.*unknown node 'node3'; did you mean 'node2"):
+        compose_variables({**BASE, **more}, {}, {}, ExistingObjects().with_members(["node1", "node2"]))
 
 
 @pytest.mark.parametrize(
@@ -280,11 +310,11 @@ def test_a_node_that_a_resource_brings_can_be_meant(brings: dict[str, Any]) -> N
         "locations": [{"resource": "vip", "node": "far"}],
         "fence_devices": [{"name": "power", "agent": "fence_x", "nodes": ["node1", "far"]}],
     }
-    compose.compose(more, {}, {}, live.with_nodes(compose.Around(), ["node1"]))
-    root = tree.empty_cib()
-    SubElement(tree.section(root, "nodes"), "node", {"id": "1", "uname": "node1"})
-    tree.section(root, "resources").append(composed({"resources": [brings]}).resources[0])
-    assert live.around(root).nodes == ("node1", "far")
+    compose_variables(more, {}, {}, ExistingObjects().with_members(["node1"]))
+    root = elements.make_empty_cib()
+    SubElement(elements.ensure_section(root, "nodes"), "node", {"id": "1", "uname": "node1"})
+    elements.ensure_section(root, "resources").append(composed({"resources": [brings]}).resources[0])
+    assert find_existing_objects(root).nodes == ("node1", "far")
 
 
 @pytest.mark.parametrize(
@@ -304,28 +334,30 @@ def test_names_of_other_things(name: str) -> None:
 
 
 def test_a_secret_for_nobody_is_refused() -> None:
-    with pytest.raises(Refused, match=r"pacemaker_secrets: nobody knows 'pwer', did you mean power\?"):
-        compose.compose(
+    with pytest.raises(
+        ValidationError, match=r"pacemaker_secrets: unknown resource or alert 'pwer'; did you mean 'power'\?"
+    ):
+        compose_variables(
             {"fence_devices": [{"name": "power", "agent": "fence_x"}]},
             {"pwer": {"password": "x"}},
             {},
-            compose.Around(),
+            ExistingObjects(),
         )
 
 
 def test_a_fence_agent_has_two_names_for_some_things(metadata: Any) -> None:
     device = {"name": "power", "agent": "fence_ipmilan", "parameters": {"ipaddr": "192.0.2.1", "login": "x"}}
-    compose.compose({"fence_devices": [device]}, {}, metadata, compose.Around())
+    compose_variables({"fence_devices": [device]}, {}, metadata, ExistingObjects())
     with pytest.raises(
-        Refused, match=r"pacemaker_fence_devices\[power\]\.parameters\.lanpluss: .*did you mean lanplus\?"
+        ValidationError, match=r"pacemaker_fence_devices\[power\]\.parameters: .*did you mean 'lanplus'\?"
     ):
-        compose.compose(
-            {"fence_devices": [{**device, "parameters": {"lanpluss": True}}]}, {}, metadata, compose.Around()
+        compose_variables(
+            {"fence_devices": [{**device, "parameters": {"lanpluss": True}}]}, {}, metadata, ExistingObjects()
         )
 
 
 def test_every_constraint_says_what_it_was_told(everything: dict[str, Any], new_cib: Element, make: Any) -> None:
-    things = describe.things(make.merged(everything, new_cib).root)
+    things = describe.describe_objects(make.merged(everything, new_cib).cib)
     assert things["location constraint location-web-node1"] == {"rsc": "web", "node": "node1", "score": "50"}
     assert things["colocation constraint colocation-stack-state-clone"] == {
         "rsc": "stack",
@@ -347,9 +379,9 @@ def test_every_constraint_says_what_it_was_told(everything: dict[str, Any], new_
     [("10", 10000), ("10s", 10000), ("500ms", 500), ("2min", 120000), ("1h", 3600000), ("soon", None), ("", None)],
 )
 def test_durations(text: str, milliseconds: Any) -> None:
-    assert duration_ms(text) == milliseconds
+    assert parse_duration_ms(text) == milliseconds
 
 
 @pytest.mark.parametrize(("text", "spelt"), [("+10", "10"), ("-inf", "-INFINITY"), ("INFINITY", "INFINITY"), (5, "5")])
 def test_scores(text: Any, spelt: str) -> None:
-    assert score("x", text) == spelt
+    assert normalize_score("x", str(text)) == spelt

@@ -8,8 +8,8 @@ from typing import Any
 from xml.etree.ElementTree import Element, fromstring
 
 import pytest
-from module_utils.pacemaker import tree
-from module_utils.pacemaker.export import export
+from module_utils.systems.pacemaker.cib import elements
+from module_utils.systems.pacemaker.cib.export import Export
 
 SCOPES = ("additive", "full", "refuse_on_drift")
 
@@ -17,14 +17,14 @@ SCOPES = ("additive", "full", "refuse_on_drift")
 @pytest.mark.parametrize("secrets", [None, {}], ids=["with", "without"])
 @pytest.mark.parametrize("scope", SCOPES)
 def test_an_export_declared_again_changes_nothing(scope: str, secrets: Any, live: Element, make: Any) -> None:
-    exported = export(live)
+    exported = Export(live)
     assert exported.not_expressible == []
     assert exported.secrets == {"power": ["password"]}
-    variables = {name[len("pacemaker_") :]: value for name, value in exported.variables.items()}
+    variables = {name[len("pacemaker_") :]: value for name, value in exported.to_variables().items()}
     again = make.merged(variables, live, scope, secrets=secrets)
     assert again.changes == ()
     assert again.kept_secrets == ({} if secrets is None else {"power": ("password",)})
-    assert tree.written(again.root) == tree.written(live)
+    assert elements.to_text(again.cib) == elements.to_text(live)
 
 
 UNSPEAKABLE = (
@@ -33,7 +33,7 @@ UNSPEAKABLE = (
     (
         "resources//primitive[@id='app']/meta_attributes",
         '<nvpair id="u3" name="odd" value="1"/>',
-        "meta.odd is taken away",
+        "meta.odd is removed",
     ),
     (
         "resources//primitive[@id='app']/operations/op[@name='monitor']",
@@ -44,7 +44,7 @@ UNSPEAKABLE = (
     (
         "resources",
         '<group id="of-template"><primitive id="x" template="base"/></group>',
-        "group of-template, for something",
+        "group of-template, because of",
     ),
     ("constraints", '<rsc_location id="on-box" rsc="box" node="node1" score="1"/>', "constraint on-box (rsc_location)"),
     ("fencing-topology", '<fencing-level id="lvl" target="node2" index="9" devices="power,box"/>', "fencing level lvl"),
@@ -58,11 +58,11 @@ def test_what_an_export_cannot_say_is_named_and_nothing_else_changes(scope: str,
     make.find(live, "resources//op[@id='app-monitor-interval-10s']").set("record-pending", "true")
     for place, text, _told in UNSPEAKABLE:
         make.find(live, place).append(fromstring(text))
-    exported = export(live)
+    exported = Export(live)
     for _place, _text, told in UNSPEAKABLE:
         assert [one for one in exported.not_expressible if told in one], (told, exported.not_expressible)
     assert "record-pending=true" in " ".join(exported.not_expressible)
-    variables = {key[len("pacemaker_") :]: value for key, value in exported.variables.items()}
+    variables = {key[len("pacemaker_") :]: value for key, value in exported.to_variables().items()}
     again = make.merged(variables, live, scope, secrets={})
     told = " ".join(exported.not_expressible)
     assert again.changes
@@ -75,9 +75,9 @@ def test_an_export_says_that_it_would_be_refused(live: Element, make: Any) -> No
     make.find(live, "resources").append(
         fromstring('<primitive id="a b" class="ocf" provider="pacemaker" type="Dummy"/>')
     )
-    assert export(live).not_expressible == [
-        "all of it, as the variables would be refused: pacemaker_resources[a b].name: 'a b' can't be a name: a letter "
-        "first, then letters, digits, '-', '_' and '.'"
+    assert Export(live).not_expressible == [
+        "everything, because the variables would be refused: pacemaker_resources[a b].name: invalid name 'a b'. Use a "
+        "letter, then letters, digits, '-', '_' and '.'"
     ]
 
 
@@ -85,12 +85,12 @@ def test_an_export_says_that_it_would_be_refused(live: Element, make: Any) -> No
 @pytest.mark.parametrize("scope", SCOPES)
 def test_a_cluster_of_another_hand_can_be_taken_over(name: str, scope: str, make: Any) -> None:
     live = without_blanks(FOREIGN[name]())
-    exported = export(live)
+    exported = Export(live)
     assert exported.not_expressible == []
-    variables = {key[len("pacemaker_") :]: value for key, value in exported.variables.items()}
+    variables = {key[len("pacemaker_") :]: value for key, value in exported.to_variables().items()}
     again = make.merged(variables, live, scope, secrets={})
     assert again.changes == ()
-    assert tree.written(again.root) == tree.written(live)
+    assert elements.to_text(again.cib) == elements.to_text(live)
 
 
 def without_blanks(root: Element) -> Element:

@@ -8,18 +8,24 @@ from typing import Any, Optional
 from xml.etree.ElementTree import Element, fromstring
 
 import pytest
-from module_utils.pacemaker import compose, fencing, live, tree
-from module_utils.pacemaker.words import Refused
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.pacemaker.cib import elements, fencing
+from module_utils.systems.pacemaker.cib.compose import WITHOUT_FENCING, DesiredCib
+from module_utils.systems.pacemaker.cib.existing import (
+    ExistingObjects,
+    find_unfenced_members,
+)
+from pacemaker_variables import compose_variables
 
 
 def device(meta: str = "", **parameters: str) -> Element:
     """A device as it stands in a CIB."""
-    made = tree.element("primitive", id="power", type="fence_x")
+    made = elements.make_element("primitive", id="power", type="fence_x")
     made.set("class", "stonith")
-    return tree.put(
+    return elements.append_children(
         made,
-        tree.pairs("instance_attributes", "power", parameters),
-        tree.pairs("meta_attributes", "power", {"target-role": meta} if meta else {}),
+        elements.make_set("instance_attributes", "power", parameters),
+        elements.make_set("meta_attributes", "power", {"target-role": meta} if meta else {}),
     )
 
 
@@ -40,11 +46,11 @@ def device(meta: str = "", **parameters: str) -> Element:
     ],
 )
 def test_whom_a_device_is_for(found: Element, nodes: Optional[set[str]]) -> None:
-    assert fencing.targets(found) == nodes
+    assert fencing.read_targets(found) == nodes
 
 
 def level(node: str, *devices: str) -> Element:
-    return tree.element("fencing-level", target=node, devices=",".join(devices))
+    return elements.make_element("fencing-level", target=node, devices=",".join(devices))
 
 
 @pytest.mark.parametrize(
@@ -62,12 +68,12 @@ def level(node: str, *devices: str) -> Element:
     ],
 )
 def test_who_is_fenced_by_nothing(devices: Any, levels: list[Element], nodes: list[str]) -> None:
-    assert fencing.unfenced(["node1", "Node2"], devices, levels) == nodes
+    assert fencing.find_unfenced_nodes(["node1", "Node2"], devices, levels) == nodes
 
 
 def test_nodes_that_reset_themselves_need_no_device_unless_it_is_limited() -> None:
-    assert fencing.unfenced(["node1"], {"a": set()}, [], watchdog=True) == []
-    assert fencing.unfenced(["node1"], {"watchdog": {"node2"}}, [], watchdog=True) == ["node1"]
+    assert fencing.find_unfenced_nodes(["node1"], {"a": set()}, [], watchdog=True) == []
+    assert fencing.find_unfenced_nodes(["node1"], {"watchdog": {"node2"}}, [], watchdog=True) == ["node1"]
     for value, told in (("10s", True), ("-1", True), ("0", False), ("0s", False)):
         assert fencing.has_watchdog({"stonith-watchdog-timeout": value}) is told
 
@@ -76,24 +82,24 @@ POWER = {"name": "power", "agent": "fence_x", "nodes": ["node1", "node2"]}
 THREE = ["node1", "node2", "node3"]
 
 
-def composed(configuration: dict[str, Any], members: list[str], **around: Any) -> compose.Wanted:
-    return compose.compose(configuration, {}, {}, live.with_nodes(compose.Around(**around), members))
+def composed(configuration: dict[str, Any], members: list[str], **around: Any) -> DesiredCib:
+    return compose_variables(configuration, {}, {}, ExistingObjects(**around).with_members(members))
 
 
 def test_a_member_that_no_device_fences_is_refused() -> None:
     composed({"fence_devices": [POWER]}, THREE[:2])
-    with pytest.raises(Refused, match=r"^pacemaker_fence_devices: none of power fences node3, "):
+    with pytest.raises(ValidationError, match=r"^pacemaker_fence_devices: none of power fences node3, "):
         composed({"fence_devices": [POWER]}, THREE)
-    with pytest.raises(Refused, match="none of power fences node1, node2, "):
+    with pytest.raises(ValidationError, match="none of power fences node1, node2, "):
         composed({"fence_devices": [{**POWER, "meta": {"target-role": "Stopped"}}]}, THREE[:2])
     # a second one for the rest, one that is asked, and one that nobody declares
     composed({"fence_devices": [POWER, {**POWER, "name": "more", "nodes": ["node3"]}]}, THREE)
     composed({"fence_devices": [POWER, {"name": "any", "agent": "fence_x"}]}, THREE)
     composed({"fence_devices": [POWER]}, THREE, fence_devices={"by-hand": {"node3"}})
-    with pytest.raises(Refused, match="fences node3"):
+    with pytest.raises(ValidationError, match="fences node3"):
         composed({"fence_devices": [POWER], "absent": ["by-hand"]}, THREE, fence_devices={"by-hand": {"node3"}})
     # whoever does without fencing in words
-    composed({"fence_devices": [POWER], "without_fencing": compose.WITHOUT_FENCING}, THREE)
+    composed({"fence_devices": [POWER], "without_fencing": WITHOUT_FENCING}, THREE)
     composed({"fence_devices": [POWER], "properties": {"stonith-watchdog-timeout": "10s"}}, THREE)
 
 
@@ -105,18 +111,18 @@ def test_a_node_that_leaves_needs_no_device_any_more() -> None:
 
 
 def test_a_declaration_for_all_of_the_cluster_has_no_device_but_its_own() -> None:
-    found = live.with_nodes(compose.Around(fence_devices={"by-hand": None}), THREE).of_the_declared()
-    with pytest.raises(Refused, match="none of power fences node3"):
-        compose.compose({"fence_devices": [POWER]}, {}, {}, found)
+    found = ExistingObjects(fence_devices={"by-hand": None}).with_members(THREE).for_full_scope()
+    with pytest.raises(ValidationError, match="none of power fences node3"):
+        compose_variables({"fence_devices": [POWER]}, {}, {}, found)
 
 
 def test_a_running_cluster_tells_whom_it_can_not_fence(live_cib: Element) -> None:
-    assert live.unfenced(live_cib) == []
+    assert find_unfenced_members(live_cib) == []
     nodes = live_cib.find("configuration/nodes")
     assert nodes is not None
     nodes.append(fromstring('<node id="3" uname="node3"/>'))
     nodes.append(fromstring('<node id="far" uname="far" type="remote"/>'))
-    assert live.unfenced(live_cib) == ["node3"]
+    assert find_unfenced_members(live_cib) == ["node3"]
 
 
 @pytest.fixture

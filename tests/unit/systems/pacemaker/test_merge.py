@@ -9,10 +9,13 @@ from typing import Any
 from xml.etree.ElementTree import Element, SubElement, fromstring
 
 import pytest
-from module_utils.pacemaker import compose, describe, tree
-from module_utils.pacemaker import live as live_module
-from module_utils.pacemaker.agents import Agent, Parameter
-from module_utils.pacemaker.words import Refused
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.pacemaker.cib import describe, elements
+from module_utils.systems.pacemaker.cib.agents import Agent, Parameter
+from module_utils.systems.pacemaker.cib.existing import (
+    find_existing_objects,
+)
+from pacemaker_variables import compose_variables
 
 SCOPES = ("additive", "full", "refuse_on_drift")
 HAND_MADE = '<primitive id="hand" class="ocf" provider="pacemaker" type="Dummy"/>'
@@ -22,16 +25,16 @@ HAND_MADE = '<primitive id="hand" class="ocf" provider="pacemaker" type="Dummy"/
 def test_what_is_so_stays_to_the_letter(scope: str, live: Element, everything: dict[str, Any], make: Any) -> None:
     again = make.merged(everything, live, scope)
     assert again.changes == ()
-    assert tree.written(again.root) == tree.written(live)
+    assert elements.to_text(again.cib) == elements.to_text(live)
 
 
 @pytest.mark.parametrize("scope", SCOPES)
 def test_a_secret_stays_where_nothing_else_is_declared_of_its_set(scope: str, new_cib: Element, make: Any) -> None:
     device = {"name": "power", "agent": "fence_apc"}
-    live = make.merged({"fence_devices": [device]}, new_cib).root
+    live = make.merged({"fence_devices": [device]}, new_cib).cib
     again = make.merged({"fence_devices": [device]}, live, scope, secrets={})
     assert again.changes == ()
-    assert tree.written(again.root) == tree.written(live)
+    assert elements.to_text(again.cib) == elements.to_text(live)
 
 
 def test_a_secret_in_a_second_set_stays_and_its_fellows_go(
@@ -40,32 +43,32 @@ def test_a_secret_in_a_second_set_stays_and_its_fellows_go(
     second = SubElement(make.find(live, "resources/primitive[@id='power']"), "instance_attributes", {"id": "more"})
     for name in ("password", "community", "timeout"):
         SubElement(second, "nvpair", {"id": f"more-{name}", "name": name, "value": "one"})
-    root = make.merged(everything, live, "full").root
+    root = make.merged(everything, live, "full").cib
     assert [pair.get("name") for pair in make.find(root, "resources//instance_attributes[@id='more']")] == ["community"]
 
 
 def test_a_secret_goes_when_it_is_declared_to_be_none(live: Element, everything: dict[str, Any], make: Any) -> None:
     gone = make.merged(everything, live, secrets={"power": {"password": None}})
-    assert gone.changes == ("changes resource power: parameters.password is taken away",)
+    assert gone.changes == ("changes resource power: parameters.password is removed",)
     assert gone.kept_secrets == {}
-    back = make.merged(everything, gone.root)
+    back = make.merged(everything, gone.cib)
     assert back.changes == ("changes resource power: parameters.password is set",)
 
 
 def test_a_secret_that_an_agent_needs_may_stay_undeclared(new_cib: Element, make: Any) -> None:
-    needs = {"stonith:fence_x": Agent("stonith:fence_x", {"password": Parameter("string", True, ())}, (), True)}
+    needs = {"stonith:fence_x": Agent("stonith:fence_x", {"password": Parameter("string", True, ())})}
     request = {"fence_devices": [{"name": "power", "agent": "fence_x"}]}
-    with pytest.raises(Refused, match="can't do without it"):
-        compose.compose(request, {}, needs, live_module.around(new_cib))
+    with pytest.raises(ValidationError, match="is required by"):
+        compose_variables(request, {}, needs, find_existing_objects(new_cib))
     make.find(new_cib, "resources").append(
         fromstring(
             '<primitive id="power" class="stonith" type="fence_x"><instance_attributes id="p">'
             '<nvpair id="p1" name="passwd" value="x"/></instance_attributes></primitive>'
         )
     )
-    compose.compose(request, {}, needs, live_module.around(new_cib))
-    with pytest.raises(Refused, match="can't do without it"):
-        compose.compose(request, {"power": {"passwd": None}}, needs, live_module.around(new_cib))
+    compose_variables(request, {}, needs, find_existing_objects(new_cib))
+    with pytest.raises(ValidationError, match="is required by"):
+        compose_variables(request, {"power": {"passwd": None}}, needs, find_existing_objects(new_cib))
 
 
 def test_additive_leaves_what_nobody_declares_whatever_it_refers_to(
@@ -80,7 +83,7 @@ def test_additive_leaves_what_nobody_declares_whatever_it_refers_to(
         make.find(live, section).append(fromstring(text))
     again = make.merged(everything, live)
     assert again.changes == ()
-    assert tree.written(again.root) == tree.written(live)
+    assert elements.to_text(again.cib) == elements.to_text(live)
     declared = [{"resource": "frontend", "node": "node1", "score": 1, "name": "of-tag"}]
     everything["locations"] += declared
     assert make.merged(everything, live).changes == ()
@@ -101,7 +104,7 @@ def test_what_needs_an_absent_tag_or_role_goes_and_the_rest_of_it_stays(
     ):
         make.find(live, section).append(fromstring(text))
     everything["absent"] = ["hand", "old"]
-    root = make.merged(everything, live).root
+    root = make.merged(everything, live).cib
     assert [ref.get("id") for ref in make.find(root, "tags/tag[@id='both']")] == ["lonely"]
     assert [role.get("id") for role in make.find(root, "acls/acl_target[@id='bob']")] == ["reader"]
     ids = {entry.get("id") for entry in root.iter()}
@@ -114,7 +117,7 @@ def test_a_user_may_have_a_role_that_nobody_declares(live: Element, everything: 
     everything["acl_users"].append({"name": "bob", "roles": ["by-hand"]})
     assert make.merged(everything, live).changes == ("adds ACL user bob",)
     everything["absent"] = ["by-hand"]
-    with pytest.raises(Refused, match="nobody knows 'by-hand'"):
+    with pytest.raises(ValidationError, match="unknown role 'by-hand'"):
         make.merged(everything, live)
 
 
@@ -128,7 +131,7 @@ def test_a_hand_made_resource_in_each_scope(live: Element, everything: dict[str,
     assert additive.undeclared == ("resource hand", "location constraint x")
     full = make.merged(everything, live, "full")
     assert full.changes == ("removes resource hand", "removes location constraint x")
-    with pytest.raises(Refused, match="resource hand is not declared; location constraint x is not declared"):
+    with pytest.raises(ValidationError, match="resource hand is not declared; location constraint x is not declared"):
         make.merged(everything, live, "refuse_on_drift")
 
 
@@ -140,7 +143,9 @@ def test_drift_of_a_declared_thing_is_refused_and_an_addition_is_not(
     make.find(live, "resources//primitive[@id='web-vip']/instance_attributes/nvpair[@name='ip']").set(
         "value", "192.0.2.9"
     )
-    with pytest.raises(Refused, match=r"changes resource web-vip: parameters\.ip from 192\.0\.2\.9 to 192\.0\.2\.100"):
+    with pytest.raises(
+        ValidationError, match=r"changes resource web-vip: parameters\.ip from 192\.0\.2\.9 to 192\.0\.2\.100"
+    ):
         make.merged(everything, live, "refuse_on_drift")
 
 
@@ -163,7 +168,7 @@ def test_what_operators_switch_is_left_alone(scope: str, live: Element, everythi
     SubElement(attributes, "nvpair", {"id": "nodes-2-standby", "name": "standby", "value": "on"})
     again = make.merged(everything, live, scope)
     assert again.changes == ()
-    assert tree.written(again.root) == tree.written(live)
+    assert elements.to_text(again.cib) == elements.to_text(live)
 
 
 def test_absent_things_go_with_what_needs_them(live: Element, everything: dict[str, Any], make: Any) -> None:
@@ -193,12 +198,12 @@ def test_a_resource_moves_into_a_group_with_its_ids(new_cib: Element, make: Any)
         "without_fencing": "I accept that data may be lost",
         "resources": [{"name": "vip", "vip": {"address": "192.0.2.1"}}],
     }
-    live = make.merged(base, new_cib, secrets={}).root
+    live = make.merged(base, new_cib, secrets={}).cib
     make.find(live, "resources/primitive/instance_attributes").set("id", "a-name-of-its-own")
     grouped = make.merged({**base, "groups": [{"name": "web", "members": ["vip"]}]}, live, secrets={})
     assert grouped.changes == ("adds group web (vip)", "changes resource vip: in = web")
-    assert make.find(grouped.root, "resources/group/primitive/instance_attributes").get("id") == "a-name-of-its-own"
-    assert grouped.root.find("configuration/resources/primitive") is None
+    assert make.find(grouped.cib, "resources/group/primitive/instance_attributes").get("id") == "a-name-of-its-own"
+    assert grouped.cib.find("configuration/resources/primitive") is None
 
 
 def test_a_changed_value_changes_one_pair(live: Element, everything: dict[str, Any], make: Any) -> None:
@@ -224,100 +229,105 @@ def test_other_spellings_are_no_difference(live: Element, everything: dict[str, 
     make.find(live, "crm_config//nvpair[@name='enable-acl']").set("value", "yes")
     make.find(live, "constraints/rsc_colocation[@id='colocation-stack-state-clone']").set("score", "+INFINITY")
     again = make.merged(everything, live, "refuse_on_drift")
-    assert tree.written(again.root) == tree.written(live)
+    assert elements.to_text(again.cib) == elements.to_text(live)
 
 
 def test_a_stranger_in_a_declared_clone_is_refused(live: Element, everything: dict[str, Any], make: Any) -> None:
     clone = make.find(live, "resources/clone[@id='ping-clone']")
     clone.remove(make.find(live, "resources/clone/primitive[@id='ping']"))
     clone.append(fromstring(HAND_MADE))
-    with pytest.raises(Refused, match="clone ping-clone: the cluster has hand in it"):
+    with pytest.raises(ValidationError, match="clone ping-clone: contains hand"):
         make.merged(everything, live)
 
 
 def test_secrets_are_never_shown(live: Element, everything: dict[str, Any], make: Any) -> None:
     changed = make.merged(everything, live, secrets={"power": {"password": "another"}})
-    assert changed.changes == ("changes resource power: parameters.password is another",)
-    shown = describe.shown(live, ["another"]) + describe.shown(changed.root, ["another"])
+    assert changed.changes == ("changes resource power: parameters.password is changed",)
+    shown = describe.format_configuration(live, ["another"]) + describe.format_configuration(changed.cib, ["another"])
     assert "another" not in shown
     assert "correct horse" not in shown
     patch = fromstring(
         '<diff><change><change-list><change-attr name="value" value="another"/></change-list></change></diff>'
     )
-    assert "another" not in tree.written(describe.hide(patch, ["another"]))
+    assert "another" not in elements.to_text(describe.hide_secrets(patch, ["another"]))
 
 
 def test_what_is_declared_a_secret_is_one_whatever_its_name(
     live: Element, everything: dict[str, Any], make: Any
 ) -> None:
     secrets = {"power": {"password": "correct horse", "sudo_path": "old one"}}
-    before = make.merged(everything, live, secrets=secrets).root
+    before = make.merged(everything, live, secrets=secrets).cib
     secrets["power"]["sudo_path"] = "new one"
     changed = make.merged(everything, before, secrets=secrets)
-    assert changed.changes == ("changes resource power: parameters.sudo_path is another",)
-    assert describe.values_of(before, {("power", "sudo_path"), ("spare", "ip")}) == {"old one", "192.0.2.11"}
-    assert "old one" not in describe.shown(before, describe.values_of(before, {("power", "sudo_path")}))
+    assert changed.changes == ("changes resource power: parameters.sudo_path is changed",)
+    assert describe.read_parameter_values(before, {("power", "sudo_path"), ("spare", "ip")}) == {
+        "old one",
+        "192.0.2.11",
+    }
+    assert "old one" not in describe.format_configuration(
+        before, describe.read_parameter_values(before, {("power", "sudo_path")})
+    )
     make.find(before, "resources/primitive[@id='power']/instance_attributes/nvpair[@name='sudo_path']").set(
         "value", "x y"
     )
-    with pytest.raises(Refused) as refused:
+    with pytest.raises(ValidationError) as refused:
         make.merged(everything, before, "refuse_on_drift", secrets=secrets)
     assert "x y" not in str(refused.value)
 
 
 @pytest.mark.parametrize("scope", SCOPES)
-def test_a_usual_default_is_set_only_where_the_cluster_has_none(scope: str, new_cib: Element, make: Any) -> None:
+def test_a_default_is_set_only_where_the_cluster_has_none(scope: str, new_cib: Element, make: Any) -> None:
     base = {
         "without_fencing": "I accept that data may be lost",
-        "usual_resource_defaults": {"resource-stickiness": 100},
+        "default_resource_defaults": {"resource-stickiness": 100},
     }
     made = make.merged(base, new_cib, scope, secrets={})
     assert "adds resource default resource-stickiness = 100" in made.changes
-    make.find(made.root, "rsc_defaults//nvpair[@name='resource-stickiness']").set("value", "7")
-    again = make.merged(base, made.root, scope, secrets={})
+    make.find(made.cib, "rsc_defaults//nvpair[@name='resource-stickiness']").set("value", "7")
+    again = make.merged(base, made.cib, scope, secrets={})
     assert again.changes == ()
     assert again.undeclared == ()
-    declared = make.merged({**base, "resource_defaults": {"resource-stickiness": 0}}, made.root, secrets={})
+    declared = make.merged({**base, "resource_defaults": {"resource-stickiness": 0}}, made.cib, secrets={})
     assert declared.changes == ("changes resource default resource-stickiness: from 7 to 0",)
 
 
 @pytest.mark.parametrize("scope", SCOPES)
-def test_a_usual_property_is_set_only_where_the_cluster_has_none(scope: str, new_cib: Element, make: Any) -> None:
+def test_a_default_property_is_set_only_where_the_cluster_has_none(scope: str, new_cib: Element, make: Any) -> None:
     base = {
         "without_fencing": "I accept that data may be lost",
-        "usual_properties": {"transition-delay": "200ms"},
+        "default_properties": {"transition-delay": "200ms"},
     }
     made = make.merged(base, new_cib, scope, secrets={})
     assert "adds property transition-delay = 200ms" in made.changes
-    make.find(made.root, "crm_config//nvpair[@name='transition-delay']").set("value", "0s")
-    again = make.merged(base, made.root, scope, secrets={})
+    make.find(made.cib, "crm_config//nvpair[@name='transition-delay']").set("value", "0s")
+    again = make.merged(base, made.cib, scope, secrets={})
     assert again.changes == ()
     assert again.undeclared == ()
-    declared = make.merged({**base, "properties": {"transition-delay": "1s"}}, made.root, secrets={})
+    declared = make.merged({**base, "properties": {"transition-delay": "1s"}}, made.cib, secrets={})
     assert declared.changes == ("changes property transition-delay: from 0s to 1s",)
-    with pytest.raises(Refused, match=r"^pacemaker_usual_properties\.stonith-enabled: is on"):
-        make.merged({"usual_properties": {"stonith-enabled": "false"}}, new_cib, scope, secrets={})
+    with pytest.raises(ValidationError, match=r"^pacemaker_default_properties\.stonith-enabled: is set by the role"):
+        make.merged({"default_properties": {"stonith-enabled": "false"}}, new_cib, scope, secrets={})
 
 
 @pytest.mark.parametrize("scope", SCOPES)
-def test_a_usual_value_follows_its_reasons_until_somebody_chooses_another(
+def test_a_default_value_follows_its_reasons_until_somebody_chooses_another(
     scope: str, new_cib: Element, make: Any
 ) -> None:
     def base(delay: str) -> dict[str, Any]:
         return {
             "without_fencing": "I accept that data may be lost",
-            "usual_properties": {"transition-delay": delay},
+            "default_properties": {"transition-delay": delay},
         }
 
     made = make.merged(base("217ms"), new_cib, scope, secrets={})
     for delay, former in (("412ms", "217ms"), ("217ms", "412ms")):
         # a longer token or another node
-        follows = make.merged(base(delay), made.root, scope, secrets={})
+        follows = make.merged(base(delay), made.cib, scope, secrets={})
         assert follows.changes == (f"changes property transition-delay: from {former} to {delay}",)
-        assert make.merged(base(delay), follows.root, scope, secrets={}).changes == ()
+        assert make.merged(base(delay), follows.cib, scope, secrets={}).changes == ()
         made = follows
-    make.find(made.root, "crm_config//nvpair[@name='transition-delay']").set("value", "5s")
-    assert make.merged(base("412ms"), made.root, scope, secrets={}).changes == ()
+    make.find(made.cib, "crm_config//nvpair[@name='transition-delay']").set("value", "5s")
+    assert make.merged(base("412ms"), made.cib, scope, secrets={}).changes == ()
 
 
 def test_the_live_cib_is_not_touched(live: Element, everything: dict[str, Any], make: Any) -> None:
@@ -325,4 +335,4 @@ def test_the_live_cib_is_not_touched(live: Element, everything: dict[str, Any], 
     everything["absent"] = ["lonely-not"]
     everything["web_servers"][0]["address"] = "192.0.2.101/24"
     make.merged(everything, live, "full")
-    assert tree.written(live) == tree.written(before)
+    assert elements.to_text(live) == elements.to_text(before)

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from module_utils.pacemaker.password import is_right
+from module_utils.systems.pacemaker.password import verify_password
 
 #: of "right horse", made by `openssl passwd -6`
 HASHED = "$6$abcdefgh$d3JU7opb2UkJZux2SwBmGX8Hkza1nQ9YCB6fmlRP0qoYXSC7r5OhNEIDazC8SzaMoIByP9GLcjGV8VBWXaMRW0"
@@ -22,4 +22,4 @@ HASHED = "$6$abcdefgh$d3JU7opb2UkJZux2SwBmGX8Hkza1nQ9YCB6fmlRP0qoYXSC7r5OhNEIDaz
     ],
 )
 def test_a_password_is_compared_by_its_hash(password: str, hashed: str, right: bool) -> None:
-    assert is_right(password, hashed) is right
+    assert verify_password(password, hashed) is right

@@ -10,9 +10,8 @@ from typing import Any
 from xml.etree.ElementTree import Element, fromstring
 
 import pytest
-from module_utils.pacemaker import describe, tree
-from module_utils.pacemaker.simulate import moves
-from module_utils.pacemaker.tools import Tools
+from module_utils.systems.pacemaker.cib import describe, elements
+from module_utils.systems.pacemaker.cli import Cli
 
 pytestmark = pytest.mark.usefixtures("pacemaker_programs")
 
@@ -26,80 +25,80 @@ def on_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_a_cib_with_everything_fits_the_schema(
-    everything: dict[str, Any], new_cib: Element, make: Any, programs: Tools
+    everything: dict[str, Any], new_cib: Element, make: Any, programs: Cli
 ) -> None:
-    assert programs.verify(make.merged(everything, new_cib).root) == []
+    assert programs.verify_cib(make.merged(everything, new_cib).cib) == []
 
 
-def test_what_does_not_fit_is_said_in_detail(new_cib: Element, programs: Tools) -> None:
+def test_what_does_not_fit_is_said_in_detail(new_cib: Element, programs: Cli) -> None:
     resources = new_cib.find("configuration/resources")
     assert resources is not None
     resources.append(fromstring('<primitive id="x" class="ocf" provider="heartbeat"/>'))
-    objections = programs.verify(new_cib)
+    objections = programs.verify_cib(new_cib)
     assert objections[0] == "CIB did not pass schema validation"
     assert any("primitive" in line for line in objections)
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="Pacemaker wants to own the file")
 def test_a_usual_value_that_follows_is_a_patch_that_fits(
-    everything: dict[str, Any], new_cib: Element, make: Any, programs: Tools, on_disk: Path
+    everything: dict[str, Any], new_cib: Element, make: Any, programs: Cli, on_disk: Path
 ) -> None:
-    on_disk.write_text(tree.written(new_cib), encoding="utf-8")
+    on_disk.write_text(elements.to_text(new_cib), encoding="utf-8")
     for delay in ("217ms", "412ms"):
-        everything["usual_properties"] = {"transition-delay": delay}
-        root = make.merged(everything, programs.query()).root
-        assert programs.verify(root) == []
-        assert programs.patch(programs.difference(programs.query(), root))
-        found = programs.query().findall("configuration/crm_config//nvpair[@name='transition-delay']")
+        everything["default_properties"] = {"transition-delay": delay}
+        root = make.merged(everything, programs.query_cib()).cib
+        assert programs.verify_cib(root) == []
+        assert programs.apply_patch(programs.make_patch(programs.query_cib(), root))
+        found = programs.query_cib().findall("configuration/crm_config//nvpair[@name='transition-delay']")
         assert [pair.get("value") for pair in found] == [delay]
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="Pacemaker wants to own the file")
 def test_the_patch_makes_the_live_cib_the_wanted_one_and_only_once(
-    everything: dict[str, Any], new_cib: Element, make: Any, programs: Tools, on_disk: Path
+    everything: dict[str, Any], new_cib: Element, make: Any, programs: Cli, on_disk: Path
 ) -> None:
-    on_disk.write_text(tree.written(new_cib), encoding="utf-8")
-    merged = make.merged(everything, programs.query())
-    patch = programs.difference(programs.query(), merged.root)
-    assert programs.patch(patch)
-    live = programs.query()
-    assert describe.things(live) == describe.things(merged.root)
+    on_disk.write_text(elements.to_text(new_cib), encoding="utf-8")
+    merged = make.merged(everything, programs.query_cib())
+    patch = programs.make_patch(programs.query_cib(), merged.cib)
+    assert programs.apply_patch(patch)
+    live = programs.query_cib()
+    assert describe.describe_objects(live) == describe.describe_objects(merged.cib)
     assert make.merged(everything, live, "refuse_on_drift").changes == ()
     # somebody was quicker: the version is another one
-    assert not programs.patch(patch)
-    assert describe.things(programs.query()) == describe.things(live)
+    assert not programs.apply_patch(patch)
+    assert describe.describe_objects(programs.query_cib()) == describe.describe_objects(live)
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="Pacemaker wants to own the file")
 def test_a_small_change_is_a_small_patch(
-    everything: dict[str, Any], new_cib: Element, make: Any, programs: Tools, on_disk: Path
+    everything: dict[str, Any], new_cib: Element, make: Any, programs: Cli, on_disk: Path
 ) -> None:
-    live = make.merged(everything, new_cib).root
-    on_disk.write_text(tree.written(live), encoding="utf-8")
+    live = make.merged(everything, new_cib).cib
+    on_disk.write_text(elements.to_text(live), encoding="utf-8")
     everything["web_servers"][0]["address"] = "192.0.2.101/24"
-    patch = fromstring(programs.difference(live, make.merged(everything, live).root))
+    patch = fromstring(programs.make_patch(live, make.merged(everything, live).cib))
     paths = [str(change.get("path")) for change in patch.findall("change")]
     assert len(paths) == 2  # the version, and the address
     assert paths[1].endswith("nvpair[@id='web-vip-instance_attributes-ip']")
 
 
-def test_a_simulation_says_what_would_move(programs: Tools) -> None:
+def test_a_simulation_says_what_would_move(programs: Cli) -> None:
     running = fromstring((Path(__file__).parent / "recorded" / "running.xml").read_text(encoding="utf-8"))
-    assert moves(programs.simulate(running)) == []
+    assert programs.simulate(running) == []
     standby = fromstring(
         '<instance_attributes id="n1"><nvpair id="n1-s" name="standby" value="on"/></instance_attributes>'
     )
     node = running.find("configuration/nodes/node[@uname='node1']")
     assert node is not None
     node.append(standby)
-    told = [move.sentence() for move in moves(programs.simulate(running))]
+    told = [move["message"] for move in programs.simulate(running)]
     assert "vip would move from node1 to node2" in told
 
 
 def test_what_still_runs_of_a_clone_that_goes_is_no_objection(
-    everything: dict[str, Any], new_cib: Element, make: Any, programs: Tools
+    everything: dict[str, Any], new_cib: Element, make: Any, programs: Cli
 ) -> None:
-    root = make.merged(everything, new_cib).root
+    root = make.merged(everything, new_cib).cib
     status = root.find("status")
     assert status is not None
     for number, node in enumerate(("node1", "node2", "node3"), 1):
@@ -114,4 +113,4 @@ def test_what_still_runs_of_a_clone_that_goes_is_no_objection(
                 "</lrm_resource></lrm_resources></lrm></node_state>"
             )
         )
-    assert programs.verify(root) == []
+    assert programs.verify_cib(root) == []

@@ -11,9 +11,9 @@ from typing import Any
 
 import pytest
 import yaml
-from module_utils.pacemaker import corosync_times
+from module_utils.systems.pacemaker.corosync import timers as corosync_timers
 
-ROOT = Path(__file__).resolve().parents[3]
+ROOT = Path(__file__).resolve().parents[4]
 REPORTS = ("pacemaker", "pacemaker-gameday")
 
 
@@ -63,7 +63,7 @@ def test_a_power_loss_costs_detection_fencing_and_a_second_and_a_half(
     run = published(report, "Power loss of the serving node")
     spent = fencing(run)
     assert spent > 0
-    limit = corosync_times.promised(totem, nodes=nodes, fencing=round(spent))
+    limit = corosync_timers.compute_failover_bound(totem, nodes, round(spent))
     assert outage(run, "page") <= limit
     assert outage(run, "ping") <= limit
 

@@ -8,9 +8,9 @@ from typing import Any
 from xml.etree.ElementTree import Element, fromstring
 
 import pytest
-from module_utils.pacemaker import describe, tree
-from module_utils.pacemaker.export import export
-from module_utils.pacemaker.words import Refused
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.pacemaker.cib import describe, elements
+from module_utils.systems.pacemaker.cib.export import Export
 
 SCOPES = ("additive", "full", "refuse_on_drift")
 #: where somebody has put a secret by hand, and under which name
@@ -36,19 +36,19 @@ def secretive(live: Element, make: Any) -> Element:
 
 @pytest.mark.parametrize("scope", SCOPES)
 def test_they_stay_and_an_export_names_them(scope: str, secretive: Element, make: Any) -> None:
-    exported = export(secretive)
+    exported = Export(secretive)
     assert exported.secrets == {"power": ["password"], "mail": ["trap_community"]}
     assert exported.not_expressible == [
-        "the value of passwd of operation monitor of resource app, a secret, which stays in the cluster",
-        "the value of api_token of recipient ops@example.org of alert mail, a secret, which stays in the cluster",
-        "the value of password of node node1, a secret, which stays in the cluster",
+        "the secret passwd of operation monitor of resource app, which stays in the cluster",
+        "the secret api_token of recipient ops@example.org of alert mail, which stays in the cluster",
+        "the secret password of node node1, which stays in the cluster",
     ]
-    assert "HORSE" not in str(exported)
-    variables = {name[len("pacemaker_") :]: value for name, value in exported.variables.items()}
+    assert "HORSE" not in str([exported.to_variables(), exported.secrets, exported.not_expressible])
+    variables = {name[len("pacemaker_") :]: value for name, value in exported.to_variables().items()}
     again = make.merged(variables, secretive, scope, secrets={})
     assert again.changes == ()
     assert again.kept_secrets == {"power": ("password",), "mail": ("trap_community",)}
-    assert tree.written(again.root) == tree.written(secretive)
+    assert elements.to_text(again.cib) == elements.to_text(secretive)
 
 
 def test_they_are_not_shown(secretive: Element, everything: dict[str, Any], make: Any) -> None:
@@ -60,50 +60,50 @@ def test_they_are_not_shown(secretive: Element, everything: dict[str, Any], make
     secrets = {"power": {"password": "correct horse"}, "mail": {"url": "https://CORRECT"}}
     changed = make.merged(everything, secretive, secrets=secrets)
     told = "\n".join(changed.changes)
-    assert "changes attribute of node node1: password: is another" in told
+    assert "changes attribute of node node1: password: is changed" in told
     assert "changes alert mail: parameters.url is set; " in told
     assert "operations.monitor.10000ms from" in told
     assert "name='OCF_CHECK_LEVEL' value='10'" in told
     assert f"name='passwd' value='{describe.HIDDEN}'" in told
-    with pytest.raises(Refused) as refused:
+    with pytest.raises(ValidationError) as refused:
         make.merged(everything, secretive, "refuse_on_drift", secrets=secrets)
     for text in (told, str(refused.value)):
         assert not [word for word in ("HORSE", "CORRECT") if word in text], text
     # while what is really there has all of them
-    written = tree.written(changed.root)
+    written = elements.to_text(changed.cib)
     assert [word in written for word in ("HORSE0", "HORSE1", "HORSE2", "CORRECT")] == [True] * 4
-    assert describe.values_of(changed.root, {("mail", "url")}) == {"https://CORRECT"}
+    assert describe.read_parameter_values(changed.cib, {("mail", "url")}) == {"https://CORRECT"}
 
 
 def test_one_of_an_alert_is_declared_and_taken_away(everything: dict[str, Any], new_cib: Element, make: Any) -> None:
     told = {"power": {"password": "x"}, "mail": {"trap_community": "public"}}
-    root = make.merged(everything, new_cib, secrets=told).root
-    assert tree.dictionary(make.find(root, "alerts/alert"), "instance_attributes") == {
+    root = make.merged(everything, new_cib, secrets=told).cib
+    assert elements.read_pairs(make.find(root, "alerts/alert"), "instance_attributes") == {
         "from": "cluster@example.org",
         "trap_community": "public",
     }
     gone = make.merged(everything, root, secrets={"mail": {"trap_community": None}})
-    assert gone.changes == ("changes alert mail: parameters.trap_community is taken away",)
-    with pytest.raises(Refused, match=r"pacemaker_secrets: nobody knows 'mial', did you mean mail\?"):
+    assert gone.changes == ("changes alert mail: parameters.trap_community is removed",)
+    with pytest.raises(
+        ValidationError, match=r"pacemaker_secrets: unknown resource or alert 'mial'; did you mean 'mail'\?"
+    ):
         make.merged(everything, new_cib, secrets={"mial": {"trap_community": "public"}})
 
 
 def test_an_export_of_a_cluster_without_fencing_says_what_it_says() -> None:
-    root = tree.empty_cib()
-    assert export(root).warnings == []
-    own = tree.pairs("cluster_property_set", "cib-bootstrap-options", {"stonith-enabled": "false"})
-    tree.put(tree.section(root, "crm_config"), own)
-    (warning,) = export(root).warnings
-    assert warning.startswith(
-        "Fencing is switched off in this cluster, so the exported pacemaker_without_fencing says:"
-    )
+    root = elements.make_empty_cib()
+    assert Export(root).warnings == []
+    own = elements.make_set("cluster_property_set", "cib-bootstrap-options", {"stonith-enabled": "false"})
+    elements.append_children(elements.ensure_section(root, "crm_config"), own)
+    (warning,) = Export(root).warnings
+    assert warning.startswith("Fencing is disabled in this cluster, so the export sets pacemaker_without_fencing:")
 
 
 def test_a_node_that_has_gone_stays_in_a_list_that_is_exported(live: Element, make: Any) -> None:
     spare = make.find(live, "resources/primitive[@id='spare']/instance_attributes/nvpair[@name='pcmk_host_list']")
     spare.set("value", "node1 gone")
-    exported = export(live)
+    exported = Export(live)
     assert exported.not_expressible == []
-    (device,) = [one for one in exported.variables["pacemaker_fence_devices"] if one["name"] == "spare"]
+    (device,) = [one for one in exported.to_variables()["pacemaker_fence_devices"] if one["name"] == "spare"]
     assert device["parameters"]["pcmk_host_list"] == "node1 gone"
     assert "nodes" not in device

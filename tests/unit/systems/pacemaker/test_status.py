@@ -9,20 +9,20 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.pacemaker import daemons
-from module_utils.pacemaker.health import judged
-from module_utils.pacemaker.status import NOT_RUNNING, facts, findings, not_started
-from module_utils.pacemaker.words import Refused
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.pacemaker import daemons
+from module_utils.systems.pacemaker.health import check_status, judge_node, list_start_failures
+from module_utils.systems.pacemaker.status import make_stopped_status, parse_status
 
 RELEASES = ("bookworm", "trixie")
 
 
 def problems(found: dict[str, Any], *expected: list[str], **wants: bool) -> list[str]:
-    return [sentence for _kind, sentence in findings(found, *expected, **wants)]
+    return [sentence for _kind, sentence in check_status(found, *expected, **wants)]
 
 
 def status(name: str) -> dict[str, Any]:
-    return facts((Path(__file__).parent / "recorded" / f"status-{name}.xml").read_text(encoding="utf-8"))
+    return parse_status((Path(__file__).parent / "recorded" / f"status-{name}.xml").read_text(encoding="utf-8"))
 
 
 @pytest.mark.parametrize("release", RELEASES)
@@ -32,7 +32,7 @@ def test_a_cluster_that_is_well(release: str) -> None:
     assert {name: node["online"] for name, node in found["nodes"].items()} == {"node1": True, "node2": True}
     assert found["resources"]["vip"]["agent"] == "ocf:heartbeat:IPaddr2"
     assert found["resources"]["vip"]["roles"] == {"node1": "Started"}
-    assert found["resources"]["web-vip"]["in"] == "web"
+    assert found["resources"]["web-vip"]["parent"] == "web"
     assert found["fencing"] == {"enabled": False, "devices": [], "history": []}
     assert problems(found, ["node1", "node2"]) == []
 
@@ -54,19 +54,19 @@ def test_what_could_not_be_started_is_told_with_the_reason_and_the_next_step() -
     text = text.replace('exitreason=""', 'exitreason="Couldn&amp;apos;t find device"').replace(
         'task="monitor"', 'task="start"'
     )
-    found = facts(text.replace("vip_monitor_2000", "vip_start_0"))
+    found = parse_status(text.replace("vip_monitor_2000", "vip_start_0"))
     # it was started again elsewhere
     assert found["resources"]["vip"]["active"]
-    assert not_started(found, []) == []
+    assert list_start_failures(found, []) == []
     found["resources"]["vip"]["active"] = False
-    assert not_started(found, []) == [
-        "vip does not run: start on node1 failed (Couldn't find device). 'journalctl --unit=pacemaker' there says "
-        "more; once it is mended: crm_resource --cleanup --resource=vip"
+    assert list_start_failures(found, []) == [
+        "vip does not run: start on node1 failed (Couldn't find device). See 'journalctl --unit=pacemaker' there. "
+        "After the repair, run 'crm_resource --cleanup --resource=vip'"
     ]
-    assert not_started(found, ["vip"]) == []
-    assert not_started({**found, "maintenance_mode": True}, []) == []
+    assert list_start_failures(found, ["vip"]) == []
+    assert list_start_failures({**found, "maintenance_mode": True}, []) == []
     found["resources"]["vip"]["target_role"] = "Stopped"
-    assert not_started(found, []) == []
+    assert list_start_failures(found, []) == []
 
 
 def changed(path: list[str], value: Any) -> dict[str, Any]:
@@ -82,20 +82,20 @@ def changed(path: list[str], value: Any) -> dict[str, Any]:
     ("path", "value", "problem"),
     [
         (["quorate"], False, "this part of the cluster has no quorum"),
-        (["dc"], "", "no node has been elected to decide (no DC)"),
+        (["dc"], "", "no node has been elected as coordinator (DC)"),
         (["nodes", "node2", "online"], False, "node node2 is offline"),
         (["nodes", "node2", "unclean"], True, "node node2 is unclean: it failed and has not been fenced"),
         (["nodes", "node2", "pending"], True, "node node2 is joining"),
         (["resources", "vip", "active"], False, "resource vip runs nowhere"),
         (["resources", "vip", "failed"], True, "resource vip has failed on node1"),
-        (["resources", "vip", "blocked"], True, "resource vip is blocked: the cluster can't do anything with it"),
+        (["resources", "vip", "blocked"], True, "resource vip is blocked: the cluster cannot start, stop or move it"),
         (["resources", "vip", "orphaned"], True, "resource vip runs and is no longer configured"),
         (["resources", "vip", "nodes"], ["node1", "node2"], "resource vip runs on node1 and node2 at once"),
         (
             ["missing_daemons"],
             ["pacemaker-attrd"],
-            "pacemaker-attrd does not run, and pacemakerd has given it up; "
-            "'systemctl kill --kill-whom=main --signal=KILL pacemaker.service' makes it look again",
+            "pacemaker-attrd does not run, and pacemakerd will not restart it. Run "
+            "'systemctl kill --kill-whom=main --signal=KILL pacemaker.service'",
         ),
         (["fencing", "enabled"], True, "fencing is on, and there is no device for it"),
     ],
@@ -165,7 +165,7 @@ def test_a_member_that_no_device_is_for_is_a_problem() -> None:
     found = changed(["fencing"], {"enabled": True, "devices": ["power"], "history": []})
     found["resources"]["power"] = {**found["resources"]["vip"], "agent": "stonith:fence_apc"}
     found["unfenced"] = ["node2", "leaving"]
-    told = "no fence device is for node node2: when it fails, the cluster waits for what never comes"
+    told = "no fence device covers node node2: if it fails, the cluster blocks"
     assert problems(found, ["node1", "node2"]) == [told]
     assert len(problems(found)) == 2
     found["fencing"]["enabled"] = False
@@ -204,16 +204,18 @@ def test_a_daemon_that_pacemakerd_has_given_up_is_missed(tmp_path: Path) -> None
         (tmp_path / str(number) / "cmdline").write_text(command + "\0" if command else "")
     (tmp_path / "uptime").write_text("")
     (tmp_path / "9").mkdir()
-    found = sorted(daemons.programs(str(tmp_path)))
+    found = sorted(daemons.list_programs(str(tmp_path)))
     assert found == ["/bin/sh", "/usr/sbin/pacemakerd"]
-    assert daemons.missing(found) == list(daemons.NAMES)
-    assert daemons.missing([f"/usr/lib/pacemaker/{name}" for name in daemons.NAMES[1:]]) == ["pacemaker-based"]
+    assert daemons.find_missing_daemons(found) == list(daemons.DAEMONS)
+    assert daemons.find_missing_daemons([f"/usr/lib/pacemaker/{name}" for name in daemons.DAEMONS[1:]]) == [
+        "pacemaker-based"
+    ]
 
 
 def test_nothing_runs() -> None:
-    assert judged(NOT_RUNNING)["problems"] == ["pacemaker does not run here"]
+    assert judge_node(make_stopped_status())["problems"] == ["pacemaker does not run here"]
 
 
 def test_what_is_no_answer_is_refused() -> None:
-    with pytest.raises(Refused, match="something else than XML"):
-        facts("Connection to cluster failed")
+    with pytest.raises(ValidationError, match="is not XML"):
+        parse_status("Connection to cluster failed")

@@ -8,7 +8,7 @@ from typing import Any
 from xml.etree.ElementTree import Element, SubElement
 
 import pytest
-from module_utils.pacemaker import tree
+from module_utils.systems.pacemaker.cib import elements
 
 SCOPES = ("additive", "full", "refuse_on_drift")
 RESOURCE_SWITCHES = {"target-role": "Stopped", "is-managed": "false", "maintenance": "true"}
@@ -60,7 +60,7 @@ def test_a_switch_stays(
     path, tag, name, value = case
     # crm_resource uses the first set of the element, pcs may add another one
     for uses_new_set in (False, True):
-        cib = make.merged(declared, new_cib).root
+        cib = make.merged(declared, new_cib).cib
         owner = make.find(cib, path)
         attributes = None if uses_new_set else owner.find(tag)
         if attributes is None:
@@ -69,18 +69,18 @@ def test_a_switch_stays(
         SubElement(attributes, "nvpair", id="switch", name=name, value=value)
         merged = make.merged(declared, cib, scope)
         assert merged.changes == ()
-        assert tree.written(merged.root) == tree.written(cib)
+        assert elements.to_text(merged.cib) == elements.to_text(cib)
 
 
 @pytest.mark.parametrize(("name", "value"), RESOURCE_SWITCHES.items())
 def test_a_switch_stays_when_a_legacy_master_becomes_a_clone(
     name: str, value: str, declared: dict[str, Any], new_cib: Element, make: Any
 ) -> None:
-    cib = make.merged(declared, new_cib).root
+    cib = make.merged(declared, new_cib).cib
     make.find(cib, RESOURCES["promotable clone"]).tag = "master"
     SubElement(make.find(cib, "resources/master/meta_attributes"), "nvpair", id="switch", name=name, value=value)
-    clone = make.find(make.merged(declared, cib).root, RESOURCES["promotable clone"])
-    assert tree.dictionary(clone, "meta_attributes") == {"promotable": "true", name: value}
+    clone = make.find(make.merged(declared, cib).cib, RESOURCES["promotable clone"])
+    assert elements.read_pairs(clone, "meta_attributes") == {"promotable": "true", name: value}
 
 
 @pytest.mark.parametrize("kind", ["group", "group with meta"])
@@ -89,5 +89,5 @@ def test_a_declared_switch_wins(kind: str, declared: dict[str, Any], new_cib: El
     cib = new_cib
     for role in ("Stopped", "Started"):
         entry["meta"] = {"target-role": role}
-        cib = make.merged(declared, cib).root
-        assert tree.dictionary(make.find(cib, RESOURCES[kind]), "meta_attributes") == {"target-role": role}
+        cib = make.merged(declared, cib).cib
+        assert elements.read_pairs(make.find(cib, RESOURCES[kind]), "meta_attributes") == {"target-role": role}

@@ -1,34 +1,35 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What an agent says about itself: its parameters and its actions, read from the metadata that it prints."""
+"""Reads the metadata of a resource or fence agent, and checks parameters against it."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
-from typing import Any, Optional
-from xml.etree.ElementTree import ParseError, fromstring
+from xml.etree.ElementTree import Element, ParseError, fromstring
 
-from .words import FENCE_PARAMETERS, FORMER_ROLES, Refused, duration_ms, nearest
+from ....pipeline.errors import ValidationError, suggest
+from .checks import require_duration, require_known
+from .schema import FENCE_PARAMETERS, normalize_role, parse_boolean
 
-_AGENT = re.compile(
-    r"(?:(?P<standard>ocf):(?P<provider>[\w.-]+)|(?P<other>systemd|lsb|service|stonith)):(?P<type>[^:\s]+)"
-)
+_AGENT_NAME = re.compile(r"(?:ocf:(?P<provider>[\w.-]+)|systemd|lsb|service|stonith):(?P<type>[^:\s]+)")
+#: Fence agents accept either name of each pair.
+_ALIASES = ({"ip", "ipaddr"}, {"username", "login"}, {"password", "passwd"}, {"plug", "port"})
 
 
 @dataclass(frozen=True)
 class Parameter:
-    """One parameter: its type in the agent's words, whether it has to be there, and what it may be."""
+    """A parameter of an agent. ``type`` is the agent's word, such as integer or select."""
 
-    kind: str = "string"
+    type: str = "string"
     required: bool = False
     choices: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
 class Action:
-    """One action that an agent recommends; times in its own spelling, ``""`` where it does not say."""
+    """An action that an agent recommends. A field is empty if the agent does not set it."""
 
     name: str
     interval: str = ""
@@ -39,94 +40,85 @@ class Action:
 
 @dataclass(frozen=True)
 class Agent:
-    """An agent by its metadata."""
+    """The metadata of an agent."""
 
     name: str
     parameters: Mapping[str, Parameter] = field(default_factory=dict)
     actions: tuple[Action, ...] = ()
-    #: systemd and LSB services have no parameters at all
-    takes_parameters: bool = True
+
+    @property
+    def is_fence_agent(self) -> bool:
+        """Whether it is of the class stonith."""
+        return self.name.startswith("stonith:")
 
 
-def split(where: str, name: str) -> dict[str, Optional[str]]:
-    """Return class, provider and type of ``ocf:heartbeat:IPaddr2``, ``systemd:nginx`` and so on. Raises Refused."""
-    match = _AGENT.fullmatch(name)
+def split_agent_name(path: str, name: str) -> dict[str, str]:
+    """Return the XML attributes class, provider and type for an agent's name. Raises ValidationError."""
+    match = _AGENT_NAME.fullmatch(name)
     if match is None:
-        raise Refused(f"{where}: {name!r} is no agent: ocf:PROVIDER:TYPE, systemd:UNIT, lsb:SCRIPT or stonith:AGENT")
-    return {"class": match["standard"] or match["other"], "provider": match["provider"], "type": match["type"]}
+        raise ValidationError(
+            f"{path}: invalid agent {name!r}. Use ocf:PROVIDER:TYPE, systemd:UNIT, lsb:SCRIPT or stonith:AGENT"
+        )
+    return {"class": name.partition(":")[0], **{key: value for key, value in match.groupdict().items() if value}}
 
 
-def metadata(name: str, text: str) -> Agent:
-    """Return an agent from the metadata that ``crm_resource --show-metadata`` prints. Raises Refused."""
-    start = text.find("<resource-agent")
-    end = text.rfind("</resource-agent>")
+def parse_metadata(name: str, output: str) -> Agent:
+    """Parse the output of ``crm_resource --show-metadata``. Raises ValidationError."""
+    end_tag = "</resource-agent>"
     try:
-        root = fromstring(text[start : end + len("</resource-agent>")])
+        root = fromstring(output[output.find("<resource-agent") : output.rfind(end_tag) + len(end_tag)])
     except ParseError as error:
-        raise Refused(f"{name}: its metadata can't be read: {error}") from None
-    return Agent(
-        name,
-        {str(entry.get("name")): _parameter(entry) for entry in root.iter("parameter")},
-        tuple(_action(entry) for entry in root.iter("action")),
-        name.partition(":")[0] in ("ocf", "stonith"),
+        raise ValidationError(f"cannot read the metadata of the agent {name}: {error}") from None
+    parameters = {element.get("name", ""): _parse_parameter(element) for element in root.iter("parameter")}
+    return Agent(name, parameters, tuple(map(_parse_action, root.iter("action"))))
+
+
+def _parse_parameter(element: Element) -> Parameter:
+    content = element.find("content")
+    return Parameter(
+        type="string" if content is None else content.get("type", "string"),
+        # the successor of a deprecated parameter is required instead
+        required=element.get("required") == "1" and element.get("deprecated") != "1",
+        choices=tuple(option.get("value", "") for option in element.findall("content/option")),
     )
 
 
-def _parameter(entry: Any) -> Parameter:
-    content = entry.find("content")
-    kind = content.get("type", "string") if content is not None else "string"
-    choices = tuple(
-        str(option.get("value")) for option in (content if content is not None else ()) if option.tag == "option"
-    )
-    # a deprecated or obsoleted name is never asked for: its successor is
-    required = entry.get("required") == "1" and entry.get("deprecated") != "1"
-    return Parameter(kind, required, choices)
-
-
-def _action(entry: Any) -> Action:
-    role = entry.get("role", "")
+def _parse_action(element: Element) -> Action:
     return Action(
-        str(entry.get("name")),
-        entry.get("interval", ""),
-        entry.get("timeout", ""),
-        FORMER_ROLES.get(role, role),
-        entry.get("depth", ""),
+        name=element.get("name", ""),
+        interval=element.get("interval", ""),
+        timeout=element.get("timeout", ""),
+        role=normalize_role(element.get("role", "")),
+        depth=element.get("depth", ""),
     )
 
 
-def check(where: str, agent: Agent, given: Mapping[str, str], *, fills: frozenset[str] = frozenset()) -> None:
-    """Refuse parameters that the agent does not know, does without or can't read.
+def check_parameters(path: str, agent: Agent, parameters: Mapping[str, str], implied: Collection[str]) -> None:
+    """Raise ValidationError for a parameter that is unknown, missing or of the wrong type.
 
-    ``fills``: parameters that it gets all the same, from Pacemaker itself or because it has them. Raises Refused.
+    ``implied`` are parameters that the agent gets anyway: from Pacemaker, or as secrets that stay in the CIB.
     """
-    extra = FENCE_PARAMETERS if agent.name.startswith("stonith:") else frozenset()
-    if given and not agent.takes_parameters:
-        raise Refused(f"{where}.{sorted(given)[0]}: {agent.name} takes no parameters")
-    for name, value in given.items():
-        if name in extra:
+    if parameters and not agent.name.startswith(("ocf:", "stonith:")):
+        raise ValidationError(f"{path}.{min(parameters)}: {agent.name} takes no parameters")
+    for name, value in parameters.items():
+        if agent.is_fence_agent and name in FENCE_PARAMETERS:
             continue
         if name not in agent.parameters:
-            raise Refused(f"{where}.{name}: {agent.name} does not know it, {nearest(name, agent.parameters)}")
-        _fits(f"{where}.{name}", agent.parameters[name], value)
+            raise ValidationError(f"{path}: {agent.name} has no parameter {suggest(name, sorted(agent.parameters))}")
+        _check_value(f"{path}.{name}", agent.parameters[name], value)
+    present = {*parameters, *implied}
+    present.update(*(aliases for aliases in _ALIASES if aliases & present))
     for name, parameter in agent.parameters.items():
-        if parameter.required and name not in given and name not in fills and not _other_name(name, {*given, *fills}):
-            raise Refused(f"{where}.{name}: {agent.name} can't do without it")
+        if parameter.required and name not in present:
+            raise ValidationError(f"{path}.{name}: is required by {agent.name}")
 
 
-def _other_name(name: str, given: Collection[str]) -> bool:
-    """Fence agents have two names for some things, ``ip`` and ``ipaddr``: either will do."""
-    pairs = (("ip", "ipaddr"), ("username", "login"), ("password", "passwd"), ("plug", "port"))
-    return any(name in pair and any(other in given for other in pair) for pair in pairs)
-
-
-def _fits(where: str, parameter: Parameter, value: str) -> None:
-    if parameter.kind == "integer" and not re.fullmatch(r"[+-]?\d+", value.strip()):
-        raise Refused(f"{where}: has to be a whole number, and is {value!r}")
-    if parameter.kind in ("second", "time") and duration_ms(value) is None:
-        raise Refused(f"{where}: has to be a time such as 10s, and is {value!r}")
-    if parameter.kind == "boolean" and value.lower() not in (
-        "true", "false", "yes", "no", "on", "off", "1", "0", "y", "n", "t", "f",
-    ):  # fmt: skip
-        raise Refused(f"{where}: has to be true or false, and is {value!r}")
-    if parameter.kind == "select" and parameter.choices and value not in parameter.choices:
-        raise Refused(f"{where}: {value!r} is none of its values, {nearest(value, parameter.choices)}")
+def _check_value(path: str, parameter: Parameter, value: str) -> None:
+    if parameter.type == "integer" and not re.fullmatch(r"[+-]?\d+", value.strip()):
+        raise ValidationError(f"{path}: must be a whole number, not {value!r}")
+    if parameter.type in ("second", "time"):
+        require_duration(path, value)
+    if parameter.type == "boolean" and parse_boolean(value) is None and value.lower() not in ("t", "f"):
+        raise ValidationError(f"{path}: must be true or false, not {value!r}")
+    if parameter.type == "select" and parameter.choices:
+        require_known(path, "value", value, parameter.choices)

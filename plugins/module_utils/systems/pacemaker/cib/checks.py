@@ -1,141 +1,106 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The shape of the typed data: which fields an entry has, and a sentence with its path for one that it can't have."""
+"""The checks that an argument spec cannot express: references, ids, scores, durations and free name-value pairs.
+
+``path`` says where the user wrote a value, such as ``pacemaker_resources[web].meta``. All raise ValidationError.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
-from typing import Any
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from typing import Optional, TypeVar
 
-from .words import Refused, duration_ms, is_secret, known, nearest, score, spelt, xml_id
+from ....pipeline.errors import ValidationError, suggest
+from .elements import ID_PATTERN, to_xml_value
+from .schema import is_secret, parse_duration_ms
+from .types import Pairs
 
-#: kind of a field -> what it is called in a sentence
-_CALLED = {
-    "text": "a text",
-    "id": "a name",
-    "score": "a score",
-    "time": "a time such as 10s",
-    "bool": "true or false",
-    "number": "a whole number",
-    "words": "a list of names",
-    "list": "a list",
-    "map": "a dictionary",
-}
+Entry = TypeVar("Entry")
 
 
-@dataclass(frozen=True)
-class Field:
-    """One field: its kind (a key of ``_CALLED``), whether it has to be there, and the words it may be."""
-
-    kind: str = "text"
-    required: bool = False
-    choices: tuple[str, ...] = ()
-
-
-Fields = Mapping[str, Field]
-#: an entry, and where it stands
-Placed = tuple[str, dict[str, Any]]
-
-
-def variable(key: str) -> str:
-    """Return what a key of a configuration is called where people write it."""
-    return f"pacemaker_{key}"
-
-
-def shaped(where: str, given: Any, fields: Fields) -> dict[str, Any]:
-    """Return the fields that are given, null ones left out, each as its kind wants it. Raises Refused."""
-    if not isinstance(given, Mapping):
-        raise Refused(f"{where}: has to be a dictionary, and is {given!r}")
-    found = {}
-    for key, value in given.items():
-        if key not in fields:
-            raise Refused(f"{where}: nobody knows {str(key)!r}, {nearest(str(key), fields)}")
-        if value is not None:
-            found[str(key)] = _value(f"{where}.{key}", value, fields[key])
-    for name, field in fields.items():
-        if field.required and name not in found:
-            raise Refused(f"{where}.{name}: is missing")
-    return found
-
-
-def _value(where: str, value: Any, field: Field) -> Any:
-    kind = field.kind
-    refusal = Refused(f"{where}: has to be {_CALLED[kind]}, and is {value!r}")
-    if kind == "map":
-        if not isinstance(value, Mapping):
-            raise refusal
-        return dict(value)
-    if kind in ("list", "words"):
-        if isinstance(value, (str, bytes, Mapping)) or not hasattr(value, "__iter__"):
-            raise refusal
-        entries = list(value)
-        return [spelt(entry) for entry in entries] if kind == "words" else entries
-    if isinstance(value, (Mapping, list, tuple)):
-        raise refusal
-    if kind == "bool":
-        text = spelt(value).strip().lower()
-        if text not in ("true", "yes", "on", "1", "false", "no", "off", "0"):
-            raise refusal
-        return text in ("true", "yes", "on", "1")
-    text = spelt(value)
-    if kind == "id":
-        text = xml_id(where, text)
-    elif kind == "score":
-        text = score(where, text)
-    elif (kind == "time" and duration_ms(text) is None) or (
-        kind == "number" and not text.strip().lstrip("-").isdigit()
-    ):
-        raise refusal
-    return known(where, text, field.choices) if field.choices else text
-
-
-def entries(where: str, given: Any, fields: Fields) -> Iterator[Placed]:
-    """Yield (path, fields) of each entry of a list; the path has the entry's name where it has one. Raises Refused."""
-    if given is None:
-        return
-    if isinstance(given, (str, Mapping)) or not hasattr(given, "__iter__"):
-        raise Refused(f"{where}: has to be a list")
-    for number, entry in enumerate(given):
+def with_paths(path: str, entries: Optional[Iterable[Entry]]) -> Iterator[tuple[str, Entry]]:
+    """Yield each entry of a list with its path, which has the entry's name, or else its index."""
+    for index, entry in enumerate(entries or ()):
         name = entry.get("name") if isinstance(entry, Mapping) else None
-        path = f"{where}[{name if name else number}]"
-        yield path, shaped(path, entry, fields)
+        yield f"{path}[{name or index}]", entry
 
 
-def values(where: str, given: Any) -> dict[str, str]:
-    """Return a dictionary of Pacemaker's own names with their values as text, null ones left out. Raises Refused."""
-    if given is None:
+def require_known(path: str, kind: str, name: str, known: Collection[str]) -> str:
+    """Return the name if it is known. ``kind`` is for the message, such as 'resource'."""
+    if name not in known:
+        raise ValidationError(f"{path}: unknown {kind} {suggest(name, sorted(known))}")
+    return name
+
+
+def require_node(path: str, name: str, nodes: Collection[str]) -> str:
+    """Return the name if it is a node. While no nodes are known, any name passes."""
+    return require_known(path, "node", name, nodes) if nodes else name
+
+
+def require_one_of(path: str, **options: object) -> None:
+    """Check that exactly one of the options is set."""
+    used = [name for name, value in options.items() if value is not None]
+    if len(used) != 1:
+        raise ValidationError(
+            f"{path}: needs exactly one of {', '.join(options)}, but has {' and '.join(used) or 'none'}"
+        )
+
+
+def require_id(path: str, name: str) -> str:
+    """Return the name if it can be an id in the CIB."""
+    if not ID_PATTERN.fullmatch(name):
+        raise ValidationError(f"{path}: invalid name {name!r}. Use a letter, then letters, digits, '-', '_' and '.'")
+    return name
+
+
+def require_duration(path: str, text: Optional[str]) -> Optional[str]:
+    """Return the text if it is a duration, or not set."""
+    if text is not None and parse_duration_ms(text) is None:
+        raise ValidationError(f"{path}: must be a time such as 10s, not {text!r}")
+    return text
+
+
+def normalize_score(path: str, text: Optional[str], default: Optional[str] = None) -> Optional[str]:
+    """Return a score as Pacemaker writes it, or the default if it is not set."""
+    if text is None:
+        return default
+    score = re.sub(r"inf(inity)?$", "INFINITY", text.strip(), flags=re.IGNORECASE)
+    if not re.fullmatch(r"[+-]?(\d+|INFINITY)", score):
+        raise ValidationError(f"{path}: invalid score {text!r}. Use a whole number, INFINITY or -INFINITY")
+    return score.lstrip("+")
+
+
+def require_scalar(path: str, value: object) -> str:
+    """Return a single value as XML text. The message does not show the value, which may be a secret."""
+    if isinstance(value, (Mapping, list, tuple)):
+        raise ValidationError(f"{path}: must be a single value, not a list or a dictionary")
+    return to_xml_value(value)
+
+
+def convert_pairs(path: str, pairs: object) -> dict[str, str]:
+    """Return name-value pairs with their values as XML text. Pairs whose value is None are left out."""
+    if pairs is None:
         return {}
-    if not isinstance(given, Mapping):
-        raise Refused(f"{where}: has to be a dictionary, and is {given!r}")
-    found = {}
-    for key, value in given.items():
-        if value is None:
-            continue
-        if isinstance(value, (Mapping, list, tuple)):
-            raise Refused(f"{where}.{key}: has to be a single value, and is {value!r}")
-        found[str(key)] = spelt(value)
-    return found
+    if not isinstance(pairs, Mapping):
+        raise ValidationError(f"{path}: must be a dictionary")
+    return {str(name): require_scalar(f"{path}.{name}", value) for name, value in pairs.items() if value is not None}
 
 
-def without_secrets(where: str, given: Any, owner: str) -> dict[str, str]:
-    """Return ``values`` none of which is a secret by its name. Raises Refused.
-
-    owner: name of the resource or alert of which a secret could be one.
-    """
-    found = values(where, given)
-    for key in found:
-        if is_secret(key):
-            raise Refused(
-                f"{where}.{key}: looks like a secret, and would be shown in logs and diffs; "
-                f"put it in {variable('secrets')}.{owner}.{key}"
-            )
-    return found
+def convert_options(path: str, pairs: Optional[Pairs], known: Collection[str]) -> dict[str, str]:
+    """Like ``convert_pairs``, for pairs whose names Pacemaker defines."""
+    options = convert_pairs(path, pairs)
+    for name in options:
+        require_known(path, "option", name, known)
+    return options
 
 
-def named(where: str, given: Any, choices: frozenset[str]) -> dict[str, str]:
-    """Return ``values`` whose names are all among the choices. Raises Refused."""
-    found = values(where, given)
-    for key in found:
-        known(where, key, choices)
-    return found
+def convert_parameters(path: str, pairs: Optional[Pairs], owner: str) -> dict[str, str]:
+    """Like ``convert_pairs``, but refuses secrets. ``owner`` is the name of the resource or alert."""
+    parameters = convert_pairs(path, pairs)
+    for name in filter(is_secret, parameters):
+        raise ValidationError(
+            f"{path}.{name}: looks like a secret, and would be shown in logs and diffs. "
+            f"Move it to pacemaker_secrets.{owner}.{name}"
+        )
+    return parameters

@@ -1,279 +1,253 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Location, colocation and order constraints, with sets and rules: typed data to elements of the CIB."""
+"""Builds the CIB section ``constraints``: locations, colocations and orders, with their sets and rules."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
-from typing import Any, Optional
+from collections.abc import Collection, Sequence
+from typing import Optional
 from xml.etree.ElementTree import Element
 
-from .fit import NESTED_SCORE
-from .shape import Field, entries, shaped, values, variable
-from .tree import element, plain, put
-from .words import ROLES, Refused, known, made_id
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-_ROLE = Field(choices=tuple(sorted(ROLES)))
-_ACTION = Field(choices=("start", "stop", "promote", "demote"))
-LOCATION = {
-    "name": Field("id"),
-    "resource": Field(),
-    "resources": Field("words"),
-    "pattern": Field(),
-    "node": Field(),
-    "score": Field("score"),
-    "role": _ROLE,
-    "discovery": Field(choices=("always", "never", "exclusive")),
-    "rule": Field("map"),
-}
-COLOCATION = {
-    "name": Field("id"),
-    "resource": Field(),
-    "with": Field(),
-    "score": Field("score"),
-    "role": _ROLE,
-    "with_role": _ROLE,
-    "node_attribute": Field(),
-    "influence": Field("bool"),
-    "sets": Field("list"),
-}
-ORDER = {
-    "name": Field("id"),
-    "first": Field(),
-    "then": Field(),
-    "first_action": _ACTION,
-    "then_action": _ACTION,
-    "kind": Field(choices=("Mandatory", "Optional", "Serialize")),
-    "symmetrical": Field("bool"),
-    "sets": Field("list"),
-}
-SET = {
-    "resources": Field("words", required=True),
-    "sequential": Field("bool"),
-    "require_all": Field("bool"),
-    "action": _ACTION,
-    "role": _ROLE,
-}
-RULE = {
-    "score": Field("score"),
-    "score_attribute": Field(),
-    "role": _ROLE,
-    "operator": Field(choices=("and", "or")),
-    "expressions": Field("list", required=True),
-}
-EXPRESSION = {
-    "attribute": Field(),
-    "operation": Field(choices=("lt", "gt", "lte", "gte", "eq", "ne", "defined", "not_defined")),
-    "value": Field(),
-    "type": Field(choices=("string", "integer", "number", "version")),
-    "value_source": Field(choices=("literal", "param", "meta")),
-    "date": Field("map"),
-    "rule": Field("map"),
-}
-DATE = {
-    "operation": Field(required=True, choices=("gt", "lt", "in_range", "date_spec")),
-    "start": Field(),
-    "end": Field(),
-    "duration": Field("map"),
-    "date_spec": Field("map"),
+from ....pipeline.errors import ValidationError, raise_errors
+from .checks import (
+    convert_pairs,
+    normalize_score,
+    require_id,
+    require_known,
+    require_node,
+    require_one_of,
+    require_scalar,
+    with_paths,
+)
+from .elements import get_id, make_element, make_id
+from .schema import NESTED_RULE_SCORE
+from .types import Colocation, Configuration, DateExpression, Expression, Location, Order, ResourceSet, Rule
+
+#: Rules nest to any depth, which the role's argument spec cannot describe. So each level is validated here.
+_EXPRESSION_SPEC = {
+    "attribute": {"type": "str"},
+    "operation": {"type": "str", "choices": ["lt", "gt", "lte", "gte", "eq", "ne", "defined", "not_defined"]},
+    "value": {"type": "raw"},
+    "type": {"type": "str", "choices": ["string", "integer", "number", "version"]},
+    "value_source": {"type": "str", "choices": ["literal", "param", "meta"]},
+    "date": {
+        "type": "dict",
+        "options": {
+            "operation": {"type": "str", "required": True, "choices": ["gt", "lt", "in_range", "date_spec"]},
+            "start": {"type": "str"},
+            "end": {"type": "str"},
+            "duration": {"type": "dict"},
+            "date_spec": {"type": "dict"},
+        },
+    },
+    "rule": {
+        "type": "dict",
+        "options": {
+            "score": {"type": "str"},
+            "score_attribute": {"type": "str"},
+            "role": {"type": "str", "choices": ["Started", "Stopped", "Promoted", "Unpromoted"]},
+            "operator": {"type": "str", "choices": ["and", "or"]},
+            "expressions": {"type": "list", "elements": "dict", "required": True},
+        },
+    },
 }
 
 
-def build(configuration: Mapping[str, Any], resources: Collection[str], nodes: Collection[str]) -> list[Element]:
-    """Return all constraints. ``resources``, ``nodes``: the names that there are; no nodes means nobody knows yet.
-
-    Raises Refused.
-    """
-    found = [
-        make(path, entry, resources, nodes)
-        for key, fields, make in (
-            ("locations", LOCATION, _location),
-            ("colocations", COLOCATION, _colocation),
-            ("orders", ORDER, _order),
-        )
-        for path, entry in entries(variable(key), configuration.get(key), fields)
-    ]
-    seen: dict[str, int] = {}
-    for made in found:
-        name = str(made.get("id"))
-        if name in seen:
-            raise Refused(f"constraint {name}: stands there twice; give one of them another name")
-        seen[name] = 1
-    return found
+def build_constraints(
+    configuration: Configuration, resources: Collection[str], nodes: Collection[str]
+) -> list[Element]:
+    """Return all declared constraints. They may refer to ``resources`` and ``nodes``. Raises ValidationError."""
+    constraints = []
+    for path, location in with_paths("pacemaker_locations", configuration.get("locations")):
+        constraints.append(_build_location(path, location, resources, nodes))
+    for path, colocation in with_paths("pacemaker_colocations", configuration.get("colocations")):
+        constraints.append(_build_colocation(path, colocation, resources))
+    for path, order in with_paths("pacemaker_orders", configuration.get("orders")):
+        constraints.append(_build_order(path, order, resources))
+    ids = list(map(get_id, constraints))
+    for name in ids:
+        if ids.count(name) > 1:
+            raise ValidationError(f"constraint {name}: is declared twice. Give one of them another name")
+    return constraints
 
 
-def _one_way(path: str, entry: Mapping[str, Any], ways: tuple[str, ...]) -> str:
-    used = [way for way in ways if way in entry]
-    if len(used) != 1:
-        raise Refused(f"{path}: needs exactly one of {', '.join(ways)}, and has {' and '.join(used) or 'none'}")
-    return used[0]
+def _choose_id(path: str, name: Optional[str], *parts: Optional[str]) -> str:
+    return make_id(*parts) if name is None else require_id(f"{path}.name", name)
 
 
-def _location(path: str, entry: Mapping[str, Any], resources: Collection[str], nodes: Collection[str]) -> Element:
-    what = _one_way(path, entry, ("resource", "resources", "pattern"))
-    where = _one_way(path, entry, ("node", "rule"))
-    if where == "node" and nodes:
-        known(f"{path}.node", entry["node"], nodes)
-    if where == "rule" and "score" in entry:
-        raise Refused(f"{path}.score: with a rule, the score stands in it: {path}.rule.score")
-    who = entry[what] if what != "resources" else "-".join(entry["resources"])
-    name = entry.get("name") or made_id("location", who, entry.get("node") or "rule", entry.get("role"))
-    made = element(
+def _require_resource(path: str, name: Optional[str], resources: Collection[str]) -> str:
+    if name is None:
+        raise ValidationError(f"{path}: is missing")
+    return require_known(path, "resource", name, resources)
+
+
+def _build_location(path: str, entry: Location, resources: Collection[str], nodes: Collection[str]) -> Element:
+    resource, several, pattern = entry.get("resource"), entry.get("resources"), entry.get("pattern")
+    node, rule = entry.get("node"), entry.get("rule")
+    require_one_of(path, resource=resource, resources=several, pattern=pattern)
+    require_one_of(path, node=node, rule=rule)
+    if rule is not None and entry.get("score") is not None:
+        raise ValidationError(f"{path}.score: has no effect beside a rule. Move it to {path}.rule.score")
+    subject = resource or pattern or "-".join(several or ())
+    name = _choose_id(path, entry.get("name"), "location", subject, node or "rule", entry.get("role"))
+    location = make_element(
         "rsc_location",
         id=name,
-        rsc=_resource(f"{path}.resource", entry["resource"], resources) if what == "resource" else None,
-        rsc_pattern=entry.get("pattern"),
-        node=entry.get("node"),
-        score=entry.get("score", "INFINITY") if where == "node" else None,
+        rsc=None if resource is None else _require_resource(f"{path}.resource", resource, resources),
+        rsc_pattern=pattern,
+        node=None if node is None else require_node(f"{path}.node", node, nodes),
+        score=None if node is None else normalize_score(f"{path}.score", entry.get("score"), "INFINITY"),
         role=entry.get("role"),
         resource_discovery=entry.get("discovery"),
     )
-    if what == "resources":
-        put(made, _set(f"{path}.resources", {"resources": entry["resources"]}, f"{name}_set", resources))
-    if where == "rule":
-        put(made, rule(f"{path}.rule", entry["rule"], f"{name}-rule"))
-    return made
+    if several is not None:
+        location.append(_build_set(path, {"resources": several}, f"{name}_set", resources))
+    if rule is not None:
+        require_one_of(f"{path}.rule", score=rule.get("score"), score_attribute=rule.get("score_attribute"))
+        location.append(_build_rule(f"{path}.rule", rule, f"{name}-rule"))
+    return location
 
 
-def _resource(where: str, name: str, resources: Collection[str]) -> str:
-    return known(where, name, resources)
-
-
-def _colocation(path: str, entry: Mapping[str, Any], resources: Collection[str], _nodes: Collection[str]) -> Element:
-    if _one_way(path, entry, ("resource", "sets")) == "sets":
-        _alone(path, entry, ("name", "score", "sets"))
-        name = entry.get("name") or made_id("colocation_set", *_all_of(path, entry))
-        made = element("rsc_colocation", id=name, score=entry.get("score", "INFINITY"))
-        return _with_sets(path, made, entry["sets"], resources)
-    _both(path, entry, "with")
-    name = entry.get("name") or made_id("colocation", entry["resource"], entry["with"], entry.get("role"))
-    made = element(
+def _build_colocation(path: str, entry: Colocation, resources: Collection[str]) -> Element:
+    sets = entry.get("sets")
+    require_one_of(path, resource=entry.get("resource"), sets=sets)
+    score = normalize_score(f"{path}.score", entry.get("score"), "INFINITY")
+    if sets is not None:
+        _refuse_beside_sets(path, {key for key, value in entry.items() if value is not None} - {"score"})
+        name = _choose_id(path, entry.get("name"), "colocation_set", *_list_set_members(sets))
+        return _append_sets(path, make_element("rsc_colocation", id=name, score=score), sets, resources)
+    resource = _require_resource(f"{path}.resource", entry.get("resource"), resources)
+    partner = _require_resource(f"{path}.with", entry.get("with"), resources)
+    return make_element(
         "rsc_colocation",
-        id=name,
-        rsc=_resource(f"{path}.resource", entry["resource"], resources),
-        score=entry.get("score", "INFINITY"),
+        id=_choose_id(path, entry.get("name"), "colocation", resource, partner, entry.get("role")),
+        rsc=resource,
+        score=score,
         rsc_role=entry.get("role"),
         with_rsc_role=entry.get("with_role"),
         node_attribute=entry.get("node_attribute"),
-        influence=plain(entry.get("influence")),
+        influence=entry.get("influence"),
+        with_rsc=partner,
     )
-    made.set("with-rsc", _resource(f"{path}.with", entry["with"], resources))
-    return made
 
 
-def _order(path: str, entry: Mapping[str, Any], resources: Collection[str], _nodes: Collection[str]) -> Element:
-    if _one_way(path, entry, ("first", "sets")) == "sets":
-        _alone(path, entry, ("name", "kind", "symmetrical", "sets"))
-        name = entry.get("name") or made_id("order_set", *_all_of(path, entry))
-        made = element(
-            "rsc_order", id=name, kind=entry.get("kind", "Mandatory"), symmetrical=plain(entry.get("symmetrical"))
-        )
-        return _with_sets(path, made, entry["sets"], resources)
-    _both(path, entry, "then")
-    actions = (entry.get("first_action"), entry.get("then_action"))
-    return element(
+def _build_order(path: str, entry: Order, resources: Collection[str]) -> Element:
+    sets, kind, symmetrical = entry.get("sets"), entry.get("kind") or "Mandatory", entry.get("symmetrical")
+    require_one_of(path, first=entry.get("first"), sets=sets)
+    if sets is not None:
+        _refuse_beside_sets(path, {key for key, value in entry.items() if value is not None} - {"kind", "symmetrical"})
+        name = _choose_id(path, entry.get("name"), "order_set", *_list_set_members(sets))
+        order = make_element("rsc_order", id=name, kind=kind, symmetrical=symmetrical)
+        return _append_sets(path, order, sets, resources)
+    first = _require_resource(f"{path}.first", entry.get("first"), resources)
+    then = _require_resource(f"{path}.then", entry.get("then"), resources)
+    first_action, then_action = entry.get("first_action"), entry.get("then_action")
+    return make_element(
         "rsc_order",
-        id=entry.get("name") or made_id("order", entry["first"], entry["then"], *actions),
-        first=_resource(f"{path}.first", entry["first"], resources),
-        then=_resource(f"{path}.then", entry["then"], resources),
-        first_action=actions[0],
-        then_action=actions[1],
-        kind=entry.get("kind", "Mandatory"),
-        symmetrical=plain(entry.get("symmetrical")),
+        id=_choose_id(path, entry.get("name"), "order", first, then, first_action, then_action),
+        first=first,
+        then=then,
+        first_action=first_action,
+        then_action=then_action,
+        kind=kind,
+        symmetrical=symmetrical,
     )
 
 
-def _both(path: str, entry: Mapping[str, Any], other: str) -> None:
-    if other not in entry:
-        raise Refused(f"{path}.{other}: is missing")
+def _refuse_beside_sets(path: str, keys: set[str]) -> None:
+    for key in sorted(keys - {"name", "sets"}):
+        raise ValidationError(f"{path}.{key}: cannot be used together with sets")
 
 
-def _alone(path: str, entry: Mapping[str, Any], allowed: tuple[str, ...]) -> None:
-    for key in entry:
-        if key not in allowed:
-            raise Refused(f"{path}.{key}: goes with two resources, not with sets")
+def _list_set_members(sets: Sequence[ResourceSet]) -> list[str]:
+    return [name for resource_set in sets for name in resource_set["resources"]]
 
 
-def _all_of(path: str, entry: Mapping[str, Any]) -> list[str]:
-    return [name for _path, found in entries(f"{path}.sets", entry["sets"], SET) for name in found["resources"]]
+def _number_id(base: str, index: int) -> str:
+    return f"{base}-{index}" if index else base
 
 
-def _with_sets(path: str, made: Element, sets: Any, resources: Collection[str]) -> Element:
-    for number, (where, found) in enumerate(entries(f"{path}.sets", sets, SET)):
-        put(made, _set(where, found, f"{made.get('id')}_set{f'-{number}' if number else ''}", resources))
-    if not len(made):
-        raise Refused(f"{path}.sets: needs one at least")
-    return made
+def _append_sets(path: str, constraint: Element, sets: Sequence[ResourceSet], resources: Collection[str]) -> Element:
+    if not sets:
+        raise ValidationError(f"{path}.sets: is empty. Add at least one set")
+    for index, (set_path, entry) in enumerate(with_paths(f"{path}.sets", sets)):
+        constraint.append(_build_set(set_path, entry, _number_id(f"{get_id(constraint)}_set", index), resources))
+    return constraint
 
 
-def _set(where: str, found: Mapping[str, Any], identity: str, resources: Collection[str]) -> Element:
-    made = element(
+def _build_set(path: str, entry: ResourceSet, set_id: str, resources: Collection[str]) -> Element:
+    resource_set = make_element(
         "resource_set",
-        id=identity,
-        sequential=plain(found.get("sequential")),
-        require_all=plain(found.get("require_all")),
-        action=found.get("action"),
-        role=found.get("role"),
+        id=set_id,
+        sequential=entry.get("sequential"),
+        require_all=entry.get("require_all"),
+        action=entry.get("action"),
+        role=entry.get("role"),
     )
-    for name in found["resources"]:
-        put(made, element("resource_ref", id=_resource(f"{where}.resources", name, resources)))
-    return made
+    for name in entry["resources"]:
+        resource_set.append(make_element("resource_ref", id=_require_resource(f"{path}.resources", name, resources)))
+    return resource_set
 
 
-def rule(path: str, given: Any, identity: str) -> Element:
-    """Return a rule with its expressions, nested rules and dates. Raises Refused."""
-    fields = shaped(path, given, RULE)
-    nested = ".expressions[" in path
-    if not nested and ("score" in fields) == ("score_attribute" in fields):
-        raise Refused(f"{path}: needs exactly one of score and score_attribute")
-    made = element(
+def _build_rule(path: str, entry: Rule, rule_id: str, default_score: Optional[str] = None) -> Element:
+    rule = make_element(
         "rule",
-        id=identity,
-        score=fields.get("score", NESTED_SCORE if nested else None),
-        score_attribute=fields.get("score_attribute"),
-        role=fields.get("role"),
-        boolean_op=fields.get("operator", "and"),
+        id=rule_id,
+        score=normalize_score(f"{path}.score", entry.get("score"), default_score),
+        score_attribute=entry.get("score_attribute"),
+        role=entry.get("role"),
+        boolean_op=entry.get("operator") or "and",
     )
-    for number, (where, entry) in enumerate(entries(f"{path}.expressions", fields["expressions"], EXPRESSION)):
-        name = f"{identity}-expr{f'-{number}' if number else ''}"
-        way = _one_way(where, entry, ("attribute", "date", "rule"))
-        if way == "rule":
-            put(made, rule(f"{where}.rule", entry["rule"], name))
-        elif way == "date":
-            put(made, _date(f"{where}.date", entry["date"], name))
-        else:
-            put(made, _expression(where, entry, name))
-    return made
+    for index, (expression_path, expression) in enumerate(with_paths(f"{path}.expressions", entry["expressions"])):
+        rule.append(_build_expression(expression_path, expression, _number_id(f"{rule_id}-expr", index)))
+    return rule
 
 
-def _expression(where: str, entry: Mapping[str, Any], identity: str) -> Element:
-    operation = entry.get("operation", "eq")
-    if ("value" in entry) == (operation in ("defined", "not_defined")):
-        raise Refused(f"{where}.value: goes with every operation but defined and not_defined")
-    return element(
+def _drop_nulls(value: object) -> object:
+    """The validator refuses None for an option with choices."""
+    if not isinstance(value, dict):
+        return value
+    return {key: _drop_nulls(entry) for key, entry in value.items() if entry is not None}
+
+
+def _build_expression(path: str, unchecked: Expression, expression_id: str) -> Element:
+    result = ArgumentSpecValidator(_EXPRESSION_SPEC).validate(_drop_nulls(unchecked))
+    raise_errors(f"{path}: {message}" for message in result.error_messages)
+    require_scalar(f"{path}.attribute", unchecked.get("attribute"))
+    entry: Expression = result.validated_parameters
+    date, rule, value = entry.get("date"), entry.get("rule"), entry.get("value")
+    require_one_of(path, attribute=entry.get("attribute"), date=date, rule=rule)
+    if rule is not None:
+        return _build_rule(f"{path}.rule", rule, expression_id, NESTED_RULE_SCORE)
+    if date is not None:
+        return _build_date_expression(f"{path}.date", date, expression_id)
+    operation = entry.get("operation") or "eq"
+    if (value is None) != (operation in ("defined", "not_defined")):
+        problem = "is required by" if value is None else "cannot be used with"
+        raise ValidationError(f"{path}.value: {problem} the operation {operation}")
+    return make_element(
         "expression",
-        id=identity,
+        id=expression_id,
         attribute=entry["attribute"],
         operation=operation,
-        value=entry.get("value"),
+        value=None if value is None else require_scalar(f"{path}.value", value),
         type=entry.get("type"),
         value_source=entry.get("value_source"),
     )
 
 
-def _date(where: str, given: Any, identity: str) -> Element:
-    fields = shaped(where, given, DATE)
-    made = element(
+def _build_date_expression(path: str, entry: DateExpression, expression_id: str) -> Element:
+    expression = make_element(
         "date_expression",
-        id=identity,
-        operation=fields["operation"],
-        start=fields.get("start"),
-        end=fields.get("end"),
+        id=expression_id,
+        operation=entry["operation"],
+        start=entry.get("start"),
+        end=entry.get("end"),
     )
-    for tag in ("duration", "date_spec"):
-        found: Optional[dict[str, str]] = values(f"{where}.{tag}", fields.get(tag))
-        if found:
-            part = element(tag, id=f"{identity}-{tag}")
-            part.attrib.update(found)
-            made.append(part)
-    return made
+    for tag, fields in (("duration", entry.get("duration")), ("date_spec", entry.get("date_spec"))):
+        attributes = convert_pairs(f"{path}.{tag}", fields)
+        if attributes:
+            expression.append(Element(tag, {"id": f"{expression_id}-{tag}", **attributes}))
+    return expression

@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Values that are set only where nobody has chosen another one, and that follow their reasons afterwards.
+"""Default values of properties: the role sets and updates them only while no operator has chosen another value.
 
-The id of a pair that is set this way says its value too. Whoever sets the pair to something else, by whatever tool,
-leaves the id as it is or gives it another: either way the two no longer agree, and the value is somebody's choice.
+The id of such a pair contains its value. Any tool that changes the value either keeps the id or makes a new one.
+In both cases id and value no longer agree, and the role leaves the pair alone.
 """
 
 from __future__ import annotations
@@ -12,33 +12,34 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from xml.etree.ElementTree import Element
 
-from .words import made_id
+from .elements import make_id
 
-_PREFIX = "steadfast-usual"
-
-
-def mark(name: str, value: str) -> str:
-    """Return the id of a pair that has a usual value."""
-    return made_id(_PREFIX, name, value)
+#: stored in the CIBs of running clusters, so it must not change
+_ID_PREFIX = "steadfast-usual"
 
 
-def is_of_ours(pair: Element) -> bool:
-    """Tell whether a pair has the value that was set because it was usual then."""
-    return pair.get("id") == mark(str(pair.get("name")), str(pair.get("value")))
+def make_default_id(name: str, value: str) -> str:
+    """Return the id of a pair that holds a default of the role."""
+    return make_id(_ID_PREFIX, name, value)
+
+
+def is_role_default(pair: Element) -> bool:
+    """Return whether a pair still holds the default that the role has set."""
+    return pair.get("id") == make_default_id(pair.get("name", ""), pair.get("value", ""))
 
 
 @dataclass(frozen=True)
-class Usual:
-    """What is wanted of a section's pairs: values that are usual, and over them those that are declared."""
+class DesiredPairs:
+    """The pairs that a section should have. Declared values win over defaults."""
 
-    usual: Mapping[str, str]
+    defaults: Mapping[str, str]
     declared: Mapping[str, str]
 
-    def wanted(self, there: Iterable[Element]) -> dict[str, str]:
-        """Return what is to be set, given the pairs that the cluster has."""
-        chosen = {str(pair.get("name")) for pair in there if not is_of_ours(pair)}
-        return {**{name: value for name, value in self.usual.items() if name not in chosen}, **self.declared}
+    def resolve(self, live_pairs: Iterable[Element]) -> dict[str, str]:
+        """Return the pairs to set: the declared ones, and the defaults that no operator has overridden."""
+        overridden = {pair.get("name") for pair in live_pairs if not is_role_default(pair)}
+        return {**{name: value for name, value in self.defaults.items() if name not in overridden}, **self.declared}
 
-    def identity(self, owner: str, name: str) -> str:
-        """Return the id of a new pair in a set of the id ``owner``, or of one that gets a usual value."""
-        return made_id(owner, name) if name in self.declared else mark(name, self.usual[name])
+    def make_pair_id(self, set_id: str, name: str) -> str:
+        """Return the id of a pair in the set ``set_id``."""
+        return make_id(set_id, name) if name in self.declared else make_default_id(name, self.defaults[name])

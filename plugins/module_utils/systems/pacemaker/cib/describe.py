@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A CIB in words: the things in it and what each says, so that two of them can be compared in sentences.
+"""Describes a CIB, and the difference between two CIBs, for operators. No secret is shown.
 
-Ids that nobody refers to (of sets, pairs, operations, rules) are left out.
+Ids that nothing refers to (of sets, pairs, operations and rules) are left out.
 """
 
 from __future__ import annotations
@@ -11,15 +11,20 @@ import copy
 from collections.abc import Collection, Iterator, Mapping
 from xml.etree.ElementTree import Element, indent
 
-from .fit import RESOURCE_TAGS, SETS
-from .tree import SECTIONS, owners_of_secrets, section, written
-from .words import duration_ms, is_secret
+from .elements import find_members, find_secret_owners, get_id, has_rule, read_agent_name, to_text
+from .schema import RESOURCE_TAGS, SET_TAGS, is_secret, parse_duration_ms
 
-#: what stands for a value that nobody may see
+#: shown instead of a secret
 HIDDEN = "********"
-#: name of a thing -> {path: value}
-Things = dict[str, dict[str, str]]
-_CALLED = {
+#: label of an object, such as 'resource vip' -> setting -> value. The only setting of a property is ''.
+Objects = dict[str, dict[str, str]]
+PAIR_SECTIONS = {"crm_config": "property", "rsc_defaults": "resource default", "op_defaults": "operation default"}
+_LIST_SECTIONS = ("constraints", "fencing-topology", "alerts", "acls", "tags")
+_SECTION_ORDER = (
+    "crm_config nodes resources constraints fencing-topology op_defaults rsc_defaults alerts tags acls".split()
+)
+_LABELS = {
+    "primitive": "resource",
     "rsc_location": "location constraint",
     "rsc_colocation": "colocation constraint",
     "rsc_order": "order constraint",
@@ -29,170 +34,156 @@ _CALLED = {
     "acl_target": "ACL user",
     "acl_group": "ACL group",
 }
-_IDENTITY_MEANS_SOMETHING = ("resource_ref", "obj_ref", "role", *RESOURCE_TAGS)
+_SET_LABELS = {"instance_attributes": "parameters", "meta_attributes": "meta"}
+_TAGS_WITH_MEANINGFUL_ID = ("resource_ref", "obj_ref", "role", *RESOURCE_TAGS)
 
 
-def things(root: Element) -> Things:
-    """Return everything that a CIB's configuration says, thing by thing."""
-    found: Things = {}
-    for name, label in (
-        ("crm_config", "property"),
-        ("rsc_defaults", "resource default"),
-        ("op_defaults", "operation default"),
-    ):
-        for group in root.findall(f"configuration/{name}/*"):
-            if group.find("rule") is not None:
-                found[f"{label} set {group.get('id')}"] = {"": content(group)}
+def describe_objects(cib: Element) -> Objects:
+    """Return all objects in the configuration of a CIB, with their settings."""
+    objects: Objects = {}
+    for section, label in PAIR_SECTIONS.items():
+        for attribute_set in cib.findall(f"configuration/{section}/*"):
+            if has_rule(attribute_set):
+                objects[f"{label} set {get_id(attribute_set)}"] = {"": describe_element(attribute_set)}
                 continue
-            for pair in group.findall("nvpair"):
-                found[f"{label} {pair.get('name')}"] = {"": str(pair.get("value"))}
-    for node in root.findall("configuration/nodes/node"):
-        for pair in node.findall("instance_attributes/nvpair"):
-            found[f"attribute of node {node.get('uname')}: {pair.get('name')}"] = {"": str(pair.get("value"))}
-        for pair in node.findall("utilization/nvpair"):
-            found[f"capacity of node {node.get('uname')}: {pair.get('name')}"] = {"": str(pair.get("value"))}
-    for top in root.findall("configuration/resources/*"):
-        _resource(top, "", found)
-    for name in ("constraints", "fencing-topology", "alerts", "acls", "tags"):
-        for entry in root.findall(f"configuration/{name}/*"):
-            label = _CALLED.get(entry.tag, entry.tag)
-            found[f"{label} {entry.get('id')}"] = dict(_leaves(entry))
-    return found
+            for pair in attribute_set.findall("nvpair"):
+                objects[f"{label} {pair.get('name')}"] = {"": pair.get("value", "")}
+    for node in cib.findall("configuration/nodes/node"):
+        for tag, label in (("instance_attributes", "attribute"), ("utilization", "capacity")):
+            for pair in node.findall(f"{tag}/nvpair"):
+                objects[f"{label} of node {node.get('uname')}: {pair.get('name')}"] = {"": pair.get("value", "")}
+    for resource in cib.findall("configuration/resources/*"):
+        _add_resource(objects, resource, "")
+    for section in _LIST_SECTIONS:
+        for entry in cib.findall(f"configuration/{section}/*"):
+            objects[_make_label(entry)] = dict(_list_settings(entry))
+    return objects
 
 
-def _resource(entry: Element, inside: str, found: Things) -> None:
-    leaves = dict(_leaves(entry, without_members=True))
-    if inside:
-        leaves["in"] = inside
-    members = [child for child in entry if child.tag in RESOURCE_TAGS]
+def _make_label(element: Element) -> str:
+    return f"{_LABELS.get(element.tag, element.tag)} {get_id(element)}"
+
+
+def get_object_id(label: str) -> str:
+    """Return the id or name at the end of an object's label."""
+    return label.rpartition(" ")[2]
+
+
+def _add_resource(objects: Objects, resource: Element, parent: str) -> None:
+    settings = objects[_make_label(resource)] = dict(_list_settings(resource))
+    members = find_members(resource)
+    if parent:
+        settings["in"] = parent
     if members:
-        leaves["members"] = " ".join(str(child.get("id")) for child in members)
-    found[f"{'resource' if entry.tag == 'primitive' else entry.tag} {entry.get('id')}"] = leaves
-    for child in members:
-        _resource(child, str(entry.get("id")), found)
+        settings["members"] = " ".join(map(get_id, members))
+    for member in members:
+        _add_resource(objects, member, get_id(resource))
 
 
-def _leaves(entry: Element, *, without_members: bool = False) -> Iterator[tuple[str, str]]:
-    if entry.tag == "primitive":
-        yield "agent", ":".join(str(entry.get(part)) for part in ("class", "provider", "type") if entry.get(part))
-    for name, value in entry.attrib.items():
+def _list_settings(element: Element) -> Iterator[tuple[str, str]]:
+    if element.tag == "primitive":
+        yield "agent", read_agent_name(element)
+    for name, value in element.attrib.items():
         if name not in ("id", "class", "provider", "type"):
             yield name, value
-    for number, child in enumerate(entry):
-        if child.tag in RESOURCE_TAGS and without_members:
-            continue
-        if child.tag in SETS and child.find("rule") is None:
-            label = {"instance_attributes": "parameters", "meta_attributes": "meta"}.get(child.tag, child.tag)
+    for position, child in enumerate(element, start=1):
+        if child.tag in SET_TAGS and not has_rule(child):
             for pair in child.findall("nvpair"):
-                yield f"{label}.{pair.get('name')}", str(pair.get("value"))
+                yield f"{_SET_LABELS.get(child.tag, child.tag)}.{pair.get('name')}", pair.get("value", "")
         elif child.tag == "operations":
-            for operation in child:
-                yield _operation(operation)
-        else:
-            yield f"{child.tag} {number + 1}", content(child)
+            yield from map(_describe_operation, child)
+        elif child.tag not in RESOURCE_TAGS:
+            yield f"{child.tag} {position}", describe_element(child)
 
 
-def _operation(entry: Element) -> tuple[str, str]:
-    name = str(entry.get("name"))
-    label = f"operations.{name}"
-    if entry.get("role"):
-        label += f".{entry.get('role')}"
-    if name == "monitor":
-        label += f".{duration_ms(entry.get('interval') or '0') or 0:g}ms"
-    told = [
-        f"{key}={value}" for key, value in sorted(entry.attrib.items()) if key not in ("id", "name", "role", "interval")
+def _describe_operation(operation: Element) -> tuple[str, str]:
+    setting = f"operations.{operation.get('name')}"
+    if operation.get("role"):
+        setting += f".{operation.get('role')}"
+    if operation.get("name") == "monitor":
+        setting += f".{parse_duration_ms(operation.get('interval', '')) or 0:g}ms"
+    options = [
+        f"{name}={value}" for name, value in sorted(operation.items()) if name not in ("id", "name", "role", "interval")
     ]
-    return label, " ".join(told + [content(child) for child in entry])
+    return setting, " ".join([*options, *map(describe_element, operation)])
 
 
-def content(entry: Element) -> str:
-    """Return what an element says, on one line, without ids that nobody refers to, and without values of secrets.
+def describe_element(element: Element) -> str:
+    """Return an element and its children on one line, without secrets and without ids that nothing refers to."""
+    attributes = dict(sorted(element.items()))
+    if element.tag not in _TAGS_WITH_MEANINGFUL_ID:
+        attributes.pop("id", None)
+    if element.tag == "nvpair" and "value" in attributes and is_secret(element.get("name", "")):
+        attributes["value"] = HIDDEN
+    text = "".join(f" {name}={value!r}" for name, value in attributes.items())
+    return f"<{element.tag}{text}>{''.join(map(describe_element, element))}"
 
-    So deep inside of a thing no secret can be declared: two of them need not be told apart.
+
+def describe_changes(before: Objects, after: Objects, secrets: Collection[tuple[str, str]] = ()) -> list[str]:
+    """Return one message for each object that is added, changed or removed.
+
+    ``secrets``: (resource or alert, parameter) whose values are hidden whatever their names.
     """
-    names = [name for name in sorted(entry.attrib) if name != "id" or entry.tag in _IDENTITY_MEANS_SOMETHING]
-    hides = entry.tag == "nvpair" and is_secret(str(entry.get("name")))
-    shown = {name: HIDDEN if hides and name == "value" else entry.attrib[name] for name in names}
-    told = "".join(f" {name}={value!r}" for name, value in shown.items())
-    inner = "".join(content(child) for child in entry)
-    return f"<{entry.tag}{told}>{inner}"
+    messages = []
+    for label, settings in after.items():
+        if label not in before:
+            messages.append(f"adds {label}{_summarize(label, settings)}")
+        elif before[label] != settings:
+            object_id = get_object_id(label)
+            hidden = [f"parameters.{parameter}" for owner, parameter in secrets if owner == object_id]
+            if is_secret(object_id):
+                hidden.append("")
+            messages.append(f"changes {label}: {'; '.join(_compare_settings(before[label], settings, hidden))}")
+    return messages + [f"removes {label}" for label in before if label not in after]
 
 
-def changes(
-    before: Mapping[str, Mapping[str, str]],
-    after: Mapping[str, Mapping[str, str]],
-    hidden: Collection[tuple[str, str]] = (),
-) -> list[str]:
-    """Return what is different, a sentence each; secrets are not shown.
-
-    ``hidden``: (resource or alert, parameter) that are secrets whatever they are called.
-    """
-    found = []
-    for name, leaves in after.items():
-        if name not in before:
-            found.append(f"adds {name}{_briefly(name, leaves)}")
-        elif before[name] != leaves:
-            owner = name.rpartition(" ")[2]
-            own = [f"parameters.{parameter}" for resource, parameter in hidden if resource == owner]
-            own += [""] if is_secret(owner) else []
-            found.append(f"changes {name}: " + "; ".join(_differences(before[name], leaves, own)))
-    found += [f"removes {name}" for name in before if name not in after]
-    return found
+def _summarize(label: str, settings: Mapping[str, str]) -> str:
+    if set(settings) == {""}:
+        return "" if is_secret(get_object_id(label)) else f" = {settings['']}"
+    summary = settings.get("agent") or settings.get("members")
+    return f" ({summary})" if summary else ""
 
 
-def _briefly(name: str, leaves: Mapping[str, str]) -> str:
-    if set(leaves) == {""}:
-        return "" if is_secret(name.rpartition(" ")[2]) else f" = {leaves['']}"
-    told = leaves.get("agent") or leaves.get("members")
-    return f" ({told})" if told else ""
-
-
-def _differences(before: Mapping[str, str], after: Mapping[str, str], hidden: Collection[str]) -> Iterator[str]:
-    for path in list(after) + [path for path in before if path not in after]:
-        old, new = before.get(path), after.get(path)
+def _compare_settings(before: Mapping[str, str], after: Mapping[str, str], hidden: Collection[str]) -> Iterator[str]:
+    for name in {**after, **before}:
+        old, new = before.get(name), after.get(name)
         if old == new:
             continue
-        label = f"{path} " if path else ""
+        prefix = f"{name} " if name else ""
         if new is None:
-            yield f"{label}is taken away"
-        elif path in hidden or is_secret(path.rpartition(".")[2]):
-            yield f"{label}is {'set' if old is None else 'another'}"
+            yield f"{prefix}is removed"
+        elif name in hidden or is_secret(name.rpartition(".")[2]):
+            yield f"{prefix}is {'set' if old is None else 'changed'}"
         elif old is None:
-            yield f"{label}= {new}"
+            yield f"{prefix}= {new}"
         else:
-            yield f"{label}from {old} to {new}"
+            yield f"{prefix}from {old} to {new}"
 
 
-def values_of(root: Element, hidden: Collection[tuple[str, str]]) -> set[str]:
-    """Return the values that parameters have in a CIB. ``hidden``: (resource or alert, parameter)."""
-    found = set()
-    for entry in owners_of_secrets(root):
-        for pair in entry.findall("instance_attributes/nvpair"):
-            if (str(entry.get("id")), str(pair.get("name"))) in hidden:
-                found.add(str(pair.get("value")))
-    return found
+def read_parameter_values(cib: Element, parameters: Collection[tuple[str, str]]) -> set[str]:
+    """Return the values that a CIB has for these (resource or alert, parameter)."""
+    return {
+        pair.get("value", "")
+        for owner in find_secret_owners(cib)
+        for pair in owner.findall("instance_attributes/nvpair")
+        if (get_id(owner), pair.get("name")) in parameters
+    }
 
 
-def shown(root: Element, secrets: Collection[str] = ()) -> str:
-    """Return a CIB's configuration as indented XML for a diff; values of secrets are hidden.
-
-    ``secrets``: more values that nobody may see.
-    """
-    copied = copy.deepcopy(root)
+def format_configuration(cib: Element, secret_values: Collection[str] = ()) -> str:
+    """Return the configuration of a CIB as indented XML, with secrets hidden."""
     configuration = Element("configuration")
-    for name in SECTIONS:
-        if copied.find(f"configuration/{name}") is not None:
-            configuration.append(section(copied, name))
-    hide(configuration, secrets)
-    indent(configuration)
-    return written(configuration) + "\n"
+    for name in _SECTION_ORDER:
+        configuration.extend(copy.deepcopy(cib.findall(f"configuration/{name}")))
+    indent(hide_secrets(configuration, secret_values))
+    return to_text(configuration) + "\n"
 
 
-def hide(root: Element, secrets: Collection[str] = ()) -> Element:
-    """Replace the values of secrets in an element, also in a patch; return it."""
-    for found in root.iter():
-        is_pair = found.tag == "nvpair" and is_secret(str(found.get("name")))
-        is_value = found.tag in ("nvpair", "change-attr") and found.get("value") in secrets
-        if is_pair or is_value:
-            found.set("value", HIDDEN)
+def hide_secrets(root: Element, secret_values: Collection[str] = ()) -> Element:
+    """Hide secrets in a CIB or a patch, in place: pairs with a secret name, and the given values."""
+    for element in root.iter():
+        has_secret_name = element.tag == "nvpair" and is_secret(element.get("name", ""))
+        has_secret_value = element.tag in ("nvpair", "change-attr") and element.get("value") in secret_values
+        if has_secret_name or has_secret_value:
+            element.set("value", HIDDEN)
     return root

@@ -1,138 +1,135 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pieces of the CIB as XML elements, with ids as pcs gives them, so that both tools find each other's work."""
+"""Builds and reads XML elements of the CIB. Ids follow those of pcs, so that both tools find each other's work."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
-from typing import Any, Optional
-from xml.etree.ElementTree import Element, SubElement, fromstring, tostring
+from typing import Optional
+from xml.etree.ElementTree import Element, SubElement, tostring
 
-from .words import is_secret, made_id
+from .schema import RESOURCE_TAGS, is_secret
 
-SECTIONS = (
-    "crm_config",
-    "nodes",
-    "resources",
-    "constraints",
-    "fencing-topology",
-    "op_defaults",
-    "rsc_defaults",
-    "alerts",
-    "tags",
-    "acls",
-)
+ID_PATTERN = re.compile(r"[A-Za-z_][A-Za-z0-9_.-]*")
+#: Starts the id of the constraint with which we move a resource. Those of crm_resource start with ``cli-``.
+MOVE_ID_PREFIX = "steadfast-move-"
 
 
-def element(tag: str, /, **attributes: Optional[str]) -> Element:
-    """Return an element; attributes that are None are left out, and ``_`` in their names stands for ``-``."""
-    return Element(tag, {name.replace("_", "-"): value for name, value in attributes.items() if value is not None})
+def to_xml_value(value: object) -> str:
+    """Return a value as the text of an XML attribute."""
+    return str(value).lower() if isinstance(value, bool) else str(value)
 
 
-def pairs(tag: str, owner: str, values: Mapping[str, str]) -> Optional[Element]:
-    """Return a set of name-value pairs that belongs to ``owner``, None when there are none."""
-    if not values:
+def make_id(*parts: object) -> str:
+    """Join the parts that are set into a valid id."""
+    joined = "-".join(to_xml_value(part) for part in parts if part not in (None, ""))
+    text = re.sub(r"[^A-Za-z0-9_.-]+", "-", joined)
+    return text if ID_PATTERN.fullmatch(text) else f"id-{text}"
+
+
+def make_element(tag: str, /, **attributes: object) -> Element:
+    """Return a new element. Attributes that are None are left out, and ``_`` in a name becomes ``-``."""
+    return Element(
+        tag, {name.replace("_", "-"): to_xml_value(value) for name, value in attributes.items() if value is not None}
+    )
+
+
+def make_set(tag: str, owner_id: str, pairs: Mapping[str, str]) -> Optional[Element]:
+    """Return a set of name-value pairs, or None if there are no pairs."""
+    if not pairs:
         return None
-    found = Element(tag, {"id": f"{owner}-{tag}"})
-    for name, value in values.items():
-        SubElement(found, "nvpair", {"id": made_id(f"{owner}-{tag}", name), "name": name, "value": value})
-    return found
+    attribute_set = Element(tag, id=f"{owner_id}-{tag}")
+    for name, value in pairs.items():
+        SubElement(attribute_set, "nvpair", id=make_id(owner_id, tag, name), name=name, value=value)
+    return attribute_set
 
 
-def put(parent: Element, *children: Optional[Element]) -> Element:
-    """Append the children that are there; return the parent."""
+def make_empty_cib() -> Element:
+    """Return the CIB of a cluster that has not started yet."""
+    cib = Element("cib", admin_epoch="0", epoch="0", num_updates="0", crm_feature_set="3.16.1")
+    cib.set("validate-with", "pacemaker-3.7")
+    for name in ("crm_config", "nodes", "resources", "constraints"):
+        ensure_section(cib, name)
+    SubElement(cib, "status")
+    return cib
+
+
+def append_children(parent: Element, *children: Optional[Element]) -> Element:
+    """Append the children that are not None, and return the parent."""
     parent.extend(child for child in children if child is not None)
     return parent
 
 
-def read(text: str) -> Element:
-    """Return the root of a CIB as ``cibadmin --query`` prints it. Raises xml.etree.ElementTree.ParseError."""
-    return fromstring(text)
+def to_text(element: Element) -> str:
+    """Return the XML of an element, without a declaration."""
+    return tostring(element, encoding="unicode")
 
 
-def written(root: Element) -> str:
-    """Return the text of an element, without a declaration."""
-    return tostring(root, encoding="unicode")
+def get_id(element: Element) -> str:
+    """Return the id of an element."""
+    return element.get("id", "")
 
 
-def section(root: Element, name: str) -> Element:
-    """Return a section of a CIB's configuration, added where the CIB does not have it."""
-    configuration = root.find("configuration")
+def has_section(cib: Element, name: str) -> bool:
+    """Return whether the configuration of a CIB has a section."""
+    return cib.find(f"configuration/{name}") is not None
+
+
+def ensure_section(cib: Element, name: str) -> Element:
+    """Return a section of the configuration of a CIB. A missing section is added."""
+    configuration = cib.find("configuration")
     if configuration is None:
-        configuration = SubElement(root, "configuration")
-    found = configuration.find(name)
-    return SubElement(configuration, name) if found is None else found
+        configuration = SubElement(cib, "configuration")
+    section = configuration.find(name)
+    return SubElement(configuration, name) if section is None else section
 
 
-def empty_cib() -> Element:
-    """Return a CIB that says nothing, for a cluster that has not started yet."""
-    root = Element(
-        "cib",
-        {
-            "admin_epoch": "0",
-            "epoch": "0",
-            "num_updates": "0",
-            "validate-with": "pacemaker-3.7",
-            "crm_feature_set": "3.16.1",
-        },
-    )
-    configuration = SubElement(root, "configuration")
-    for name in ("crm_config", "nodes", "resources", "constraints"):
-        SubElement(configuration, name)
-    SubElement(root, "status")
-    return root
+def has_rule(element: Element) -> bool:
+    """Return whether an element applies only under a rule."""
+    return element.find("rule") is not None
 
 
-def value_of(owner: Element, tag: str, name: str) -> Optional[str]:
-    """Return the value of a pair in the sets of an element, None when there is none."""
-    for pair in owner.findall(f"{tag}/nvpair"):
-        if pair.get("name") == name:
-            return pair.get("value")
-    return None
+def read_pairs(owner: Element, tag: str) -> dict[str, str]:
+    """Return the pairs of all sets with this tag in an element. Sets with a rule are left out."""
+    return {
+        pair.attrib["name"]: pair.attrib["value"]
+        for attribute_set in owner.findall(tag)
+        if not has_rule(attribute_set)
+        for pair in attribute_set.findall("nvpair[@name][@value]")
+    }
 
 
-def dictionary(owner: Element, tag: str) -> dict[str, str]:
-    """Return all pairs in the sets of an element that no rule restricts."""
-    found: dict[str, str] = {}
-    for group in owner.findall(tag):
-        if group.find("rule") is None:
-            for pair in group.findall("nvpair"):
-                if pair.get("name") is not None and pair.get("value") is not None:
-                    found[str(pair.get("name"))] = str(pair.get("value"))
-    return found
+def read_agent_name(primitive: Element) -> str:
+    """Return the agent of a primitive, such as ``ocf:heartbeat:IPaddr2``."""
+    return ":".join(filter(None, map(primitive.get, ("class", "provider", "type"))))
 
 
-def plain(value: Any) -> Optional[str]:
-    """Return a field as an attribute has it, None when it is not given."""
-    if value is None:
-        return None
-    return ("true" if value else "false") if isinstance(value, bool) else str(value)
+def find_resources(cib: Element) -> list[Element]:
+    """Return all resources of a CIB, including the members of groups and clones."""
+    return [element for element in cib.findall("configuration/resources//*") if element.tag in RESOURCE_TAGS]
 
 
-def put_given(made: dict[str, Any], **fields: Any) -> dict[str, Any]:
-    """Add the fields that say something to a dictionary; return it."""
-    made.update({name: value for name, value in fields.items() if value not in (None, "", [], {})})
-    return made
+def find_members(resource: Element) -> list[Element]:
+    """Return the resources directly inside a group or clone."""
+    return [child for child in resource if child.tag in RESOURCE_TAGS]
 
 
-def has_section(root: Element, name: str) -> bool:
-    """Tell whether a CIB's configuration has a section."""
-    return root.find(f"configuration/{name}") is not None
+def find_secret_owners(cib: Element) -> list[Element]:
+    """Return the elements whose secrets ``pacemaker_secrets`` can set: primitives and alerts."""
+    return [*cib.findall("configuration/resources//primitive"), *cib.findall("configuration/alerts/alert")]
 
 
-def owners_of_secrets(root: Element) -> list[Element]:
-    """Return what may have secrets that can be declared: the resources and alerts of a CIB."""
-    return [*root.findall("configuration/resources//primitive"), *root.findall("configuration/alerts/alert")]
+def find_secret_names(cib: Element) -> dict[str, list[str]]:
+    """Return primitive or alert -> the names of its secret parameters."""
+    secrets: dict[str, list[str]] = {}
+    for owner in find_secret_owners(cib):
+        for pair in owner.findall("instance_attributes/nvpair"):
+            if is_secret(pair.get("name", "")):
+                secrets.setdefault(get_id(owner), []).append(pair.attrib["name"])
+    return secrets
 
 
-def secrets_of(root: Element) -> dict[str, list[str]]:
-    """Return resources and alerts of a CIB, each with its parameters of whose values the names say nobody may see them.
-
-    Those of an operation or a recipient are not among them: they are nowhere to be declared.
-    """
-    found: dict[str, list[str]] = {}
-    for entry in owners_of_secrets(root):
-        for pair in entry.findall("instance_attributes/nvpair"):
-            if is_secret(str(pair.get("name"))):
-                found.setdefault(str(entry.get("id")), []).append(str(pair.get("name")))
-    return found
+def is_move_constraint(element: Element) -> bool:
+    """Return whether a move has left this constraint: ours, or ``crm_resource --move`` or ``--ban``."""
+    return element.tag == "rsc_location" and get_id(element).startswith(("cli-", MOVE_ID_PREFIX))

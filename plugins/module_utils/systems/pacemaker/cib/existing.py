@@ -1,50 +1,94 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Plain facts of a live CIB that a request is checked against."""
+"""Lists the objects of a live CIB that a declaration may refer to."""
 
 from __future__ import annotations
 
-from collections.abc import Collection
-from dataclasses import replace
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from xml.etree.ElementTree import Element
 
 from . import fencing
-from .compose import Around
-from .fit import RESOURCE_TAGS
-from .resources import brought_nodes
-from .tree import secrets_of
+from .elements import find_resources, find_secret_names, get_id, read_agent_name, read_pairs
+
+#: the id of the property maintenance-mode if a run of the role has set it
+RUN_MAINTENANCE_ID = "steadfast-maintenance-mode"
 
 
-def around(root: Element) -> Around:
+@dataclass(frozen=True)
+class ExistingObjects:
+    """The names of what the cluster has already, declared or not."""
+
+    nodes: Collection[str] = ()
+    #: the nodes that need a fence device
+    members: Collection[str] = ()
+    resources: Collection[str] = ()
+    fence_devices: fencing.DeviceTargets = field(default_factory=dict)
+    #: whether nodes self-fence with a watchdog
+    watchdog: bool = False
+    tags: Collection[str] = ()
+    acl_roles: Collection[str] = ()
+    #: resource or alert -> names of its secret parameters
+    secrets: Mapping[str, Collection[str]] = field(default_factory=dict)
+
+    def with_members(self, members: Collection[str]) -> ExistingObjects:
+        """Return a copy with the nodes that are, or will be, members."""
+        return replace(self, nodes=tuple(dict.fromkeys((*self.nodes, *members))), members=tuple(members))
+
+    def for_full_scope(self) -> ExistingObjects:
+        """Return only what stays when everything undeclared is removed: nodes and secrets."""
+        return ExistingObjects(nodes=self.nodes, members=self.members, secrets=self.secrets)
+
+
+def find_existing_objects(cib: Element) -> ExistingObjects:
     """Return the names of what a CIB has."""
-    resources = [found for found in root.findall("configuration/resources//*") if found.tag in RESOURCE_TAGS]
-    nodes = [str(node.get("uname")) for node in root.findall("configuration/nodes/node")]
-    nodes += brought_nodes(resources) if nodes else []
-    properties = root.findall("configuration/crm_config/*/nvpair")
-    return Around(
-        tuple(dict.fromkeys(nodes)),
-        (),
-        tuple(str(found.get("id")) for found in resources),
-        {str(found.get("id")): fencing.targets(found) for found in resources if found.get("class") == "stonith"},
-        fencing.has_watchdog({str(pair.get("name")): str(pair.get("value")) for pair in properties}),
-        tuple(str(found.get("id")) for found in root.findall("configuration/tags/tag")),
-        tuple(str(found.get("id")) for found in root.findall("configuration/acls/acl_role")),
-        secrets_of(root),
+    resources = find_resources(cib)
+    nodes = [node.get("uname", "") for node in cib.findall("configuration/nodes/node")]
+    if nodes:
+        nodes += find_remote_nodes(resources)
+    devices = [resource for resource in resources if resource.get("class") == "stonith"]
+    return ExistingObjects(
+        nodes=tuple(dict.fromkeys(nodes)),
+        resources=tuple(map(get_id, resources)),
+        fence_devices={get_id(device): fencing.read_targets(device) for device in devices},
+        watchdog=fencing.has_watchdog(read_properties(cib)),
+        tags=tuple(map(get_id, cib.findall("configuration/tags/tag"))),
+        acl_roles=tuple(map(get_id, cib.findall("configuration/acls/acl_role"))),
+        secrets=find_secret_names(cib),
     )
 
 
-def with_nodes(found: Around, declared: Collection[str]) -> Around:
-    """Return the same with the nodes that are or will be members, each of which something has to fence."""
-    return replace(found, nodes=tuple(dict.fromkeys((*found.nodes, *declared))), members=tuple(declared))
+def read_properties(cib: Element) -> dict[str, str]:
+    """Return the cluster properties of a CIB."""
+    return {pair.get("name", ""): pair.get("value", "") for pair in cib.findall("configuration/crm_config/*/nvpair")}
 
 
-def members(root: Element) -> dict[str, str]:
-    """Return id -> name of the nodes of a CIB, without remote ones."""
-    nodes = [node for node in root.findall("configuration/nodes/node") if node.get("type") != "remote"]
-    return {node.attrib["id"]: node.get("uname", "") for node in nodes if node.get("id", "").isdigit()}
+def is_in_run_maintenance(cib: Element) -> bool:
+    """Return whether the cluster is in a maintenance mode that the next run of the role would end."""
+    return cib.find(f"configuration/crm_config//nvpair[@id='{RUN_MAINTENANCE_ID}']") is not None
 
 
-def unfenced(root: Element) -> list[str]:
-    """Return the nodes of a CIB that nothing fences, without remote ones."""
-    found, levels = around(root), root.findall("configuration/fencing-topology/fencing-level")
-    return fencing.unfenced(members(root).values(), found.fence_devices, levels, watchdog=found.watchdog)
+def find_remote_nodes(resources: Iterable[Element]) -> list[str]:
+    """Return the names of the remote and guest nodes that these resources add to the cluster."""
+    names = []
+    for resource in resources:
+        if read_agent_name(resource) == "ocf:pacemaker:remote":
+            names.append(get_id(resource))
+        guest = read_pairs(resource, "meta_attributes").get("remote-node")
+        if guest:
+            names.append(guest)
+    return names
+
+
+def read_member_names(cib: Element) -> dict[str, str]:
+    """Return node id -> name for the nodes of a CIB, without remote nodes."""
+    nodes = [node for node in cib.findall("configuration/nodes/node") if node.get("type") != "remote"]
+    return {get_id(node): node.get("uname", "") for node in nodes if get_id(node).isdigit()}
+
+
+def find_unfenced_members(cib: Element) -> list[str]:
+    """Return the members of a CIB that no fence device covers."""
+    existing = find_existing_objects(cib)
+    levels = cib.findall("configuration/fencing-topology/fencing-level")
+    members = read_member_names(cib).values()
+    return fencing.find_unfenced_nodes(members, existing.fence_devices, levels, watchdog=existing.watchdog)

@@ -1,308 +1,326 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A live CIB as the role's variables, so that a cluster somebody made by hand can be taken over.
+"""Exports a live CIB as variables of the role, to adopt a cluster that was built by hand.
 
-What is exported and declared again changes nothing but what is named: what the variables have no words for. Secrets are
-named too; their values stay where they are.
+Declaring the export changes nothing but what ``not_expressible`` lists. Secrets are named, and stay in the cluster.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection
-from dataclasses import dataclass, field
-from typing import Any, Optional
+from collections.abc import Collection, Mapping
+from typing import Optional
 from xml.etree.ElementTree import Element
 
-from .compose import WITHOUT_FENCING, compose
-from .constraints_export import colocation, location, order, today
-from .fit import RESOURCE_TAGS
-from .listed import is_of_a_move, needs
-from .live import around
-from .merge import Scope, merge
-from .tree import dictionary, put_given
-from .words import (
+from ....pipeline.errors import ValidationError
+from .compose import WITHOUT_FENCING, compose_cib
+from .describe import get_object_id
+from .elements import find_members, get_id, has_rule, is_move_constraint, read_agent_name, read_pairs
+from .existing import find_existing_objects
+from .export_constraints import export_colocation, export_location, export_order, read_role
+from .merge import Scope, merge_cib
+from .merge_sections import find_dependencies
+from .schema import (
     CLONE_META,
     META,
     OPERATION_DEFAULTS,
-    OWN_PROPERTIES,
     PROPERTIES,
+    READ_ONLY_PROPERTIES,
+    RESOURCE_TAGS,
     SWITCHED_META,
     SWITCHED_PROPERTIES,
-    Refused,
     is_secret,
+    parse_boolean,
+)
+from .types import (
+    AclRole,
+    AclSubject,
+    Alert,
+    Clone,
+    Configuration,
+    FenceDevice,
+    FenceLevel,
+    Group,
+    Operation,
+    Pairs,
+    Permission,
+    Primitive,
+    Recipient,
+    Resource,
 )
 
-CONSTRAINTS = ("locations", "colocations", "orders")
 
+class Export:
+    """The configuration of a CIB as variables, and what they leave out."""
 
-@dataclass
-class Exported:
-    """Variables by name, without those that would say nothing, and sentences about what they can't say."""
+    def __init__(self, cib: Element) -> None:
+        self.configuration: Configuration = {}
+        #: one message for each thing that the variables cannot express
+        self.not_expressible: list[str] = []
+        #: resource or alert -> the parameters that belong into pacemaker_secrets
+        self.secrets: dict[str, list[str]] = {}
+        self.warnings: list[str] = []
+        self._cib = cib
+        self._existing = find_existing_objects(cib)
+        self._exportable = _find_exportable_names(cib)
+        self._export_properties()
+        for resource in cib.findall("configuration/resources/*"):
+            self._export_resource(resource)
+        self._export_tags(self._export_constraints())
+        self._export_fence_levels()
+        self.configuration["alerts"] = list(map(self._export_alert, cib.findall("configuration/alerts/alert")))
+        self._export_acls()
+        self._export_nodes()
+        self.not_expressible += self._find_remaining_differences()
 
-    variables: dict[str, Any] = field(default_factory=dict)
-    not_expressible: list[str] = field(default_factory=list)
-    #: resource or alert -> parameters that have to be put into pacemaker_secrets by whoever knows them
-    secrets: dict[str, list[str]] = field(default_factory=dict)
-    #: sentences about what somebody says who declares the variables
-    warnings: list[str] = field(default_factory=list)
+    def to_variables(self) -> dict[str, object]:
+        """Return the variables by their full names, without options that are empty."""
+        variables = {f"pacemaker_{key}": _drop_empty(value) for key, value in self.configuration.items() if value}
+        # the role's defaults must not apply to a cluster that runs without them
+        return {**variables, "pacemaker_default_properties": {}, "pacemaker_default_resource_defaults": {}}
 
-    def add(self, name: str, value: Any) -> None:
-        """Add an entry to a list."""
-        self.variables.setdefault(f"pacemaker_{name}", []).append(value)
+    def _find_remaining_differences(self) -> list[str]:
+        """Declare the export again, and report what would change."""
+        try:
+            desired = compose_cib(self.configuration, {}, {}, self._existing.for_full_scope())
+            changes = merge_cib(self._cib, desired, Scope.FULL).changes
+        except ValidationError as error:
+            return [f"everything, because the variables would be refused: {error}"]
+        reported = {word.strip(",:") for message in self.not_expressible for word in message.split()}
+        return [
+            re.sub("^changes ", "in ", change.removeprefix("removes "))
+            for change in changes
+            if not (change.startswith("removes ") and get_object_id(change) in reported)
+        ]
 
-    def say(self, name: str, value: Any) -> None:
-        """Set a variable, unless it says nothing."""
-        if value:
-            self.variables[f"pacemaker_{name}"] = value
+    def _export_properties(self) -> None:
+        properties = self._read_section("crm_config")
+        if parse_boolean(properties.pop("stonith-enabled", None)) is False:
+            self.configuration["without_fencing"] = WITHOUT_FENCING
+            self.warnings.append(
+                f"Fencing is disabled in this cluster, so the export sets pacemaker_without_fencing: "
+                f"{WITHOUT_FENCING}. "
+                "If you do not accept that, declare fence devices instead."
+            )
+        self.configuration["properties"] = _select(properties, PROPERTIES - READ_ONLY_PROPERTIES - SWITCHED_PROPERTIES)
+        self.configuration["resource_defaults"] = _select(self._read_section("rsc_defaults"), META - SWITCHED_META)
+        self.configuration["operation_defaults"] = _select(self._read_section("op_defaults"), OPERATION_DEFAULTS)
 
-    def shown(self, owner: Element, tag: str, of: str) -> dict[str, str]:
-        """Return pairs but for secrets that are nowhere to be declared; they stay in the cluster, and are named."""
-        pairs = dictionary(owner, tag)
-        for name in [name for name in pairs if is_secret(name)]:
-            del pairs[name]
-            self.not_expressible.append(f"the value of {name} of {of}, a secret, which stays in the cluster")
-        return pairs
+    def _read_section(self, section: str) -> dict[str, str]:
+        values: dict[str, str] = {}
+        for attribute_set in self._cib.findall(f"configuration/{section}/*"):
+            if has_rule(attribute_set):
+                self.not_expressible.append(f"set {get_id(attribute_set)} of {section}, which has a rule")
+                continue
+            for pair in attribute_set.findall("nvpair"):
+                values.setdefault(pair.get("name", ""), pair.get("value", ""))
+        return values
 
-    def shown_of(self, owner: Element) -> dict[str, str]:
-        """Return the parameters of a resource or alert; secrets are put apart, for whoever knows them."""
-        parameters = dictionary(owner, "instance_attributes")
-        hidden = [name for name in parameters if is_secret(name)]
-        if hidden:
-            self.secrets[str(owner.get("id"))] = hidden
-        return {name: value for name, value in parameters.items() if name not in hidden}
+    def _read_parameters(self, owner: Element, label: Optional[str] = None) -> Pairs:
+        """Return parameters without secrets. With a label, pacemaker_secrets cannot set the secrets of this owner."""
+        parameters = read_pairs(owner, "instance_attributes")
+        for name in filter(is_secret, parameters):
+            if label is None:
+                self.secrets.setdefault(get_id(owner), []).append(name)
+            else:
+                self.not_expressible.append(f"the secret {name} of {label}, which stays in the cluster")
+        return {name: value for name, value in parameters.items() if not is_secret(name)}
 
-
-def export(root: Element) -> Exported:
-    """Return a CIB as variables."""
-    found = _said(root)
-    found.not_expressible += _unsaid(root, found)
-    return found
-
-
-def _unsaid(root: Element, found: Exported) -> list[str]:
-    """Return what would change if the variables were declared again and what nobody has named yet, by trying it."""
-    variables = {name[len("pacemaker_") :]: value for name, value in found.variables.items()}
-    try:
-        again = merge(root, compose(variables, {}, {}, around(root).of_the_declared()), Scope.FULL)
-    except Refused as error:
-        return [f"all of it, as the variables would be refused: {error}"]
-    named = {word.strip(",:") for sentence in found.not_expressible for word in sentence.split()}
-    texts = [text for text in again.changes if not (text.startswith("removes ") and text.rpartition(" ")[2] in named)]
-    return [re.sub("^changes ", "in ", re.sub("^removes ", "", text)) for text in texts]
-
-
-def _said(root: Element) -> Exported:
-    """Return what the variables have words for, and name what can be told at a glance that they have none for."""
-    found = Exported()
-    words, nodes = _words(root), around(root).nodes
-    properties = _pairs(root, "crm_config", found)
-    fencing = properties.pop("stonith-enabled", "true").lower()
-    if fencing in ("false", "no", "off", "0", "n"):
-        found.say("without_fencing", WITHOUT_FENCING)
-        found.warnings.append(
-            "Fencing is switched off in this cluster, so the exported pacemaker_without_fencing says: "
-            f"{WITHOUT_FENCING}. Whoever declares it says so; whoever does not declares fence devices instead."
-        )
-    left = OWN_PROPERTIES | SWITCHED_PROPERTIES
-    found.say("properties", _known(properties, PROPERTIES - left))
-    found.say("resource_defaults", _known(_pairs(root, "rsc_defaults", found), META))
-    # empty ones are said too: the variables have defaults, and this cluster may do without
-    found.variables["pacemaker_usual_properties"] = {}
-    found.variables["pacemaker_usual_resource_defaults"] = {}
-    found.say("operation_defaults", _known(_pairs(root, "op_defaults", found), OPERATION_DEFAULTS))
-    for top in root.findall("configuration/resources/*"):
-        _resource(top, found, words, nodes)
-    makers: dict[str, tuple[str, Callable[[Element], Optional[dict[str, Any]]]]] = {
-        "rsc_location": ("locations", location),
-        "rsc_colocation": ("colocations", colocation),
-        "rsc_order": ("orders", order),
-    }
-    for entry in root.findall("configuration/constraints/*"):
-        if is_of_a_move(entry):
-            continue
-        name, maker = makers.get(entry.tag, ("", None))
-        made = maker(entry) if maker is not None and needs(entry) <= words else None
-        if made is None:
-            found.not_expressible.append(f"constraint {entry.get('id')} ({entry.tag})")
+    def _export_resource(self, element: Element) -> None:
+        name, description, members = get_id(element), element.get("description"), find_members(element)
+        if element.tag == "primitive":
+            self._export_primitive(element)
+        elif element.tag not in ("group", "clone"):
+            self.not_expressible.append(f"resource {name} ({element.tag})")
+        elif name not in self._exportable:
+            self.not_expressible.append(f"{element.tag} {name}, because of one of its members")
         else:
-            found.add(name, made)
-    for entry in root.findall("configuration/fencing-topology/fencing-level"):
-        if needs(entry) <= words:
-            found.add("fence_levels", _level(entry))
-    for entry in root.findall("configuration/alerts/alert"):
-        found.add("alerts", _alert(entry, found))
-    _acls(root, found)
-    constraints = {entry["name"] for kind in CONSTRAINTS for entry in found.variables.get(f"pacemaker_{kind}", ())}
-    for entry in root.findall("configuration/tags/tag"):
-        members = [str(ref.get("id")) for ref in entry]
-        if set(members) <= words | constraints:
-            found.add("tags", {"name": entry.get("id"), "members": members})
-    _nodes(root, found)
-    return found
+            names, meta = list(map(get_id, members)), _read_meta(element)
+            if element.tag == "group":
+                group = Group(name=name, description=description, members=names, meta=meta)
+                self.configuration.setdefault("groups", []).append(group)
+            else:
+                clone = Clone(name=name, description=description, resource=names[0] if names else "", meta=meta)
+                self.configuration.setdefault("clones", []).append(clone)
+            for member in members:
+                self._export_resource(member)
+
+    def _export_primitive(self, element: Element) -> None:
+        name = get_id(element)
+        if element.get("template"):
+            self.not_expressible.append(f"resource {name}, which has the template {element.get('template')}")
+            return
+        for attribute_set in filter(has_rule, element):
+            self.not_expressible.append(f"set {get_id(attribute_set)} of resource {name}, which has a rule")
+        parameters = self._read_parameters(element)
+        primitive = Primitive(
+            name=name,
+            description=element.get("description"),
+            agent=read_agent_name(element).removeprefix("stonith:"),
+            parameters=parameters,
+            meta=_read_meta(element),
+            operations=[self._export_operation(operation, name) for operation in element.findall("operations/op")],
+            recommended_operations=False,
+        )
+        if element.get("class") != "stonith":
+            utilization: Pairs = dict(read_pairs(element, "utilization"))
+            resource = Resource(**primitive, utilization=utilization, vip=None, service=None, filesystem=None)
+            self.configuration.setdefault("resources", []).append(resource)
+            return
+        targets = str(parameters.get("pcmk_host_list", "")).split(" ")
+        # pcmk_host_list may name a former node, which the option nodes would refuse
+        has_known_targets = set(targets) <= set(self._existing.nodes)
+        if has_known_targets:
+            del parameters["pcmk_host_list"]
+        device = FenceDevice(**primitive, nodes=targets if has_known_targets else None, ports=None)
+        self.configuration.setdefault("fence_devices", []).append(device)
+
+    def _export_operation(self, element: Element, resource: str) -> Operation:
+        return Operation(
+            action=element.get("name", ""),
+            interval=element.get("interval") or "0s",
+            timeout=element.get("timeout"),
+            role=read_role(element),
+            on_fail=element.get("on-fail"),
+            start_delay=element.get("start-delay"),
+            enabled=parse_boolean(element.get("enabled")),
+            parameters=self._read_parameters(element, f"operation {element.get('name')} of resource {resource}"),
+        )
+
+    def _export_constraints(self) -> set[str]:
+        """Return the ids of the exported constraints."""
+        exported = set()
+        for element in self._cib.findall("configuration/constraints/*"):
+            if is_move_constraint(element):
+                continue
+            if find_dependencies(element) <= self._exportable and self._export_constraint(element):
+                exported.add(get_id(element))
+            else:
+                self.not_expressible.append(f"constraint {get_id(element)} ({element.tag})")
+        return exported
+
+    def _export_constraint(self, element: Element) -> bool:
+        if element.tag == "rsc_location" and (location := export_location(element)):
+            self.configuration.setdefault("locations", []).append(location)
+        elif element.tag == "rsc_colocation" and (colocation := export_colocation(element)):
+            self.configuration.setdefault("colocations", []).append(colocation)
+        elif element.tag == "rsc_order" and (order := export_order(element)):
+            self.configuration.setdefault("orders", []).append(order)
+        else:
+            return False
+        return True
+
+    def _export_tags(self, constraints: set[str]) -> None:
+        self.configuration["tags"] = [
+            {"name": get_id(tag), "members": list(map(get_id, tag))}
+            for tag in self._cib.findall("configuration/tags/tag")
+            if set(map(get_id, tag)) <= self._exportable | constraints
+        ]
+
+    def _export_fence_levels(self) -> None:
+        for element in self._cib.findall("configuration/fencing-topology/fencing-level"):
+            if not find_dependencies(element) <= self._exportable:
+                continue
+            attribute = element.get("target-attribute")
+            level = FenceLevel(
+                node=element.get("target"),
+                pattern=element.get("target-pattern"),
+                attribute={"name": attribute, "value": element.get("target-value", "")} if attribute else None,
+                level=int(element.get("index", "0")),
+                devices=element.get("devices", "").split(","),
+            )
+            self.configuration.setdefault("fence_levels", []).append(level)
+
+    def _export_alert(self, element: Element) -> Alert:
+        name = get_id(element)
+        recipients = [
+            Recipient(
+                name=get_id(recipient),
+                description=recipient.get("description"),
+                value=recipient.get("value", ""),
+                options=self._read_parameters(recipient, f"recipient {recipient.get('value')} of alert {name}"),
+                meta=dict(read_pairs(recipient, "meta_attributes")),
+            )
+            for recipient in element.findall("recipient")
+        ]
+        return Alert(
+            name=name,
+            description=element.get("description"),
+            path=element.get("path", ""),
+            select=[selector.tag.removeprefix("select_") for selector in element.findall("select/*")] or None,
+            attributes=[attribute.get("name", "") for attribute in element.findall("select/*/attribute")] or None,
+            options=self._read_parameters(element),
+            meta=dict(read_pairs(element, "meta_attributes")),
+            recipients=recipients,
+        )
+
+    def _export_acls(self) -> None:
+        def export_subjects(tag: str) -> list[AclSubject]:
+            elements = self._cib.findall(f"configuration/acls/{tag}")
+            return [{"name": get_id(entry), "roles": list(map(get_id, entry.findall("role")))} for entry in elements]
+
+        self.configuration["acl_roles"] = list(map(_export_acl_role, self._cib.findall("configuration/acls/acl_role")))
+        self.configuration["acl_users"] = export_subjects("acl_target")
+        self.configuration["acl_groups"] = export_subjects("acl_group")
+
+    def _export_nodes(self) -> None:
+        for node in self._cib.findall("configuration/nodes/node"):
+            name = node.get("uname", "")
+            attributes = self._read_parameters(node, f"node {name}")
+            for switch in ("standby", "maintenance"):
+                attributes.pop(switch, None)
+            if attributes:
+                self.configuration.setdefault("node_attributes", {})[name] = attributes
+            utilization: Pairs = dict(read_pairs(node, "utilization"))
+            if utilization:
+                self.configuration.setdefault("node_utilization", {})[name] = utilization
 
 
-def _pairs(root: Element, section: str, found: Exported) -> dict[str, str]:
-    values: dict[str, str] = {}
-    for group in root.findall(f"configuration/{section}/*"):
-        if group.find("rule") is not None:
-            found.not_expressible.append(f"set {group.get('id')} of {section}, which has a rule")
-            continue
-        for pair in group.findall("nvpair"):
-            values.setdefault(str(pair.get("name")), str(pair.get("value")))
-    return values
+def _export_acl_role(element: Element) -> AclRole:
+    permissions = [
+        Permission(
+            kind=permission.get("kind", ""),
+            xpath=permission.get("xpath"),
+            reference=permission.get("reference"),
+            object_type=permission.get("object-type"),
+            attribute=permission.get("attribute"),
+            description=permission.get("description"),
+        )
+        for permission in element.findall("acl_permission")
+    ]
+    return AclRole(name=get_id(element), description=element.get("description"), permissions=permissions)
 
 
-def _known(values: dict[str, str], names: Collection[str]) -> dict[str, str]:
+def _select(values: Mapping[str, str], names: Collection[str]) -> Pairs:
     return {name: value for name, value in values.items() if name in names}
 
 
-def _words(root: Element) -> set[str]:
-    """Return the names of resources and tags that the variables can name."""
-    tops = (top for top in root.findall("configuration/resources/*") if _can_be_said(top))
-    found = {str(entry.get("id")) for top in tops for entry in top.iter() if entry.tag in RESOURCE_TAGS}
-    tags = root.findall("configuration/tags/tag")
-    constraints = {str(entry.get("id")) for entry in root.findall("configuration/constraints/*")}
-    found |= {str(tag.get("id")) for tag in tags if {str(ref.get("id")) for ref in tag} <= found | constraints}
-    return found
+def _read_meta(resource: Element) -> Pairs:
+    known = CLONE_META if resource.tag == "clone" else META
+    return _select(read_pairs(resource, "meta_attributes"), known - SWITCHED_META)
 
 
-def _can_be_said(entry: Element) -> bool:
-    members = [child for child in entry if child.tag in RESOURCE_TAGS]
-    is_known = entry.tag in ("primitive", "group", "clone") and not entry.get("template")
-    return is_known and all(_can_be_said(child) for child in members)
+def _is_exportable(resource: Element) -> bool:
+    is_supported = resource.tag in ("primitive", "group", "clone") and not resource.get("template")
+    return is_supported and all(map(_is_exportable, find_members(resource)))
 
 
-def _resource(entry: Element, found: Exported, words: Collection[str], nodes: Collection[str]) -> None:
-    if entry.get("id") not in words and entry.tag in ("group", "clone"):
-        found.not_expressible.append(f"{entry.tag} {entry.get('id')}, for something that is in it")
-        return
-    if entry.tag == "primitive":
-        _primitive(entry, found, nodes)
-    elif entry.tag == "group":
-        made = _named(entry)
-        made["members"] = [str(child.get("id")) for child in entry if child.tag == "primitive"]
-        found.add("groups", _with_meta(entry, made))
-    elif entry.tag == "clone":
-        made = _named(entry)
-        made["resource"] = next((str(child.get("id")) for child in entry if child.tag in RESOURCE_TAGS), "")
-        found.add("clones", _with_meta(entry, made))
-    else:
-        found.not_expressible.append(f"resource {entry.get('id')} ({entry.tag})")
-        return
-    for child in entry:
-        if child.tag in RESOURCE_TAGS:
-            _resource(child, found, words, nodes)
+def _find_exportable_names(cib: Element) -> set[str]:
+    """The resources and tags that the variables can express."""
+    resources = filter(_is_exportable, cib.findall("configuration/resources/*"))
+    names = {get_id(element) for resource in resources for element in resource.iter() if element.tag in RESOURCE_TAGS}
+    taggable = names | set(map(get_id, cib.findall("configuration/constraints/*")))
+    return names | {get_id(tag) for tag in cib.findall("configuration/tags/tag") if set(map(get_id, tag)) <= taggable}
 
 
-def _named(entry: Element) -> dict[str, Any]:
-    return put_given({"name": entry.get("id")}, description=entry.get("description"))
-
-
-def _with_meta(entry: Element, made: dict[str, Any]) -> dict[str, Any]:
-    names = CLONE_META if entry.tag == "clone" else META
-    return put_given(made, meta=_known(dictionary(entry, "meta_attributes"), names - SWITCHED_META))
-
-
-def _primitive(entry: Element, found: Exported, nodes: Collection[str]) -> None:
-    name = str(entry.get("id"))
-    if entry.get("template"):
-        found.not_expressible.append(f"resource {name}, which has the template {entry.get('template')}")
-        return
-    for group in entry:
-        if group.find("rule") is not None:
-            found.not_expressible.append(f"set {group.get('id')} of resource {name}, which has a rule")
-    made = _named(entry)
-    parameters = found.shown_of(entry)
-    fences = entry.get("class") == "stonith"
-    if fences:
-        made["agent"] = entry.get("type")
-        listed = parameters.get("pcmk_host_list", "").split(" ")
-        # a node that has gone may stay in a list of Pacemaker's, and is refused in one of ours
-        if set(listed) <= set(nodes):
-            made["nodes"] = listed
-            del parameters["pcmk_host_list"]
-    else:
-        made["agent"] = ":".join(str(entry.get(part)) for part in ("class", "provider", "type") if entry.get(part))
-    put_given(made, parameters=parameters)
-    _with_meta(entry, made)
-    if not fences:
-        put_given(made, utilization=dictionary(entry, "utilization"))
-    put_given(made, operations=[_operation(operation, name, found) for operation in entry.findall("operations/op")])
-    made["recommended_operations"] = False
-    found.add("fence_devices" if fences else "resources", made)
-
-
-def _operation(entry: Element, resource: str, found: Exported) -> dict[str, Any]:
-    return put_given(
-        {"action": entry.get("name"), "interval": entry.get("interval") or "0s"},
-        timeout=entry.get("timeout"),
-        role=today(entry.get("role")),
-        on_fail=entry.get("on-fail"),
-        start_delay=entry.get("start-delay"),
-        enabled=entry.get("enabled"),
-        parameters=found.shown(entry, "instance_attributes", f"operation {entry.get('name')} of resource {resource}"),
-    )
-
-
-def _level(entry: Element) -> dict[str, Any]:
-    made = put_given({}, node=entry.get("target"), pattern=entry.get("target-pattern"))
-    if entry.get("target-attribute"):
-        made["attribute"] = {"name": entry.get("target-attribute"), "value": entry.get("target-value")}
-    return {**made, "level": int(entry.get("index", "0")), "devices": str(entry.get("devices")).split(",")}
-
-
-def _alert(entry: Element, found: Exported) -> dict[str, Any]:
-    made = _named(entry)
-    made["path"] = entry.get("path")
-    select = entry.find("select")
-    if select is not None:
-        made["select"] = [part.tag[len("select_") :] for part in select]
-        put_given(made, attributes=[str(part.get("name")) for part in select.iter("attribute")])
-    recipients = []
-    for recipient in entry.findall("recipient"):
-        one = _named(recipient)
-        one["value"] = recipient.get("value")
-        of = f"recipient {one['value']} of alert {entry.get('id')}"
-        recipients.append(_with_options(recipient, one, found.shown(recipient, "instance_attributes", of)))
-    return put_given(_with_options(entry, made, found.shown_of(entry)), recipients=recipients)
-
-
-def _with_options(entry: Element, made: dict[str, Any], options: dict[str, str]) -> dict[str, Any]:
-    return put_given(made, options=options, meta=dictionary(entry, "meta_attributes"))
-
-
-def _acls(root: Element, found: Exported) -> None:
-    for entry in root.findall("configuration/acls/*"):
-        if entry.tag == "acl_role":
-            permissions = [
-                put_given(
-                    {"kind": part.get("kind")},
-                    xpath=part.get("xpath"),
-                    reference=part.get("reference"),
-                    object_type=part.get("object-type"),
-                    attribute=part.get("attribute"),
-                    description=part.get("description"),
-                )
-                for part in entry.findall("acl_permission")
-            ]
-            found.add("acl_roles", put_given(_named(entry), permissions=permissions))
-        else:
-            subject = {"name": entry.get("id"), "roles": [str(role.get("id")) for role in entry.findall("role")]}
-            found.add("acl_users" if entry.tag == "acl_target" else "acl_groups", subject)
-
-
-def _nodes(root: Element, found: Exported) -> None:
-    attributes, capacity = {}, {}
-    for node in root.findall("configuration/nodes/node"):
-        name = str(node.get("uname"))
-        own = {
-            key: value
-            for key, value in found.shown(node, "instance_attributes", f"node {name}").items()
-            if key not in ("standby", "maintenance")
-        }
-        attributes.update({name: own} if own else {})
-        utilization = dictionary(node, "utilization")
-        capacity.update({name: utilization} if utilization else {})
-    found.say("node_attributes", attributes)
-    found.say("node_utilization", capacity)
+def _drop_empty(value: object) -> object:
+    """Remove options that are None or an empty dictionary, and lists that have a default, at every depth."""
+    if isinstance(value, list):
+        return list(map(_drop_empty, value))
+    if not isinstance(value, dict):
+        return value
+    return {
+        key: _drop_empty(entry)
+        for key, entry in value.items()
+        if entry not in (None, {}) and (entry != [] or key not in ("operations", "recipients", "permissions"))
+    }

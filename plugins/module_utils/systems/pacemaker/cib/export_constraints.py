@@ -1,133 +1,138 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Constraints of a live CIB as entries of the role's variables; None for what these have no words for."""
+"""Exports the constraints of a live CIB. Each function returns None if the variables cannot express a constraint."""
 
 from __future__ import annotations
 
-from typing import Any, Optional
+from typing import Optional
 from xml.etree.ElementTree import Element
 
-from .tree import put_given
-from .words import FORMER_ROLES
+from .elements import get_id
+from .schema import normalize_role, parse_boolean
+from .types import Colocation, DateExpression, Expression, Location, Order, Pairs, ResourceSet, Rule
 
 
-def today(role: Optional[str]) -> Optional[str]:
-    """Return a role by its name of today."""
-    return FORMER_ROLES.get(role, role) if role else None
+def read_role(element: Element, attribute: str = "role") -> Optional[str]:
+    """Return a role attribute under its current name, or None if it is not set."""
+    return normalize_role(element.get(attribute, "")) or None
 
 
-def location(entry: Element) -> Optional[dict[str, Any]]:
-    """Return a location constraint as an entry of ``locations``."""
-    rules, sets = entry.findall("rule"), entry.findall("resource_set")
-    known = ("id", "rsc", "rsc-pattern", "node", "score", "role", "resource-discovery")
-    if len(rules) > 1 or len(sets) > 1 or (rules and entry.get("node")) or set(entry.attrib) - set(known):
+def _has_only(element: Element, *attributes: str) -> bool:
+    return element.attrib.keys() <= {"id", *attributes}
+
+
+def export_location(element: Element) -> Optional[Location]:
+    """Return an entry of ``pacemaker_locations``."""
+    rules, sets = element.findall("rule"), element.findall("resource_set")
+    if len(rules) > 1 or len(sets) > 1 or (rules and element.get("node")) or not all(map(_has_only, sets)):
         return None
-    made = put_given(
-        {"name": entry.get("id")},
-        resource=entry.get("rsc"),
-        pattern=entry.get("rsc-pattern"),
-        node=entry.get("node"),
-        score=entry.get("score"),
-        role=today(entry.get("role")),
-        discovery=entry.get("resource-discovery"),
-    )
-    if sets:
-        if set(sets[0].attrib) - {"id"}:
-            return None
-        made["resources"] = [str(ref.get("id")) for ref in sets[0]]
-    if rules:
-        said = rule(rules[0])
-        if said is None:
-            return None
-        made["rule"] = said
-    return made
-
-
-def colocation(entry: Element) -> Optional[dict[str, Any]]:
-    """Return a colocation constraint as an entry of ``colocations``."""
-    made = put_given({"name": entry.get("id")}, score=entry.get("score"))
-    if entry.find("rule") is not None:
+    rule = _export_rule(rules[0]) if rules else None
+    if (rules and rule is None) or not _has_only(
+        element, "rsc", "rsc-pattern", "node", "score", "role", "resource-discovery"
+    ):
         return None
-    if entry.find("resource_set") is not None:
-        return _with_sets(entry, made, ("id", "score"))
-    known = ("id", "score", "rsc", "with-rsc", "rsc-role", "with-rsc-role", "node-attribute", "influence")
-    if set(entry.attrib) - set(known):
-        return None
-    return put_given(
-        made,
-        resource=entry.get("rsc"),
-        role=today(entry.get("rsc-role")),
-        with_role=today(entry.get("with-rsc-role")),
-        node_attribute=entry.get("node-attribute"),
-        influence=entry.get("influence"),
-        **{"with": entry.get("with-rsc")},
+    return Location(
+        name=get_id(element),
+        resource=element.get("rsc"),
+        resources=list(map(get_id, sets[0])) if sets else None,
+        pattern=element.get("rsc-pattern"),
+        node=element.get("node"),
+        score=element.get("score"),
+        role=read_role(element),
+        discovery=element.get("resource-discovery"),
+        rule=rule,
     )
 
 
-def order(entry: Element) -> Optional[dict[str, Any]]:
-    """Return an order constraint as an entry of ``orders``."""
-    made = put_given({"name": entry.get("id")}, kind=entry.get("kind"), symmetrical=entry.get("symmetrical"))
-    if entry.find("resource_set") is not None:
-        return _with_sets(entry, made, ("id", "kind", "symmetrical"))
-    if set(entry.attrib) - {"id", "kind", "symmetrical", "first", "then", "first-action", "then-action"}:
+def export_colocation(element: Element) -> Optional[Colocation]:
+    """Return an entry of ``pacemaker_colocations``."""
+    if element.find("rule") is not None:
         return None
-    return put_given(
-        made,
-        first=entry.get("first"),
-        then=entry.get("then"),
-        first_action=entry.get("first-action"),
-        then_action=entry.get("then-action"),
-    )
-
-
-def _with_sets(entry: Element, made: dict[str, Any], known: tuple[str, ...]) -> Optional[dict[str, Any]]:
-    if set(entry.attrib) - set(known):
-        return None
-    sets = []
-    for part in entry.findall("resource_set"):
-        if set(part.attrib) - {"id", "sequential", "require-all", "action", "role"}:
+    if element.find("resource_set") is not None:
+        sets = _export_sets(element)
+        if sets is None or not _has_only(element, "score"):
             return None
-        sets.append(
-            put_given(
-                {"resources": [str(ref.get("id")) for ref in part]},
-                sequential=part.get("sequential"),
-                require_all=part.get("require-all"),
-                action=part.get("action"),
-                role=today(part.get("role")),
-            )
+        return {"name": get_id(element), "score": element.get("score"), "sets": sets}
+    if not _has_only(element, "score", "rsc", "with-rsc", "rsc-role", "with-rsc-role", "node-attribute", "influence"):
+        return None
+    return {
+        "name": get_id(element),
+        "resource": element.get("rsc"),
+        "with": element.get("with-rsc"),
+        "score": element.get("score"),
+        "role": read_role(element, "rsc-role"),
+        "with_role": read_role(element, "with-rsc-role"),
+        "node_attribute": element.get("node-attribute"),
+        "influence": parse_boolean(element.get("influence")),
+    }
+
+
+def export_order(element: Element) -> Optional[Order]:
+    """Return an entry of ``pacemaker_orders``."""
+    order = Order(name=get_id(element), kind=element.get("kind"), symmetrical=parse_boolean(element.get("symmetrical")))
+    if element.find("resource_set") is not None:
+        order["sets"] = _export_sets(element)
+        return order if order["sets"] is not None and _has_only(element, "kind", "symmetrical") else None
+    order["first"], order["first_action"] = element.get("first"), element.get("first-action")
+    order["then"], order["then_action"] = element.get("then"), element.get("then-action")
+    return order if _has_only(element, "kind", "symmetrical", "first", "then", "first-action", "then-action") else None
+
+
+def _export_sets(constraint: Element) -> Optional[list[ResourceSet]]:
+    elements = constraint.findall("resource_set")
+    if not all(_has_only(element, "sequential", "require-all", "action", "role") for element in elements):
+        return None
+    return [
+        ResourceSet(
+            resources=list(map(get_id, element)),
+            sequential=parse_boolean(element.get("sequential")),
+            require_all=parse_boolean(element.get("require-all")),
+            action=element.get("action"),
+            role=read_role(element),
         )
-    return {**made, "sets": sets}
+        for element in elements
+    ]
 
 
-def rule(entry: Element) -> Optional[dict[str, Any]]:
-    """Return a rule as the dictionary that ``locations`` takes."""
-    expressions: list[dict[str, Any]] = []
-    for child in entry:
-        if child.tag == "rule":
-            nested = rule(child)
-            if nested is None:
-                return None
-            expressions.append({"rule": nested})
-        elif child.tag == "expression":
-            expressions.append(
-                put_given(
-                    {"attribute": child.get("attribute"), "operation": child.get("operation")},
-                    value=child.get("value"),
-                    type=child.get("type"),
-                    value_source=child.get("value-source"),
-                )
-            )
-        elif child.tag == "date_expression":
-            date = put_given({"operation": child.get("operation")}, start=child.get("start"), end=child.get("end"))
-            for part in child:
-                date[part.tag] = {name: value for name, value in part.attrib.items() if name != "id"}
-            expressions.append({"date": date})
-        else:
+def _export_rule(element: Element) -> Optional[Rule]:
+    expressions = []
+    for child in element:
+        expression = _export_expression(child)
+        if expression is None:
             return None
-    return put_given(
-        {"expressions": expressions},
-        score=entry.get("score"),
-        score_attribute=entry.get("score-attribute"),
-        role=today(entry.get("role")),
-        operator=entry.get("boolean-op"),
+        expressions.append(expression)
+    return Rule(
+        expressions=expressions,
+        score=element.get("score"),
+        score_attribute=element.get("score-attribute"),
+        role=read_role(element),
+        operator=element.get("boolean-op"),
     )
+
+
+def _export_expression(element: Element) -> Optional[Expression]:
+    if element.tag == "rule":
+        rule = _export_rule(element)
+        return None if rule is None else Expression(rule=rule)
+    if element.tag == "date_expression":
+        date = DateExpression(
+            operation=element.get("operation", "in_range"),
+            start=element.get("start"),
+            end=element.get("end"),
+            duration=_read_fields(element, "duration"),
+            date_spec=_read_fields(element, "date_spec"),
+        )
+        return Expression(date=date)
+    if element.tag != "expression":
+        return None
+    return Expression(
+        attribute=element.get("attribute"),
+        operation=element.get("operation"),
+        value=element.get("value"),
+        type=element.get("type"),
+        value_source=element.get("value-source"),
+    )
+
+
+def _read_fields(parent: Element, tag: str) -> Pairs:
+    return {name: value for child in parent.findall(tag) for name, value in child.items() if name != "id"}

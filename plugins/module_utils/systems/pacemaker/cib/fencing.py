@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which nodes the fence devices of a cluster are for, by what they say themselves, and which nodes nothing fences.
+"""Finds the nodes that no fence device covers.
 
-The rules are those of the fencer of Pacemaker 2.1 and 3.0, see "Fencing" in "Pacemaker Explained".
+The rules are those of the fencer of Pacemaker 2.1 and 3.0; see "Fencing" in "Pacemaker Explained".
 """
 
 from __future__ import annotations
@@ -12,53 +12,53 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Optional
 from xml.etree.ElementTree import Element
 
-from .tree import dictionary
-from .words import duration_ms
+from .elements import read_pairs
+from .schema import parse_duration_ms
 
-#: device -> the nodes that it is for in lower case, None for one that is asked, or takes any
-Devices = Mapping[str, Optional[Collection[str]]]
-#: The device that the cluster itself has where nodes reset themselves and nobody configures it.
-_WATCHDOG = "watchdog"
+#: device -> the nodes that it can fence, in lower case; None if the device is asked, or accepts any node
+DeviceTargets = Mapping[str, Optional[Collection[str]]]
+#: the device that Pacemaker adds itself when nodes self-fence with a watchdog
+_WATCHDOG_DEVICE = "watchdog"
 _WATCHDOG_TIMEOUTS = ("stonith-watchdog-timeout", "fencing-watchdog-timeout")
 
 
-def targets(device: Element) -> Optional[frozenset[str]]:
-    """Return the nodes that a fence device is for, in lower case, None for one that is asked, or takes any."""
-    if dictionary(device, "meta_attributes").get("target-role", "").lower() == "stopped":
+def read_targets(device: Element) -> Optional[frozenset[str]]:
+    """Return the nodes that a device can fence, in lower case; None if it is asked, or accepts any node."""
+    if read_pairs(device, "meta_attributes").get("target-role", "").lower() == "stopped":
         return frozenset()
-    parameters = dictionary(device, "instance_attributes")
-    lists = [parameters[name] for name in ("pcmk_host_list", "pcmk_host_map") if name in parameters]
-    if parameters.get("pcmk_host_check", "static-list" if lists else "") != "static-list":
+    parameters = read_pairs(device, "instance_attributes")
+    has_list = "pcmk_host_list" in parameters or "pcmk_host_map" in parameters
+    if parameters.get("pcmk_host_check", "static-list" if has_list else "") != "static-list":
         return None
     listed = re.split(r"[\s,;]+", parameters.get("pcmk_host_list", ""))
-    mapped = re.split(r"(?<!\\)[\s;]+", parameters.get("pcmk_host_map", ""))
-    names = (*listed, *(re.split("[:=]", pair, maxsplit=1)[0] for pair in mapped))
-    return frozenset(name.lower() for name in names if name)
+    mappings = re.split(r"(?<!\\)[\s;]+", parameters.get("pcmk_host_map", ""))
+    mapped = [re.split("[:=]", mapping, maxsplit=1)[0] for mapping in mappings]
+    return frozenset(name.lower() for name in (*listed, *mapped) if name)
 
 
 def has_watchdog(properties: Mapping[str, str]) -> bool:
-    """Tell whether the nodes of a cluster with these properties are taken to reset themselves."""
-    return any(duration_ms(properties.get(name, "0")) != 0 for name in _WATCHDOG_TIMEOUTS)
+    """Return whether nodes self-fence with a watchdog under these cluster properties."""
+    return any(parse_duration_ms(properties.get(name, "0")) != 0 for name in _WATCHDOG_TIMEOUTS)
 
 
-def unfenced(nodes: Iterable[str], devices: Devices, levels: Iterable[Element], *, watchdog: bool = False) -> list[str]:
-    """Return the nodes that nothing fences.
+def find_unfenced_nodes(
+    nodes: Iterable[str], devices: DeviceTargets, levels: Iterable[Element], *, watchdog: bool = False
+) -> list[str]:
+    """Return the nodes that cannot be fenced.
 
-    levels: where some name a node, it is fenced by all devices of one of them, or not at all. watchdog: whether nodes
-    are taken to reset themselves.
+    A node with fence levels needs one level whose devices all cover it. Any other node needs one device.
     """
-    there: dict[str, Optional[Collection[str]]] = {**({_WATCHDOG: None} if watchdog else {}), **devices}
-    ways: dict[str, list[list[str]]] = {}
+    all_devices: DeviceTargets = {_WATCHDOG_DEVICE: None, **devices} if watchdog else devices
+    levels_by_node: dict[str, list[list[str]]] = {}
     for level in levels:
-        ways.setdefault(level.get("target", "").lower(), []).append(level.get("devices", "").split(","))
+        levels_by_node.setdefault(level.get("target", "").lower(), []).append(level.get("devices", "").split(","))
 
-    def is_for(device: str, node: str) -> bool:
-        found = there.get(device, ())
-        return found is None or node.lower() in found
+    def covers(device: str, node: str) -> bool:
+        targets = all_devices.get(device, ())
+        return targets is None or node in targets
 
-    anyone = [[name] for name in there]
-    return [
-        node
-        for node in nodes
-        if not any(all(is_for(device, node) for device in way) for way in ways.get(node.lower(), anyone))
-    ]
+    def can_be_fenced(node: str) -> bool:
+        alternatives = levels_by_node.get(node, [[name] for name in all_devices])
+        return any(all(covers(device, node) for device in level) for level in alternatives)
+
+    return [node for node in nodes if not can_be_fenced(node.lower())]

@@ -1,250 +1,245 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The live CIB and the wanted configuration joined: what the CIB should be afterwards, by scope.
+"""Merges the desired configuration into a copy of the live CIB.
 
-Whatever the scope, what operators switch by hand stays unless it is declared: target-role, is-managed and maintenance
-of a resource, maintenance-mode of the cluster, attributes of nodes, and the constraints of a move. So do secrets.
+In every scope, secrets and the switches of operators stay unless they are declared: target-role, is-managed and
+maintenance of a resource, maintenance-mode of the cluster, attributes of nodes, and the constraints of a move.
 """
 
 from __future__ import annotations
 
 import copy
 import enum
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Optional
 from xml.etree.ElementTree import Element
 
-from . import describe
-from .compose import Wanted
-from .fit import RESOURCE_TAGS, fit, same_pair
-from .listed import listed
-from .tree import dictionary, element, has_section, owners_of_secrets, pairs, put, secrets_of, section
-from .usual import Usual, is_of_ours
-from .words import OWN_PROPERTIES, SWITCHED_META, SWITCHED_PROPERTIES, Refused, made_id
+from ....pipeline.errors import ValidationError
+from .compose import DesiredCib
+from .defaults import DesiredPairs, is_role_default
+from .describe import PAIR_SECTIONS, Objects, describe_changes, describe_objects, get_object_id
+from .elements import (
+    append_children,
+    ensure_section,
+    find_members,
+    find_resources,
+    find_secret_names,
+    find_secret_owners,
+    get_id,
+    has_rule,
+    has_section,
+    make_element,
+    make_id,
+    make_set,
+    read_pairs,
+)
+from .merge_sections import merge_sections
+from .reuse_ids import is_equivalent, reuse_ids
+from .schema import READ_ONLY_PROPERTIES, RESOURCE_TAGS, SWITCHED_META, SWITCHED_PROPERTIES
+
+#: section -> tag and id of a new set in it, and the names that stay in every scope
+_PAIR_SETS = {
+    "crm_config": ("cluster_property_set", "cib-bootstrap-options", READ_ONLY_PROPERTIES | SWITCHED_PROPERTIES),
+    "rsc_defaults": ("meta_attributes", "rsc_defaults-meta_attributes", SWITCHED_META),
+    "op_defaults": ("meta_attributes", "op_defaults-meta_attributes", frozenset[str]()),
+}
 
 
 class Scope(enum.Enum):
-    """How much of the cluster the declaration speaks for."""
+    """What happens to objects of the live CIB that are not declared."""
 
-    #: all of it: what is not declared goes
+    #: they are removed
     FULL = "full"
-    #: what it names: the rest stays
+    #: they stay
     ADDITIVE = "additive"
-    #: all of it, and nothing that is there may have to change
+    #: the change is refused, also if a declared object differs
     REFUSE_ON_DRIFT = "refuse_on_drift"
 
 
 @dataclass(frozen=True)
-class Merged:
-    """The CIB as it should be, and what that means for people."""
+class MergeResult:
+    """The CIB as it should be, and how it differs from the live one."""
 
-    root: Element
-    #: what is there and nobody declares; gone with scope full
+    cib: Element
+    #: objects of the live CIB that are not declared, such as 'resource old-vip'
     undeclared: tuple[str, ...]
-    #: what would change, a sentence each
+    #: one message for each changed object
     changes: tuple[str, ...]
-    #: resource or alert -> secrets that it has and that are not declared for it; they stay, whatever the scope
+    #: declared resource or alert -> its secrets that stay although they are not declared
     kept_secrets: Mapping[str, tuple[str, ...]]
 
 
-def merge(live: Element, wanted: Wanted, scope: Scope) -> Merged:
-    """Return the CIB as it should be. Raises Refused when the scope forbids it."""
-    everything = _joined(live, wanted, keeps_strangers=False)
-    before = describe.things(live)
-    whole = describe.things(everything)
-    undeclared = tuple(name for name in before if name not in whole and not _named(name, wanted.absent))
+def merge_cib(live: Element, desired: DesiredCib, scope: Scope) -> MergeResult:
+    """Return the CIB as it should be. ``live`` is not changed. Raises ValidationError if the scope forbids it."""
+    merged = _merge(live, desired, keep_undeclared=False)
+    live_objects, declared_objects = describe_objects(live), describe_objects(merged)
+    undeclared = tuple(
+        label for label in live_objects if label not in declared_objects and get_object_id(label) not in desired.absent
+    )
     if scope is Scope.REFUSE_ON_DRIFT:
-        drift = [f"{name} is not declared" for name in undeclared]
-        # what was usual when it was set, and is another by now, is nobody's choice
-        others = {name: leaves for name, leaves in before.items() if name not in _usual_things(live)}
-        drift += [text for text in describe.changes(others, whole, wanted.hidden) if text.startswith("changes ")]
-        if drift:
-            raise Refused(
-                "the cluster has something other than what is declared, and scope refuse_on_drift leaves it alone: "
-                + "; ".join(drift)
-            )
-    root = _joined(live, wanted, keeps_strangers=True) if scope is Scope.ADDITIVE else everything
-    changes = describe.changes(before, describe.things(root), wanted.hidden)
-    return Merged(root, undeclared, tuple(changes), _kept_secrets(root, wanted))
+        _refuse_drift(live, declared_objects, undeclared, desired)
+    if scope is Scope.ADDITIVE:
+        merged = _merge(live, desired, keep_undeclared=True)
+    changes = describe_changes(live_objects, describe_objects(merged), desired.secrets)
+    return MergeResult(merged, undeclared, tuple(changes), _find_kept_secrets(merged, desired))
 
 
-def _usual_things(live: Element) -> set[str]:
-    """Return what ``describe.things`` calls the pairs that have the value that was usual when they were set."""
-    return {
+def _refuse_drift(live: Element, declared: Objects, undeclared: Collection[str], desired: DesiredCib) -> None:
+    # a default of the role that has a new value is not drift
+    role_defaults = {
         f"{label} {pair.get('name')}"
-        for name, label in (("crm_config", "property"), ("rsc_defaults", "resource default"))
-        for pair in live.findall(f"configuration/{name}/*/nvpair")
-        if is_of_ours(pair)
+        for section, label in PAIR_SECTIONS.items()
+        for pair in live.findall(f"configuration/{section}/*/nvpair")
+        if is_role_default(pair)
     }
+    compared = {label: settings for label, settings in describe_objects(live).items() if label not in role_defaults}
+    drift = [f"{label} is not declared" for label in undeclared]
+    drift += [
+        change for change in describe_changes(compared, declared, desired.secrets) if change.startswith("changes ")
+    ]
+    if drift:
+        raise ValidationError(
+            f"the cluster differs from the variables, and pacemaker_scope is refuse_on_drift: {'; '.join(drift)}. "
+            "Update the variables, or choose another scope"
+        )
 
 
-def _kept_secrets(root: Element, wanted: Wanted) -> dict[str, tuple[str, ...]]:
-    there = secrets_of(root)
-    found: dict[str, tuple[str, ...]] = {}
-    resources = (entry for top in wanted.resources for entry in top.iter("primitive"))
-    for declared in (*resources, *wanted.alerts):
-        name = str(declared.get("id"))
-        named = dictionary(declared, "instance_attributes")
-        kept = tuple(parameter for parameter in there.get(name, ()) if parameter not in named)
-        if kept:
-            found[name] = kept
-    return found
+def _find_kept_secrets(merged: Element, desired: DesiredCib) -> dict[str, tuple[str, ...]]:
+    secrets = find_secret_names(merged)
+    primitives = [primitive for resource in desired.resources for primitive in resource.iter("primitive")]
+    kept = {}
+    for owner in (*primitives, *desired.alerts):
+        declared = read_pairs(owner, "instance_attributes")
+        names = tuple(name for name in secrets.get(get_id(owner), ()) if name not in declared)
+        if names:
+            kept[get_id(owner)] = names
+    return kept
 
 
-def _named(thing: str, names: Collection[str]) -> bool:
-    return thing.rsplit(" ", maxsplit=1)[-1] in names
+def _merge(live: Element, desired: DesiredCib, *, keep_undeclared: bool) -> Element:
+    cib = copy.deepcopy(live)
+    _merge_pairs(cib, "crm_config", desired.properties, keep_undeclared)
+    _merge_pairs(cib, "rsc_defaults", desired.resource_defaults, keep_undeclared)
+    _merge_pairs(cib, "op_defaults", desired.operation_defaults, keep_undeclared)
+    for node in ensure_section(cib, "nodes"):
+        name = node.get("uname", "")
+        _merge_node_pairs(node, "instance_attributes", desired.node_attributes.get(name, {}))
+        _merge_node_pairs(node, "utilization", desired.node_utilization.get(name, {}))
+    _merge_resources(cib, desired, keep_undeclared)
+    merge_sections(live, cib, desired, keep_undeclared=keep_undeclared)
+    _remove_secrets(cib, desired.removed_secrets)
+    return cib
 
 
-def _joined(live: Element, wanted: Wanted, *, keeps_strangers: bool) -> Element:
-    root = copy.deepcopy(live)
-
-    def of_properties(name: str) -> bool:
-        return keeps_strangers or name in OWN_PROPERTIES | SWITCHED_PROPERTIES | wanted.usual_properties.keys()
-
-    def of_operations(_name: str) -> bool:
-        return keeps_strangers
-
-    def of_resources(name: str) -> bool:
-        return keeps_strangers or name in SWITCHED_META | wanted.usual_resource_defaults.keys()
-
-    usual = Usual(wanted.usual_properties, wanted.properties)
-    _pairs(root, ("crm_config", "cluster_property_set", "cib-bootstrap-options"), usual, of_properties)
-    of_all = Usual(wanted.usual_resource_defaults, wanted.resource_defaults)
-    for name, values, stays in (
-        ("rsc_defaults", of_all, of_resources),
-        ("op_defaults", Usual({}, wanted.operation_defaults), of_operations),
-    ):
-        _pairs(root, (name, "meta_attributes", f"{name}-meta_attributes"), values, stays)
-    _nodes(root, wanted)
-    _resources(root, wanted, keeps_strangers)
-    listed(live, root, wanted, keeps_strangers=keeps_strangers)
-    _forget(root, wanted.forgotten)
-    return root
-
-
-def _pairs(root: Element, place: tuple[str, str, str], usual: Usual, stays: Callable[[str], bool]) -> None:
-    """Set pairs of a section; of the others, those stay of whose name ``stays`` says so."""
-    name, tag, identity = place
-    groups = root.findall(f"configuration/{name}/*")
-    wanted = usual.wanted(pair for group in groups if group.find("rule") is None for pair in group.findall("nvpair"))
-    if not has_section(root, name) and not wanted:
+def _merge_pairs(cib: Element, section_name: str, desired: DesiredPairs, keep_undeclared: bool) -> None:
+    set_tag, new_set_id, protected = _PAIR_SETS[section_name]
+    plain_sets = [entry for entry in cib.findall(f"configuration/{section_name}/*") if not has_rule(entry)]
+    values = desired.resolve(pair for entry in plain_sets for pair in entry.findall("nvpair"))
+    if not has_section(cib, section_name) and not values:
         return
-    there = section(root, name)
-    missing = dict(wanted)
-    for group in list(there):
-        if group.find("rule") is not None:
-            if not stays(""):
-                there.remove(group)
-            continue
-        had = len(group)
-        for pair in list(group):
-            key = str(pair.get("name"))
-            if key in missing:
-                if not same_pair(tag, key, str(pair.get("value")), missing[key]):
-                    pair.set("value", missing[key])
-                    if key not in usual.declared:
-                        pair.set("id", usual.identity("", key))
-                del missing[key]
-            elif key in wanted or not stays(key):
-                group.remove(pair)
-        if had and not len(group):
-            there.remove(group)
-    if missing:
-        target = next((group for group in there if group.tag == tag and group.find("rule") is None), None)
-        if target is None:
-            target = element(tag, id=identity)
-            there.append(target)
-        for key, value in missing.items():
-            put(target, element("nvpair", id=usual.identity(str(target.get("id")), key), name=key, value=value))
-
-
-def _nodes(root: Element, wanted: Wanted) -> None:
-    """Set attributes of nodes. Others are never taken away: agents and operators keep their own things there."""
-    for tag, by_node in (("instance_attributes", wanted.node_attributes), ("utilization", wanted.node_utilization)):
-        for node in section(root, "nodes"):
-            values = dict(by_node.get(str(node.get("uname")), {}))
-            if not values:
-                continue
-            target = node.find(tag)
-            if target is None:
-                put(node, pairs(tag, f"nodes-{node.get('id')}", values))
-                continue
-            for pair in target:
-                value = values.pop(str(pair.get("name")), None)
-                if value is not None:
+    section = ensure_section(cib, section_name)
+    if not keep_undeclared:
+        section[:] = plain_sets
+    missing = dict(values)
+    for attribute_set in plain_sets:
+        for pair in list(attribute_set):
+            name = pair.get("name", "")
+            if name in missing:
+                value = missing.pop(name)
+                if not is_equivalent(name, pair.get("value", ""), value):
                     pair.set("value", value)
-            for key, value in values.items():
-                put(target, element("nvpair", id=made_id(target.get("id"), key), name=key, value=value))
+                    if name not in desired.declared:
+                        pair.set("id", desired.make_pair_id(get_id(attribute_set), name))
+            # a second pair with a name that we set, or an undeclared one
+            elif name in values or not (keep_undeclared or name in protected or name in desired.defaults):
+                attribute_set.remove(pair)
+                if not len(attribute_set):
+                    section.remove(attribute_set)
+    if not missing:
+        return
+    target = next((entry for entry in section if entry.tag == set_tag and not has_rule(entry)), None)
+    if target is None:
+        target = make_element(set_tag, id=new_set_id)
+        section.append(target)
+    for name, value in missing.items():
+        target.append(make_element("nvpair", id=desired.make_pair_id(get_id(target), name), name=name, value=value))
 
 
-def _resources(root: Element, wanted: Wanted, keeps_strangers: bool) -> None:
-    there = section(root, "resources")
-    live = {str(found.get("id")): found for found in there.iter() if found.tag in RESOURCE_TAGS}
-    declared = {str(found.get("id")) for top in wanted.resources for found in top.iter() if found.tag in RESOURCE_TAGS}
-    top = {str(found.get("id")): found for found in wanted.resources}
-    strangers = {name for name in live if name not in declared and name not in wanted.absent and keeps_strangers}
-    result: list[Element] = []
-    for found in list(there):
-        name = str(found.get("id"))
-        if name in top:
-            result.append(_resource(top.pop(name), live, strangers))
-        elif name in strangers:
-            kept = _stranger(found, live, strangers, top)
-            if kept is not None:
-                result.append(kept)
-        there.remove(found)
-    there.extend(result + [_resource(found, live, strangers) for found in top.values()])
+def _merge_node_pairs(node: Element, tag: str, values: Mapping[str, str]) -> None:
+    """Undeclared pairs always stay, because agents and operators keep their state there."""
+    attribute_set = node.find(tag)
+    if attribute_set is None:
+        append_children(node, make_set(tag, f"nodes-{get_id(node)}", values))
+        return
+    missing = dict(values)
+    for pair in attribute_set:
+        if pair.get("name") in missing:
+            pair.set("value", missing.pop(pair.attrib["name"]))
+    for name, value in missing.items():
+        attribute_set.append(make_element("nvpair", id=make_id(get_id(attribute_set), name), name=name, value=value))
 
 
-def _forget(root: Element, forgotten: Collection[tuple[str, str]]) -> None:
-    """Take secrets away of which it is said that there is none any more."""
-    for entry in owners_of_secrets(root):
-        for group in entry.findall("instance_attributes"):
-            for pair in group.findall("nvpair"):
-                if (str(entry.get("id")), str(pair.get("name"))) in forgotten:
-                    group.remove(pair)
-            if not len(group):
-                entry.remove(group)
+@dataclass
+class _ResourceMerger:
+    #: all live resources by id
+    live: Mapping[str, Element]
+    #: ids of the undeclared resources that stay
+    kept: Collection[str]
+    #: declared top-level resources that have no place in the merged CIB yet
+    pending: dict[str, Element]
 
+    def merge_live(self, resource: Element) -> Optional[Element]:
+        """Return what takes the place of a live resource, or None."""
+        name = get_id(resource)
+        if name in self.pending:
+            return self.merge_declared(self.pending.pop(name))
+        if name not in self.kept:
+            return None
+        members = find_members(resource)
+        result = append_children(_copy_without_members(resource), *map(self.merge_live, members))
+        # a group or clone that has lost all members is removed
+        return result if find_members(result) or not members else None
 
-def _resource(wanted: Element, live: Mapping[str, Element], strangers: Collection[str]) -> Element:
-    """Return a declared resource with its members; members that nobody declares stay behind them."""
-    name = str(wanted.get("id"))
-    base = live.get(name)
-    made = fit(None if base is None else _without_members(base), _without_members(wanted))
-    made.extend(_resource(child, live, strangers) for child in wanted if child.tag in RESOURCE_TAGS)
-    for child in base if base is not None else ():
-        if child.tag in RESOURCE_TAGS and str(child.get("id")) in strangers:
-            if wanted.tag != "group":
-                raise Refused(
-                    f"{wanted.tag} {name}: the cluster has {child.get('id')} in it, which is not declared; "
-                    "name it in absent"
+    def merge_declared(self, desired: Element) -> Element:
+        """Return a declared resource. Undeclared members of a group stay behind the declared ones."""
+        live = self.live.get(get_id(desired))
+        result = reuse_ids(None if live is None else _copy_without_members(live), _copy_without_members(desired))
+        result.extend(map(self.merge_declared, find_members(desired)))
+        for member in [] if live is None else find_members(live):
+            if get_id(member) not in self.kept:
+                continue
+            if desired.tag != "group":
+                raise ValidationError(
+                    f"{desired.tag} {get_id(desired)}: contains {get_id(member)}, which is not declared. "
+                    "Declare it, or add it to pacemaker_absent"
                 )
-            made.append(copy.deepcopy(child))
-    return made
+            result.append(copy.deepcopy(member))
+        return result
 
 
-def _without_members(found: Element) -> Element:
-    bare = copy.deepcopy(found)
-    for child in list(bare):
-        if child.tag in RESOURCE_TAGS:
-            bare.remove(child)
-    return bare
+def _merge_resources(cib: Element, desired: DesiredCib, keep_undeclared: bool) -> None:
+    live = {get_id(resource): resource for resource in find_resources(cib)}
+    declared = {get_id(element) for top in desired.resources for element in top.iter() if element.tag in RESOURCE_TAGS}
+    kept = live.keys() - declared - desired.absent if keep_undeclared else set()
+    merger = _ResourceMerger(live, kept, {get_id(resource): resource for resource in desired.resources})
+    section = ensure_section(cib, "resources")
+    in_place = [resource for resource in map(merger.merge_live, section) if resource is not None]
+    section[:] = in_place + [merger.merge_declared(resource) for resource in merger.pending.values()]
 
 
-def _stranger(
-    found: Element, live: Mapping[str, Element], strangers: Collection[str], top: dict[str, Element]
-) -> Optional[Element]:
-    """Return an undeclared resource as it is, except for members that are declared (taken from ``top``) or go."""
-    made = _without_members(found)
-    had = [child for child in found if child.tag in RESOURCE_TAGS]
-    for child in had:
-        name = str(child.get("id"))
-        if name in strangers:
-            kept = _stranger(child, live, strangers, top)
-            if kept is not None:
-                made.append(kept)
-        elif name in top:
-            made.append(_resource(top.pop(name), live, strangers))
-    return made if not had or any(child.tag in RESOURCE_TAGS for child in made) else None
+def _copy_without_members(resource: Element) -> Element:
+    result = copy.deepcopy(resource)
+    for member in find_members(result):
+        result.remove(member)
+    return result
+
+
+def _remove_secrets(cib: Element, secrets: Collection[tuple[str, str]]) -> None:
+    for owner in find_secret_owners(cib):
+        for attribute_set in owner.findall("instance_attributes"):
+            for pair in attribute_set.findall("nvpair"):
+                if (get_id(owner), pair.get("name")) in secrets:
+                    attribute_set.remove(pair)
+            if not len(attribute_set):
+                owner.remove(attribute_set)

@@ -1,112 +1,133 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compares a declared configuration with the CIB, and pushes the difference. Runs on a node."""
+"""Compares the declared configuration with the CIB, and pushes the difference. Runs on a node."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import TypedDict
 from xml.etree.ElementTree import Element, fromstring
 
-from ..common.files import diffs
-from . import describe, status, tree
+from ....host.files import diff_texts
+from ....host.process import HostError
+from ....pipeline.errors import ValidationError
+from ..cli import Cli, are_tools_installed, read_cib_from_disk
+from ..health import list_start_failures
+from ..layout import Layout
+from . import describe
 from .agents import Agent
-from .compose import compose
-from .live import around, with_nodes
-from .merge import Scope, merge
-from .resources import agent_names
-from .simulate import Move, moves
-from .tools import Failed, Tools, are_installed
-from .words import Refused
+from .compose import compose_cib
+from .elements import make_empty_cib, to_text, to_xml_value
+from .existing import find_existing_objects
+from .merge import MergeResult, Scope, merge_cib
+from .resources import list_agent_names
+from .simulate import Move
+from .types import Configuration, Secrets
+
+
+class Report(TypedDict):
+    """What the module pacemaker_cib returns and documents. It has no secrets."""
+
+    changed: bool
+    changes: list[str]
+    undeclared: list[str]
+    kept_secrets: dict[str, list[str]]
+    moves: list[Move]
+    checked_agents: list[str]
+    patch: str
+    diffs: list[str]
+    attempts: int
+    not_started: list[str]
 
 
 @dataclass
-class Declaration:
-    """What the CIB should have, as the module pacemaker_cib takes it."""
+class CibPatcher:
+    """Brings the CIB to a declared configuration. Its methods raise ValidationError and HostError."""
 
-    tools: Tools
-    configuration: Mapping[str, Any]
-    secrets: Mapping[str, Any]
-    scope: str
-    nodes: Sequence[str]
+    cli: Cli
+    configuration: Configuration
+    secrets: Secrets
+    scope: Scope
+    #: the nodes that are, or will be, members
+    members: Sequence[str]
     agents: dict[str, Agent] = field(default_factory=dict)
 
-    def read_agents(self, *, are_needed: bool) -> None:
-        """Read the metadata of the agents that are named. Raises Refused for one that is needed and not here."""
-        read = self.tools.known_agent if are_needed and are_installed() else self.tools.agent
-        found = {name: read(name) for name in agent_names(self.configuration)}
-        self.agents = {name: agent for name, agent in found.items() if agent is not None}
+    def load_agents(self, *, required: bool) -> None:
+        """Read the metadata of the declared agents. If they are required, a missing one is an error."""
+        read = self.cli.require_agent if required and are_tools_installed() else self.cli.find_agent
+        self.agents = {name: agent for name in list_agent_names(self.configuration) if (agent := read(name))}
 
-    def current(self) -> Element:
-        """Return the CIB of the running cluster, else the last one that this node knew, else an empty one."""
+    def read_current_cib(self, layout: Layout) -> Element:
+        """Return the CIB of the running cluster, or else the one on disk, or else an empty one."""
         try:
-            return self.tools.query()
-        except Failed:
-            found = self.tools.last_known()
-            return tree.empty_cib() if found is None else found
+            return self.cli.query_cib()
+        except HostError:
+            cib = read_cib_from_disk(layout)
+            return make_empty_cib() if cib is None else cib
 
-    def compare(self, live: Element) -> tuple[dict[str, Any], str]:
-        """Return what would change, without secrets, and the patch that does it. Raises Refused and Failed."""
-        there = with_nodes(around(live), self.nodes)
-        wanted = compose(
-            self.configuration, self.secrets, self.agents, there.of_the_declared() if self.scope == "full" else there
+    def compare(self, live: Element) -> tuple[Report, str]:
+        """Return what would change, and the patch that does it. The patch has secrets."""
+        existing = find_existing_objects(live).with_members(self.members)
+        if self.scope is Scope.FULL:
+            existing = existing.for_full_scope()
+        merged = merge_cib(live, compose_cib(self.configuration, self.secrets, self.agents, existing), self.scope)
+        moves: list[Move] = []
+        patch = ""
+        if merged.changes and are_tools_installed():
+            moves, patch = self._test_change(live, merged.cib), self.cli.make_patch(live, merged.cib)
+        hidden = self._list_secret_values(live)
+        report = Report(
+            changed=bool(merged.changes),
+            changes=list(merged.changes),
+            undeclared=list(merged.undeclared),
+            kept_secrets={owner: list(names) for owner, names in merged.kept_secrets.items()},
+            moves=moves,
+            checked_agents=sorted(self.agents),
+            patch=to_text(describe.hide_secrets(fromstring(patch), hidden)) if patch else "",
+            diffs=_format_diffs(live, merged, moves, hidden) if merged.changes else [],
+            attempts=0,
+            not_started=[],
         )
-        merged = merge(live, wanted, Scope(self.scope))
-        is_tested = merged.changes and are_installed()
-        moved = self._consequences(live, merged.root) if is_tested else []
-        patch = self.tools.difference(live, merged.root) if is_tested else ""
-        named = {
-            (str(owner), str(name)): value
-            for owner, found in self.secrets.items()
-            for name, value in (found or {}).items()
-        }
-        hidden = {str(value) for value in named.values() if value is not None} | describe.values_of(live, set(named))
-        told: dict[str, Any] = {
-            "changed": bool(merged.changes),
-            "changes": list(merged.changes),
-            "undeclared": list(merged.undeclared),
-            "kept_secrets": {owner: list(names) for owner, names in merged.kept_secrets.items()},
-            "moves": [move.as_dict() for move in moved],
-            "checked_agents": sorted(self.agents),
-            "diff": [],
-        }
-        if patch:
-            told["patch"] = tree.written(describe.hide(fromstring(patch), hidden))
-        if merged.changes:
-            kept = [
-                f"keeps {', '.join(names)} of {owner}: a secret stays unless the declaration names another"
-                for owner, names in merged.kept_secrets.items()
-            ]
-            lines = [*merged.changes, *kept, *(move.sentence() for move in moved)]
-            told["diff"] = diffs([("CIB", describe.shown(live, hidden), describe.shown(merged.root, hidden))])
-            told["diff"].append({"prepared": "".join(f"# {line}\n" for line in lines)})
-        return told, patch
+        return report, patch
 
-    def _consequences(self, live: Element, root: Element) -> list[Move]:
-        """What would move because of this change. Raises Refused for a CIB that crm_verify refuses."""
-        objections = [line for line in self.tools.verify(root) if line not in self.tools.verify(live)]
-        if objections:
-            raise Refused("crm_verify refuses it: " + "; ".join(objections))
-        already = moves(self.tools.simulate(live))
-        return [move for move in moves(self.tools.simulate(root)) if move not in already]
-
-    def push(self, attempts: int, seconds: int) -> dict[str, Any]:
-        """Patch the CIB, again if it has changed meanwhile, and wait for the cluster. Raises Refused and Failed."""
+    def push(self, attempts: int, timeout_s: int) -> Report:
+        """Patch the CIB, and wait for the cluster. If another program changes the CIB meanwhile, try again."""
         for attempt in range(1, attempts + 1):
-            told, patch = self.compare(self.tools.query())
-            if not told["changed"]:
-                return told
-            if self.tools.patch(patch):
-                self.tools.settle(
-                    seconds, f"The cluster has the new configuration, but is not done within {seconds} s: "
-                )
-                others = {name.rpartition(" ")[2] for name in told["undeclared"]}
-                return {
-                    **told,
-                    "attempts": attempt,
-                    "not_started": status.not_started(status.facts(self.tools.status()), others),
-                }
+            report, patch = self.compare(self.cli.query_cib())
+            if not report["changed"]:
+                return report
+            if self.cli.apply_patch(patch):
+                on_timeout = f"The cluster has the new configuration, but is still busy after {timeout_s} s"
+                self.cli.wait_until_idle(timeout_s, on_timeout)
+                undeclared = set(map(describe.get_object_id, report["undeclared"]))
+                not_started = list_start_failures(self.cli.read_status(), undeclared)
+                return {**report, "attempts": attempt, "not_started": not_started}
             time.sleep(0.1 * attempt)
-        raise Failed(f"another program changed the CIB {attempts} times while the patch was made")
+        raise HostError(f"another program changed the CIB {attempts} times while the patch was made. Run this again")
+
+    def _test_change(self, live: Element, merged: Element) -> list[Move]:
+        """Return what would move because of this change. Errors and moves of the live CIB do not count."""
+        errors = self.cli.verify_cib(merged)
+        old_errors = self.cli.verify_cib(live) if errors else []
+        if new_errors := [error for error in errors if error not in old_errors]:
+            raise ValidationError(f"crm_verify refuses the new CIB: {'; '.join(new_errors)}")
+        pending = self.cli.simulate(live)
+        return [move for move in self.cli.simulate(merged) if move not in pending]
+
+    def _list_secret_values(self, live: Element) -> set[str]:
+        """The new and the old values of the declared secrets."""
+        declared = {(owner, name): pairs[name] for owner, pairs in self.secrets.items() for name in pairs or ()}
+        new_values = {to_xml_value(value) for value in declared.values() if value is not None}
+        return new_values | describe.read_parameter_values(live, declared)
+
+
+def _format_diffs(live: Element, merged: MergeResult, moves: Sequence[Move], hidden: set[str]) -> list[str]:
+    before, after = (describe.format_configuration(cib, hidden) for cib in (live, merged.cib))
+    kept = [
+        f"keeps {', '.join(names)} of {owner}: a secret stays unless pacemaker_secrets sets it"
+        for owner, names in merged.kept_secrets.items()
+    ]
+    summary = "".join(f"# {line}\n" for line in (*merged.changes, *kept, *(move["message"] for move in moves)))
+    return list(filter(None, [diff_texts("CIB", before, after), summary]))

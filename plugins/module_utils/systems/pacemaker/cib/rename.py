@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Gives nodes other names in a CIB, so that constraints and fencing mean the same machines as before."""
+"""Renames nodes in a CIB, so that constraints and fence devices still refer to the same machines."""
 
 from __future__ import annotations
 
@@ -8,42 +8,46 @@ import re
 from collections.abc import Mapping
 from xml.etree.ElementTree import Element, SubElement
 
-from .live import members
+from .elements import get_id
+from .existing import read_member_names
 
-#: where a CIB names a node: path, attribute
-_PLACES = (
+#: where a CIB has the name of a node: path, attribute
+_NODE_REFERENCES = (
     ("node", "uname"),
     ("node_state", "uname"),
     ("rsc_location", "node"),
     ("fencing-level", "target"),
     ("expression[@attribute='#uname']", "value"),
 )
+#: a node in pcmk_host_map, such as 'node1:1;node2=7'
+_MAPPED_NODE = re.compile(r"(?<![^\s;])[^\s;:=]+(?=[:=])")
 
 
-def rename(cib: Element, names: Mapping[str, str]) -> bool:
-    """Make a CIB agree with ``names``, node id -> name. Return whether it was changed."""
-    new = {name: names[number] for number, name in members(cib).items() if names.get(number, name) != name}
-    for path, attribute in _PLACES:
-        for entry in cib.findall(f".//{path}"):
-            if entry.get(attribute) in new:
-                entry.set(attribute, new[entry.attrib[attribute]])
+def rename_nodes(cib: Element, names: Mapping[str, str]) -> bool:
+    """Apply ``names`` (node id -> name) to a CIB, in place. Return whether the CIB has changed."""
+    new_names = {
+        old: names[node_id] for node_id, old in read_member_names(cib).items() if names.get(node_id, old) != old
+    }
+    for path, attribute in _NODE_REFERENCES:
+        for element in cib.findall(f".//{path}"):
+            if element.get(attribute) in new_names:
+                element.set(attribute, new_names[element.attrib[attribute]])
     for parameters in cib.findall(".//*[@class='stonith']/instance_attributes"):
-        _rename_targets(parameters, new)
-    return bool(new)
+        _rename_fence_targets(parameters, new_names)
+    return bool(new_names)
 
 
-def _rename_targets(parameters: Element, new: Mapping[str, str]) -> None:
-    """The device still knows the machine by its old name, so that becomes its port."""
-    listed, mapped = (parameters.find(f"nvpair[@name='pcmk_host_{name}']") for name in ("list", "map"))
-    node = r"(?<![^\s;])[^\s;:=]+(?=[:=])"
-    names = [] if listed is None else re.split(r"[\s,;]+", listed.get("value", ""))
-    ports = "" if mapped is None else mapped.get("value", "")
-    more = [f"{name}:{name}" for name in names if name in new and name not in re.findall(node, ports)]
-    if listed is not None and not new.keys().isdisjoint(names):
-        listed.set("value", " ".join(new.get(name, name) for name in names))
-    if mapped is None and more:
-        mapped = SubElement(parameters, "nvpair", id=f"{parameters.get('id')}-pcmk_host_map", name="pcmk_host_map")
-    if mapped is not None:
-        mapped.set(
-            "value", re.sub(node, lambda name: new.get(name[0], name[0]), ";".join(filter(None, [ports, *more])))
-        )
+def _rename_fence_targets(parameters: Element, new_names: Mapping[str, str]) -> None:
+    """The device still knows the machine by its old name, so the old name becomes its port."""
+    host_list = parameters.find("nvpair[@name='pcmk_host_list']")
+    host_map = parameters.find("nvpair[@name='pcmk_host_map']")
+    listed = [] if host_list is None else re.split(r"[\s,;]+", host_list.get("value", ""))
+    ports = "" if host_map is None else host_map.get("value", "")
+    new_ports = [f"{name}:{name}" for name in listed if name in new_names and name not in _MAPPED_NODE.findall(ports)]
+    if host_list is not None and not new_names.keys().isdisjoint(listed):
+        host_list.set("value", " ".join(new_names.get(name, name) for name in listed))
+    if host_map is None and new_ports:
+        host_map = SubElement(parameters, "nvpair", id=f"{get_id(parameters)}-pcmk_host_map", name="pcmk_host_map")
+    if host_map is not None:
+        all_ports = ";".join(filter(None, [ports, *new_ports]))
+        host_map.set("value", _MAPPED_NODE.sub(lambda match: new_names.get(match[0], match[0]), all_ports))

@@ -1,327 +1,251 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Resources, groups, clones and fence devices: typed data to elements of the CIB's section ``resources``."""
+"""Builds the CIB section ``resources``: primitives, fence devices, groups and clones."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Optional
+from typing import Optional
 from xml.etree.ElementTree import Element
 
-from . import helpers
-from .agents import Agent, check, split
-from .shape import Field, Fields, Placed, entries, named, shaped, values, variable, without_secrets
-from .tree import dictionary, element, pairs, plain, put
-from .words import ACTIONS, CLONE_META, META, ON_FAIL, ROLES, Refused, duration_ms, known, made_id
+from ....pipeline.errors import ValidationError
+from .agents import Agent, check_parameters, split_agent_name
+from .checks import (
+    convert_options,
+    convert_pairs,
+    convert_parameters,
+    require_duration,
+    require_id,
+    require_known,
+    require_node,
+    with_paths,
+)
+from .elements import append_children, get_id, make_element, make_id, make_set
+from .existing import find_remote_nodes
+from .schema import ACTIONS, CLONE_META, META, parse_duration_ms
+from .shortcuts import Expansion, expand_resource, expand_web_server
+from .types import Clone, Configuration, FenceDevice, Group, Named, Operation, Pairs, Primitive, Resource
 
-RESOURCE = {
-    "name": Field("id", required=True),
-    "description": Field(),
-    "agent": Field(),
-    "vip": Field("map"),
-    "service": Field("map"),
-    "filesystem": Field("map"),
-    "parameters": Field("map"),
-    "meta": Field("map"),
-    "utilization": Field("map"),
-    "operations": Field("list"),
-    "recommended_operations": Field("bool"),
-}
-OPERATION = {
-    "action": Field(required=True, choices=tuple(sorted(ACTIONS))),
-    "interval": Field("time"),
-    "timeout": Field("time"),
-    "role": Field(choices=tuple(sorted(ROLES))),
-    "on_fail": Field(choices=tuple(sorted(ON_FAIL))),
-    "start_delay": Field("time"),
-    "enabled": Field("bool"),
-    "parameters": Field("map"),
-}
-GROUP = {
-    "name": Field("id", required=True),
-    "description": Field(),
-    "members": Field("words", required=True),
-    "meta": Field("map"),
-}
-CLONE = {
-    "name": Field("id", required=True),
-    "description": Field(),
-    "resource": Field("id", required=True),
-    "promotable": Field("bool"),
-    "meta": Field("map"),
-}
-FENCE_DEVICE = {
-    "name": Field("id", required=True),
-    "description": Field(),
-    "agent": Field(required=True),
-    "nodes": Field("words"),
-    "ports": Field("map"),
-    "parameters": Field("map"),
-    "meta": Field("map"),
-    "operations": Field("list"),
-    "recommended_operations": Field("bool"),
-}
-#: Actions that an agent recommends and the cluster runs.
-_RUN = ("start", "stop", "monitor", "promote", "demote", "notify", "migrate_to", "migrate_from")
-#: Parameters that Pacemaker gives a fence agent itself.
-_FENCER_FILLS = frozenset(("action", "port", "plug", "nodename"))
+#: the actions of an agent's metadata that the cluster runs
+_SCHEDULED_ACTIONS = ("start", "stop", "monitor", "promote", "demote", "notify", "migrate_to", "migrate_from")
+#: parameters that Pacemaker itself passes to a fence agent
+_FENCER_PARAMETERS = ("action", "port", "plug", "nodename")
 
 
 @dataclass(frozen=True)
-class Plain:
-    """What an entry comes down to: an agent, its parameters, and the operations that are usual for it."""
+class AgentInputs:
+    """What a primitive needs beside its own entry."""
 
-    agent: str
-    parameters: Mapping[str, Any]
-    operations: Iterable[Mapping[str, Any]]
+    #: metadata of the agents that are installed
+    agents: Mapping[str, Agent]
+    #: resource -> its declared secrets
+    secrets: Mapping[str, Mapping[str, str]]
+    #: resource -> names of the secrets that stay in the CIB
+    kept_secrets: Mapping[str, Collection[str]]
 
 
 @dataclass
-class Shelf:
-    """Elements by name while they are put together; what a group or clone takes is no longer on top."""
+class ResourceIndex:
+    """The resources that were built so far."""
 
-    agents: Mapping[str, Agent]
-    secrets: Mapping[str, Mapping[str, str]]
-    #: resource -> parameters that it has already and keeps
-    kept: Mapping[str, frozenset[str]] = field(default_factory=dict)
-    found: dict[str, Element] = field(default_factory=dict)
-    top: list[str] = field(default_factory=list)
-    #: names of nodes, none where nobody knows any yet
+    by_name: dict[str, Element] = field(default_factory=dict)
+    #: names of those that are in no group or clone
+    top_level: list[str] = field(default_factory=list)
+    #: the cluster's nodes, with the remote nodes that these resources add; empty while no node is known
     nodes: Collection[str] = ()
 
-    def add(self, where: str, made: Element) -> None:
-        """Add an element under its id. Raises Refused when there is one already."""
-        name = str(made.get("id"))
-        if name in self.found:
-            raise Refused(f"{where}: there is another resource of this name")
-        self.found[name] = made
-        self.top.append(name)
+    def add(self, path: str, resource: Element) -> None:
+        """Add a resource. Raises ValidationError if its name is in use."""
+        name = get_id(resource)
+        if name in self.by_name:
+            raise ValidationError(f"{path}: another resource has the same name. Rename one of them")
+        self.by_name[name] = resource
+        self.top_level.append(name)
 
-    def take(self, where: str, name: str) -> Element:
-        """Take a resource from the top into a group or clone. Raises Refused."""
-        known(where, name, self.found)
-        if name not in self.top:
-            raise Refused(f"{where}: {name!r} is already in another group or clone")
-        self.top.remove(name)
-        return self.found[name]
-
-
-def build(
-    configuration: Mapping[str, Any],
-    agents: Mapping[str, Agent],
-    secrets: Mapping[str, Any],
-    kept: Mapping[str, frozenset[str]],
-    nodes: Collection[str] = (),
-) -> Shelf:
-    """Return all resources of a configuration. Raises Refused.
-
-    agents: metadata by agent, as far as it is known; kept: resource -> secrets that it has already and keeps; nodes:
-    names of nodes, to which those are added that resources bring.
-    """
-    shelf = Shelf(
-        agents, {str(owner): values(f"{variable('secrets')}.{owner}", found) for owner, found in secrets.items()}, kept
-    )
-    more, more_groups = helpers.web_servers(variable("web_servers"), configuration.get("web_servers"))
-    for path, entry in (*_entries(configuration, "resources", RESOURCE), *_helped(more, RESOURCE)):
-        shelf.add(path, primitive(path, entry, shelf))
-    shelf.nodes = (*nodes, *brought_nodes(shelf.found.values())) if nodes else ()
-    for path, entry in _entries(configuration, "fence_devices", FENCE_DEVICE):
-        shelf.add(path, fence_device(path, entry, shelf))
-    for path, entry in (*_entries(configuration, "groups", GROUP), *_helped(more_groups, GROUP)):
-        shelf.add(path, group(path, entry, shelf))
-    for path, entry in _entries(configuration, "clones", CLONE):
-        shelf.add(path, clone(path, entry, shelf))
-    owners = [name for name, made in shelf.found.items() if made.tag == "primitive"]
-    owners += [str(alert.get("name")) for alert in configuration.get("alerts") or () if isinstance(alert, Mapping)]
-    for owner in shelf.secrets:
-        known(variable("secrets"), owner, owners)
-    return shelf
+    def take_member(self, path: str, name: str) -> Element:
+        """Remove a resource from the top level, for a group or clone. Raises ValidationError."""
+        require_known(path, "resource", name, self.by_name)
+        if name not in self.top_level:
+            raise ValidationError(f"{path}: {name!r} is already in another group or clone")
+        self.top_level.remove(name)
+        return self.by_name[name]
 
 
-def _entries(configuration: Mapping[str, Any], key: str, fields: Fields) -> Iterator[Placed]:
-    return entries(variable(key), configuration.get(key), fields)
+def build_resources(configuration: Configuration, inputs: AgentInputs, nodes: Collection[str]) -> ResourceIndex:
+    """Return all declared resources. Raises ValidationError."""
+    index = ResourceIndex()
+    for path, resource in _list_resources(configuration):
+        index.add(path, _build_primitive(path, resource, expand_resource(path, resource), inputs))
+    index.nodes = (*nodes, *find_remote_nodes(index.by_name.values())) if nodes else ()
+    for path, device in with_paths("pacemaker_fence_devices", configuration.get("fence_devices")):
+        index.add(path, _build_primitive(path, device, _expand_fence_device(path, device, index.nodes), inputs))
+    for path, group in _list_groups(configuration):
+        index.add(path, _build_group(path, group, index))
+    for path, clone in with_paths("pacemaker_clones", configuration.get("clones")):
+        index.add(path, _build_clone(path, clone, index))
+    return index
 
 
-def _helped(found: Iterable[Placed], fields: Fields) -> Iterator[Placed]:
-    """Yield what a helper has made, each with the place of what people wrote."""
-    for path, entry in found:
-        yield path, shaped(path, entry, fields)
+def list_agent_names(configuration: Configuration) -> list[str]:
+    """Return the agents that a configuration uses. Raises ValidationError."""
+    names = set(map(_get_fence_agent, configuration.get("fence_devices") or ()))
+    for path, resource in _list_resources(configuration):
+        agent = expand_resource(path, resource).agent
+        split_agent_name(f"{path}.agent", agent)
+        names.add(agent)
+    return sorted(names)
 
 
-def agent_names(configuration: Mapping[str, Any]) -> list[str]:
-    """Return the agents that a configuration names, whose metadata is worth asking for. Raises Refused."""
-    found = []
-    for path, entry in _entries(configuration, "resources", RESOURCE):
-        found.append(_of(path, entry)[0])
-    if configuration.get("web_servers"):
-        found.append("ocf:heartbeat:IPaddr2")
-        for _path, entry in _entries(configuration, "web_servers", helpers.WEB_SERVER):
-            found.append(helpers.plain(_path, {"service": {"unit": entry["unit"]}})[0])
-    for _path, entry in _entries(configuration, "fence_devices", FENCE_DEVICE):
-        found.append(_fence_agent(entry["agent"]))
-    return sorted(set(found))
+def _list_resources(configuration: Configuration) -> Iterator[tuple[str, Resource]]:
+    yield from with_paths("pacemaker_resources", configuration.get("resources"))
+    for path, server in with_paths("pacemaker_web_servers", configuration.get("web_servers")):
+        yield from ((path, member) for member in expand_web_server(path, server)[0])
 
 
-def brought_nodes(resources: Iterable[Element]) -> list[str]:
-    """Return the names of the remote nodes and guests that resources bring into the cluster."""
-    found = []
-    for entry in resources:
-        if (entry.get("class"), entry.get("provider"), entry.get("type")) == ("ocf", "pacemaker", "remote"):
-            found.append(str(entry.get("id")))
-        guest = dictionary(entry, "meta_attributes").get("remote-node")
-        found += [guest] if guest else []
-    return found
+def _list_groups(configuration: Configuration) -> Iterator[tuple[str, Group]]:
+    yield from with_paths("pacemaker_groups", configuration.get("groups"))
+    for path, server in with_paths("pacemaker_web_servers", configuration.get("web_servers")):
+        yield path, expand_web_server(path, server)[1]
 
 
-def _fence_agent(name: str) -> str:
-    return name if name.startswith("stonith:") else f"stonith:{name}"
+def _get_fence_agent(device: FenceDevice) -> str:
+    return "stonith:" + (device["agent"] or "").removeprefix("stonith:")
 
 
-def _of(path: str, entry: Mapping[str, Any]) -> tuple[str, dict[str, Any], list[dict[str, Any]]]:
-    ways = [name for name in ("agent", *helpers.NAMES) if name in entry]
-    if len(ways) != 1:
-        told = f"and has {' and '.join(ways)}" if ways else "and has none"
-        raise Refused(f"{path}: needs exactly one of agent, {', '.join(helpers.NAMES)}, {told}")
-    if ways == ["agent"]:
-        split(f"{path}.agent", entry["agent"])
-        return entry["agent"], {}, []
-    return helpers.plain(path, entry)
-
-
-def primitive(path: str, entry: Mapping[str, Any], shelf: Shelf) -> Element:
-    """Return one resource. Raises Refused."""
-    agent, parameters, operations = _of(path, entry)
-    plain_one = Plain(agent, {**parameters, **entry.get("parameters", {})}, operations)
-    return _primitive(path, entry, plain_one, shelf)
-
-
-def fence_device(path: str, entry: Mapping[str, Any], shelf: Shelf) -> Element:
-    """Return one fence device: a resource of class stonith. Raises Refused."""
-    parameters: dict[str, Any] = {}
-    if "nodes" in entry and "ports" in entry:
-        raise Refused(f"{path}: nodes and ports say the same, give one of them")
-    ports = values(f"{path}.ports", entry.get("ports"))
-    for key, names in (("nodes", entry.get("nodes", ())), ("ports", ports)):
-        if key in entry and not names:
-            raise Refused(
-                f"{path}.{key}: is empty, and the device would fence nobody; one without it is asked whom it can"
+def _expand_fence_device(path: str, device: FenceDevice, nodes: Collection[str]) -> Expansion:
+    targets = device.get("nodes")
+    ports = None if device.get("ports") is None else convert_pairs(f"{path}.ports", device["ports"])
+    if targets is not None and ports is not None:
+        raise ValidationError(f"{path}: has both nodes and ports. Use one of them")
+    for key, names in (("nodes", targets), ("ports", ports)):
+        if names is not None and not names:
+            raise ValidationError(
+                f"{path}.{key}: is empty, so the device would fence no node. Remove it to let the device list its nodes"
             )
-        for name in names if shelf.nodes else ():
-            known(f"{path}.{key}", name, shelf.nodes)
-    if "nodes" in entry:
-        parameters["pcmk_host_list"] = " ".join(entry["nodes"])
-    if "ports" in entry:
+        for name in names or ():
+            require_node(f"{path}.{key}", name, nodes)
+    parameters: Pairs = {}
+    if targets:
+        parameters["pcmk_host_list"] = " ".join(targets)
+    if ports:
         parameters["pcmk_host_map"] = ";".join(f"{node}:{port}" for node, port in ports.items())
-    parameters.update(entry.get("parameters", {}))
-    return _primitive(path, entry, Plain(_fence_agent(entry["agent"]), parameters, []), shelf)
+    return Expansion(_get_fence_agent(device), parameters)
 
 
-def _primitive(path: str, entry: Mapping[str, Any], plain_one: Plain, shelf: Shelf) -> Element:
-    name, agent = entry["name"], plain_one.agent
-    given = without_secrets(f"{path}.parameters", plain_one.parameters, name)
-    given.update(shelf.secrets.get(name, {}))
-    told = shelf.agents.get(agent)
-    if told is not None:
-        fills = _FENCER_FILLS if agent.startswith("stonith:") else frozenset()
-        check(f"{path}.parameters", told, given, fills=fills | shelf.kept.get(name, frozenset()))
-    parts = split(f"{path}.agent", agent)
-    made = element("primitive", id=name, description=entry.get("description"))
-    made.attrib.update({key: value for key, value in parts.items() if value is not None})
-    return put(
-        made,
-        pairs("instance_attributes", name, given),
-        pairs("meta_attributes", name, named(f"{path}.meta", entry.get("meta"), META)),
-        pairs("utilization", name, values(f"{path}.utilization", entry.get("utilization"))),
-        _operations(path, entry, told, plain_one.operations),
+def make_named_element(tag: str, path: str, entry: Named) -> Element:
+    """Return an element with the name and description of an entry. Raises ValidationError."""
+    return make_element(tag, id=require_id(f"{path}.name", entry["name"]), description=entry.get("description"))
+
+
+def _build_primitive(path: str, entry: Primitive, expansion: Expansion, inputs: AgentInputs) -> Element:
+    name = entry["name"]
+    primitive = make_named_element("primitive", path, entry)
+    primitive.attrib.update(split_agent_name(f"{path}.agent", expansion.agent))
+    declared = {**expansion.parameters, **(entry.get("parameters") or {})}
+    parameters = {**convert_parameters(f"{path}.parameters", declared, name), **inputs.secrets.get(name, {})}
+    agent = inputs.agents.get(expansion.agent)
+    if agent is not None:
+        implied = [*(_FENCER_PARAMETERS if agent.is_fence_agent else ()), *inputs.kept_secrets.get(name, ())]
+        check_parameters(f"{path}.parameters", agent, parameters, implied)
+    return append_children(
+        primitive,
+        make_set("instance_attributes", name, parameters),
+        make_set("meta_attributes", name, convert_options(f"{path}.meta", entry.get("meta"), META)),
+        make_set("utilization", name, convert_pairs(f"{path}.utilization", entry.get("utilization"))),
+        _build_operations(path, name, _choose_operations(path, entry, agent, expansion.operations)),
     )
 
 
-def _operations(path: str, entry: Mapping[str, Any], agent: Optional[Agent], usual: Iterable[Any]) -> Optional[Element]:
-    """Return the operations: what the agent recommends, over it what a helper finds usual, over that what is declared.
-
-    Each layer replaces the actions that it names and leaves the others. Without metadata and without a word there is
-    still a monitor: a resource that nobody looks at is not highly available.
-    """
-    name, is_alone = entry["name"], entry.get("recommended_operations") is False
-    chosen = _recommended(agent) if agent is not None and not is_alone else []
-    for layer in (() if is_alone else usual, entry.get("operations", ())):
-        stated = [found for _place, found in entries(f"{path}.operations", list(layer), OPERATION)]
-        replaced = {(found["action"], found.get("role")) for found in stated}
-        chosen = [found for found in chosen if (found["action"], found.get("role")) not in replaced] + stated
-    if not is_alone and not any(found["action"] == "monitor" for found in chosen):
+def _choose_operations(
+    path: str, entry: Primitive, agent: Optional[Agent], of_shortcut: Sequence[Operation]
+) -> list[Operation]:
+    """The agent's recommendations, then the shortcut's, then the user's. Each layer replaces the actions it names."""
+    declared = entry.get("operations") or []
+    for operation_path, operation in with_paths(f"{path}.operations", declared):
+        # an export of a live CIB has not passed the argument spec
+        require_known(f"{operation_path}.action", "action", operation["action"], ACTIONS)
+        require_duration(f"{operation_path}.interval", operation.get("interval"))
+        require_duration(f"{operation_path}.timeout", operation.get("timeout"))
+        require_duration(f"{operation_path}.start_delay", operation.get("start_delay"))
+    if entry.get("recommended_operations") is False:
+        return declared
+    chosen = [] if agent is None else list(_list_recommended_operations(agent))
+    for layer in (of_shortcut, declared):
+        replaced = set(map(_get_action_and_role, layer))
+        chosen = [operation for operation in chosen if _get_action_and_role(operation) not in replaced] + list(layer)
+    # a resource without a monitor is not highly available
+    if not any(operation["action"] == "monitor" for operation in chosen):
         chosen.append({"action": "monitor"})
-    intervals = set()
-    made = Element("operations")
-    for found in sorted(chosen, key=lambda one: (one["action"], one.get("role") or "")):
-        is_monitor = found["action"] == "monitor"
-        found.setdefault("interval", "10s" if is_monitor else "0s")
-        every = duration_ms(found["interval"])
-        place = f"{path}.operations[{found['action']}].interval"
-        if is_monitor and not every:
-            raise Refused(f"{place}: a monitor needs one above 0")
-        if (found["action"], every) in intervals:
-            raise Refused(f"{place}: {found['interval']} stands there twice; Pacemaker tells them apart by it")
-        intervals.add((found["action"], every))
-        made.append(_operation(path, name, found))
-    return made if len(made) else None
+    return chosen
 
 
-def _recommended(agent: Agent) -> list[dict[str, Any]]:
-    """Return the operations that an agent recommends, as entries."""
-    found = []
+def _get_action_and_role(operation: Operation) -> tuple[str, str]:
+    return operation["action"], operation.get("role") or ""
+
+
+def _list_recommended_operations(agent: Agent) -> Iterator[Operation]:
     for action in agent.actions:
-        # deeper monitors cost something (a write to a disk, a query): they are for those who ask for them
-        if action.name not in _RUN or action.depth not in ("", "0"):
+        # deeper monitors write to a disk or run a query, so the user has to ask for them
+        if action.name not in _SCHEDULED_ACTIONS or action.depth not in ("", "0"):
             continue
-        entry = {"action": action.name, "timeout": action.timeout, "role": action.role, "interval": action.interval}
-        if action.name == "monitor" and not duration_ms(action.interval or "0"):
-            entry["interval"] = "60s" if agent.name.startswith("stonith:") else "10s"
-        found.append({key: value for key, value in entry.items() if value})
-    return found
+        interval = action.interval
+        if action.name == "monitor" and not parse_duration_ms(interval):
+            interval = "60s" if agent.is_fence_agent else "10s"
+        yield Operation(action=action.name, interval=interval, timeout=action.timeout or None, role=action.role or None)
 
 
-def _operation(path: str, name: str, entry: Mapping[str, Any]) -> Element:
-    identity = made_id(name, entry["action"], entry.get("role"), "interval", entry["interval"])
-    made = element(
-        "op",
-        id=identity,
-        name=entry["action"],
-        interval=entry["interval"],
-        timeout=entry.get("timeout"),
-        role=entry.get("role"),
-        on_fail=entry.get("on_fail"),
-        start_delay=entry.get("start_delay"),
-        enabled=plain(entry.get("enabled")),
-    )
-    place = f"{path}.operations[{entry['action']}].parameters"
-    parameters = without_secrets(place, entry.get("parameters"), name)
-    return put(made, pairs("instance_attributes", identity, parameters))
+def _build_operations(path: str, resource: str, operations: Sequence[Operation]) -> Optional[Element]:
+    container = Element("operations")
+    seen = set()
+    for operation in sorted(operations, key=_get_action_and_role):
+        action = operation["action"]
+        operation_path = f"{path}.operations[{action}]"
+        interval = operation.get("interval") or ("10s" if action == "monitor" else "0s")
+        interval_ms = parse_duration_ms(interval)
+        if action == "monitor" and not interval_ms:
+            raise ValidationError(f"{operation_path}.interval: must be greater than 0 for a monitor")
+        if (action, interval_ms) in seen:
+            raise ValidationError(
+                f"{operation_path}.interval: {interval} is used twice. Give each {action} another interval"
+            )
+        seen.add((action, interval_ms))
+        element = make_element(
+            "op",
+            id=make_id(resource, action, operation.get("role"), "interval", interval),
+            name=action,
+            interval=interval,
+            timeout=operation.get("timeout"),
+            role=operation.get("role"),
+            on_fail=operation.get("on_fail"),
+            start_delay=operation.get("start_delay"),
+            enabled=operation.get("enabled"),
+        )
+        parameters = convert_parameters(f"{operation_path}.parameters", operation.get("parameters"), resource)
+        container.append(append_children(element, make_set("instance_attributes", get_id(element), parameters)))
+    return container if len(container) else None
 
 
-def group(path: str, entry: Mapping[str, Any], shelf: Shelf) -> Element:
-    """Return a group with its members taken in. Raises Refused."""
-    if not entry["members"]:
-        raise Refused(f"{path}.members: a group needs one at least")
-    made = element("group", id=entry["name"], description=entry.get("description"))
-    put(made, pairs("meta_attributes", entry["name"], named(f"{path}.meta", entry.get("meta"), META)))
+def _build_group(path: str, entry: Group, index: ResourceIndex) -> Element:
+    if not entry.get("members"):
+        raise ValidationError(f"{path}.members: is empty. A group needs at least one member")
+    group = make_named_element("group", path, entry)
+    meta = convert_options(f"{path}.meta", entry.get("meta"), META)
+    append_children(group, make_set("meta_attributes", entry["name"], meta))
     for name in entry["members"]:
-        member = shelf.take(f"{path}.members", name)
+        member = index.take_member(f"{path}.members", name)
         if member.tag != "primitive" or member.get("class") == "stonith":
-            raise Refused(f"{path}.members: {name!r} is no plain resource, and only such can be in a group")
-        made.append(member)
-    return made
+            raise ValidationError(f"{path}.members: {name!r} is a group or a fence device, and cannot be in a group")
+        group.append(member)
+    return group
 
 
-def clone(path: str, entry: Mapping[str, Any], shelf: Shelf) -> Element:
-    """Return a clone, promotable or not, with its resource or group taken in. Raises Refused."""
-    meta = named(f"{path}.meta", entry.get("meta"), CLONE_META)
+def _build_clone(path: str, entry: Clone, index: ResourceIndex) -> Element:
+    clone = make_named_element("clone", path, entry)
+    meta = convert_options(f"{path}.meta", entry.get("meta"), CLONE_META)
     if entry.get("promotable"):
         meta = {"promotable": "true", **meta}
-    made = element("clone", id=entry["name"], description=entry.get("description"))
-    put(made, pairs("meta_attributes", entry["name"], meta))
-    inner = shelf.take(f"{path}.resource", entry["resource"])
-    if inner.tag not in ("primitive", "group"):
-        raise Refused(f"{path}.resource: {entry['resource']!r} is itself a clone")
-    made.append(inner)
-    return made
+    member = index.take_member(f"{path}.resource", entry["resource"])
+    if member.tag not in ("primitive", "group"):
+        raise ValidationError(f"{path}.resource: {entry['resource']!r} is a clone, and cannot be cloned again")
+    return append_children(clone, make_set("meta_attributes", entry["name"], meta), member)

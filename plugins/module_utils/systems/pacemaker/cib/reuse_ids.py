@@ -1,8 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Fits a wanted element to the live one of the same thing: says what is wanted, with the ids and the spelling that are
-there already. What nobody would notice then differs in nothing, and a patch is as small as it can be.
-"""
+"""Rewrites a desired element with the ids and the spelling of the live one, so that the patch is minimal."""
 
 from __future__ import annotations
 
@@ -10,18 +8,24 @@ import copy
 from typing import Optional
 from xml.etree.ElementTree import Element
 
-from .words import FORMER_ROLES, SWITCHED_META, duration_ms, is_secret
+from .elements import has_rule
+from .schema import (
+    NESTED_RULE_SCORE,
+    RESOURCE_TAGS,
+    SET_TAGS,
+    SWITCHED_META,
+    is_secret,
+    normalize_role,
+    parse_boolean,
+    parse_duration_ms,
+)
 
-RESOURCE_TAGS = ("primitive", "group", "clone", "master", "bundle", "template")
-SETS = ("instance_attributes", "meta_attributes", "utilization", "cluster_property_set")
-#: Elements whose instance attributes may be secrets.
+#: elements whose instance attributes may be secrets
 _SECRET_OWNERS = ("primitive", "op", "alert", "recipient")
-#: Elements whose children have an order that means something. A group is fitted without its members.
-_ORDERED = ("resource_set", "rsc_colocation", "rsc_order", "tag")
-_TRUE = ("true", "yes", "on", "1", "y")
-_FALSE = ("false", "no", "off", "0", "n")
-#: What the cluster takes where an attribute is not there.
-_DEFAULTS = {
+#: Elements in which the order of the children matters. The members of a group are merged elsewhere.
+_ORDERED_TAGS = ("resource_set", "rsc_colocation", "rsc_order", "tag")
+#: what Pacemaker uses for an attribute that is not set
+_ATTRIBUTE_DEFAULTS = {
     "kind": "Mandatory",
     "symmetrical": "true",
     "first-action": "start",
@@ -37,123 +41,110 @@ _DEFAULTS = {
 }
 
 
-#: The score of a rule within a rule, which means nothing; schemas before 3.9 want one.
-NESTED_SCORE = "0"
-
-
-def alike(name: str, one: str, other: str) -> bool:
-    """Tell whether two spellings of an attribute of Pacemaker's own mean the same."""
-    if one == other:
+def is_equivalent(name: str, left: str, right: str) -> bool:
+    """Return whether two values of one of Pacemaker's own options mean the same, such as 5s and 5000ms."""
+    if left == right:
         return True
     if name in ("interval", "timeout") or name.endswith(("-timeout", "-delay", "-interval", "-limit")):
-        times = duration_ms(one), duration_ms(other)
-        return None not in times and times[0] == times[1]
+        return parse_duration_ms(left) is not None and parse_duration_ms(left) == parse_duration_ms(right)
     if name.endswith("role"):
-        return FORMER_ROLES.get(one, one) == FORMER_ROLES.get(other, other)
-    folded = one.lower(), other.lower()
-    if any(folded[0] in words and folded[1] in words for words in (_TRUE, _FALSE)):
+        return normalize_role(left) == normalize_role(right)
+    if parse_boolean(left) is not None and parse_boolean(left) == parse_boolean(right):
         return True
-    return one.lstrip("+").replace("1000000", "INFINITY") == other.lstrip("+").replace("1000000", "INFINITY")
+    return left.lstrip("+").replace("1000000", "INFINITY") == right.lstrip("+").replace("1000000", "INFINITY")
 
 
-def key(child: Element) -> tuple[object, ...]:
-    """Return what tells a child from its sisters."""
-    if child.tag == "nvpair":
-        return ("nvpair", child.get("name"))
-    if child.tag == "op":
-        role = child.get("role") or "Started"
-        return ("op", child.get("name"), duration_ms(child.get("interval") or "0"), FORMER_ROLES.get(role, role))
-    if child.tag in SETS or child.tag == "operations":
-        return (child.tag, child.get("id") if child.find("rule") is not None else None)
-    if child.tag == "recipient":
-        return (child.tag, child.get("value"))
-    if child.tag in ("resource_ref", "obj_ref", "role", *RESOURCE_TAGS):
-        return (child.tag, child.get("id"))
-    return (child.tag, child.get("name"))
+def reuse_ids(live: Optional[Element], desired: Element, parent_tag: str = "") -> Element:
+    """Return a new element that means the same as ``desired``, and is as close to ``live`` as possible.
 
-
-def fit(live: Optional[Element], wanted: Element, inside: str = "") -> Element:
-    """Return an element that says what ``wanted`` says. What it has in common with ``live`` is taken from there.
-
-    ``inside``: the tag of the parent, which decides when values of pairs are the same.
+    Secrets and the switches of operators stay, unless ``desired`` sets them.
     """
     # <master> is the old spelling of a promotable clone
-    if live is None or (live.tag != wanted.tag and (live.tag, wanted.tag) != ("master", "clone")):
-        return copy.deepcopy(wanted)
-    made = Element(wanted.tag, _attributes(live, wanted, inside))
-    partners = _partners(live, wanted)
-    kept = {id(partner) for partner in partners if partner is not None}
-    fitted = [(partner, fit(partner, child, wanted.tag)) for partner, child in zip(partners, wanted)]
-    if wanted.tag in _ORDERED:
-        made.extend(child for _partner, child in fitted)
-        return made
-    by_partner = {id(partner): child for partner, child in fitted if partner is not None}
-    for child in live:
-        if id(child) in kept:
-            made.append(by_partner[id(child)])
+    if live is None or (live.tag != desired.tag and (live.tag, desired.tag) != ("master", "clone")):
+        return copy.deepcopy(desired)
+    result = Element(desired.tag, _merge_attributes(live, desired, parent_tag))
+    children = [(match, reuse_ids(match, child, desired.tag)) for match, child in _match_children(live, desired)]
+    if desired.tag in _ORDERED_TAGS:
+        result.extend(child for _match, child in children)
+        return result
+    replacements = {match: child for match, child in children if match is not None}
+    for live_child in live:
+        if live_child in replacements:
+            result.append(replacements[live_child])
         else:
-            left = _left(live, child, wanted, inside)
-            if left is not None:
-                made.append(left)
-    made.extend(child for partner, child in fitted if partner is None)
-    return made
+            remainder = _keep_protected_pairs(live_child, desired, parent_tag)
+            if remainder is not None:
+                result.append(remainder)
+    result.extend(child for match, child in children if match is None)
+    return result
 
 
-def _attributes(live: Element, wanted: Element, inside: str) -> dict[str, str]:
-    def same(name: str, one: str, other: str) -> bool:
-        if live.tag == "nvpair" and name == "value":
-            return same_pair(inside, str(live.get("name")), one, other)
-        return name == "id" or alike(name, one, other)
+def _merge_attributes(live: Element, desired: Element, parent_tag: str) -> dict[str, str]:
+    def keeps_spelling(name: str) -> bool:
+        old, new = live.attrib[name], desired.attrib[name]
+        if live.tag != "nvpair" or name != "value":
+            return name == "id" or is_equivalent(name, old, new)
+        # only the agent knows what its parameters mean
+        is_opaque = parent_tag in ("instance_attributes", "utilization")
+        return old == new if is_opaque else is_equivalent(live.get("name", ""), old, new)
 
-    found = {}
+    attributes = {}
     for name, value in live.attrib.items():
-        if name in wanted.attrib:
-            found[name] = value if same(name, value, wanted.attrib[name]) else wanted.attrib[name]
-        elif alike(name, value, _DEFAULTS.get(name, value + "?")):
-            found[name] = value
-    for name, value in wanted.attrib.items():
-        default = NESTED_SCORE if name == "score" and inside == "rule" else _DEFAULTS.get(name)
-        if name not in found and (default is None or not alike(name, value, default)):
-            found[name] = value
-    return found
+        if name in desired.attrib:
+            attributes[name] = value if keeps_spelling(name) else desired.attrib[name]
+        elif name in _ATTRIBUTE_DEFAULTS and is_equivalent(name, value, _ATTRIBUTE_DEFAULTS[name]):
+            attributes[name] = value
+    for name, value in desired.attrib.items():
+        default = NESTED_RULE_SCORE if (name, parent_tag) == ("score", "rule") else _ATTRIBUTE_DEFAULTS.get(name)
+        if name not in attributes and (default is None or not is_equivalent(name, value, default)):
+            attributes[name] = value
+    return attributes
 
 
-def _partners(live: Element, wanted: Element) -> list[Optional[Element]]:
-    """Return for each wanted child the live one that is about the same, or None."""
-    free = list(live)
-    found: list[Optional[Element]] = []
-    for child in wanted:
-        partner = next((one for one in free if key(one) == key(child)), None)
-        if partner is not None:
-            free.remove(partner)
-        found.append(partner)
-    return found
+def _make_match_key(element: Element) -> tuple[object, ...]:
+    """What distinguishes an element from its siblings."""
+    if element.tag == "op":
+        interval_ms = parse_duration_ms(element.get("interval") or "0")
+        return element.tag, element.get("name"), interval_ms, normalize_role(element.get("role") or "Started")
+    if element.tag in (*SET_TAGS, "operations"):
+        return element.tag, element.get("id") if has_rule(element) else None
+    if element.tag == "recipient":
+        return element.tag, element.get("value")
+    if element.tag in ("resource_ref", "obj_ref", "role", *RESOURCE_TAGS):
+        return element.tag, element.get("id")
+    return element.tag, element.get("name")
 
 
-def _left(parent: Element, child: Element, wanted: Element, inside: str) -> Optional[Element]:
-    """Return what stays of a live child that nobody wants: what operators switch by hand, and secrets.
-
-    No export has the value of a secret, so that a declaration without it does not say that it has to go.
-    """
-    is_of_resource = parent.tag in RESOURCE_TAGS and child.tag == "meta_attributes"
-    if is_of_resource or (parent.tag in _SECRET_OWNERS and child.tag == "instance_attributes"):
-        named = {pair.get("name") for group in wanted.findall(child.tag) for pair in group}
-        left = copy.deepcopy(child)
-        for pair in left.findall("nvpair"):
-            if pair.get("name") in named or not _outlives(child.tag, parent.tag, pair):
-                left.remove(pair)
-        return left if left.find("nvpair") is not None else None
-    return copy.deepcopy(child) if child.tag == "nvpair" and _outlives(parent.tag, inside, child) else None
+def _match_children(live: Element, desired: Element) -> list[tuple[Optional[Element], Element]]:
+    """Pair each desired child with its live counterpart, or with None."""
+    unmatched = list(live)
+    pairs: list[tuple[Optional[Element], Element]] = []
+    for child in desired:
+        match = next((other for other in unmatched if _make_match_key(other) == _make_match_key(child)), None)
+        if match is not None:
+            unmatched.remove(match)
+        pairs.append((match, child))
+    return pairs
 
 
-def _outlives(tag: str, owner: str, pair: Element) -> bool:
-    """Tell whether a pair that is not declared stays, by its set's tag and the tag of what the set belongs to."""
-    name = str(pair.get("name"))
-    if tag == "instance_attributes":
-        return owner in _SECRET_OWNERS and is_secret(name)
-    return tag == "meta_attributes" and name in SWITCHED_META
+def _keep_protected_pairs(undeclared: Element, desired_parent: Element, grandparent_tag: str) -> Optional[Element]:
+    """Return what stays of a live child that is not declared, or None if nothing does."""
+    if undeclared.tag == "nvpair":
+        return copy.deepcopy(undeclared) if _is_protected(undeclared, desired_parent.tag, grandparent_tag) else None
+    is_resource_meta = undeclared.tag == "meta_attributes" and desired_parent.tag in RESOURCE_TAGS
+    if not is_resource_meta and undeclared.tag != "instance_attributes":
+        return None
+    declared = {pair.get("name") for pair in desired_parent.findall(f"{undeclared.tag}/nvpair")}
+    remainder = copy.deepcopy(undeclared)
+    for pair in remainder.findall("nvpair"):
+        if pair.get("name") in declared or not _is_protected(pair, undeclared.tag, desired_parent.tag):
+            remainder.remove(pair)
+    return None if remainder.find("nvpair") is None else remainder
 
 
-def same_pair(tag: str, name: str, one: str, other: str) -> bool:
-    """Tell whether two values of a pair mean the same; an agent's own parameters only when they are equal."""
-    return one == other if tag in ("instance_attributes", "utilization") else alike(name, one, other)
+def _is_protected(pair: Element, set_tag: str, owner_tag: str) -> bool:
+    """An export has no secrets, so a declaration without a secret does not ask for its removal."""
+    name = pair.get("name", "")
+    if set_tag == "instance_attributes":
+        return owner_tag in _SECRET_OWNERS and is_secret(name)
+    return set_tag == "meta_attributes" and name in SWITCHED_META

@@ -1,71 +1,57 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What would move: reads what ``crm_simulate --output-as=xml`` says that the cluster would do with a CIB."""
+"""Parses the output of ``crm_simulate --output-as=xml``: what the cluster would do with a CIB."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from xml.etree.ElementTree import ParseError, fromstring
+from typing import TypedDict
+from xml.etree.ElementTree import Element, ParseError, fromstring
 
-from .words import Refused
+from ....pipeline.errors import ValidationError
 
 
-@dataclass(frozen=True)
-class Move:
-    """One thing that would happen to a resource, or a node that would be fenced (action ``fence``)."""
+class Move(TypedDict):
+    """An action on a resource, or the fencing of a node (action ``fence``). Unknown fields are empty."""
 
     resource: str
     action: str
-    source: str = ""
-    target: str = ""
-    reason: str = ""
-
-    def as_dict(self) -> dict[str, str]:
-        """The same as a dictionary, with ``from``, ``to`` and the sentence (``says``)."""
-        return {
-            "resource": self.resource,
-            "action": self.action,
-            "from": self.source,
-            "to": self.target,
-            "reason": self.reason,
-            "says": self.sentence(),
-        }
-
-    def sentence(self) -> str:
-        """The same for people."""
-        if self.action == "fence":
-            return f"node {self.source} would be fenced{f' ({self.reason})' if self.reason else ''}"
-        way = {
-            (True, True): f" from {self.source} to {self.target}",
-            (True, False): f" on {self.source}",
-            (False, True): f" on {self.target}",
-            (False, False): "",
-        }[bool(self.source) and self.source != self.target, bool(self.target)]
-        return f"{self.resource} would {self.action}{way}"
+    source: str
+    target: str
+    reason: str
+    message: str
 
 
-def moves(text: str) -> list[Move]:
-    """Return what would happen, in the simulation's order; starts of monitors and the like are left out.
-
-    Raises Refused when the text is no such answer.
-    """
+def parse_tool_output(program: str, output: str) -> Element:
+    """Return the XML that a tool has printed after any warnings. Raises ValidationError."""
     try:
-        root = fromstring(text[text.index("<") :])
+        return fromstring(output[output.index("<") :])
     except (ParseError, ValueError) as error:
-        raise Refused(f"crm_simulate answered something else than XML: {error}") from None
-    found = []
-    for entry in root.findall("actions/*"):
-        if entry.tag == "node_action":
-            if entry.get("task", "").startswith(("Fence", "fence")):
-                node = entry.get("node", "")
-                found.append(Move(node, "fence", node, "", entry.get("reason", "")))
-        elif entry.tag == "rsc_action":
-            action = entry.get("action", "").lower()
-            if action == "leave":
-                continue
-            node = entry.get("node", "")
-            source, target = entry.get("source") or "", entry.get("dest") or ""
-            if not (source or target):
-                source, target = ("", node) if action in ("start", "promote") else (node, "")
-            found.append(Move(entry.get("resource", ""), action, source, target, entry.get("reason", "")))
-    return found
+        raise ValidationError(f"the output of {program} is not XML: {error}") from None
+
+
+def parse_moves(output: str) -> list[Move]:
+    """Return what would happen to resources and nodes, in order. Raises ValidationError."""
+    moves = []
+    for element in parse_tool_output("crm_simulate", output).findall("actions/*"):
+        if element.tag == "node_action" and element.get("task", "").lower().startswith("fence"):
+            node, reason = element.get("node", ""), element.get("reason", "")
+            message = f"node {node} would be fenced" + (f" ({reason})" if reason else "")
+            moves.append(Move(resource=node, action="fence", source=node, target="", reason=reason, message=message))
+        elif element.tag == "rsc_action" and element.get("action", "").lower() != "leave":
+            moves.append(_parse_resource_action(element))
+    return moves
+
+
+def _parse_resource_action(element: Element) -> Move:
+    resource, action = element.get("resource", ""), element.get("action", "").lower()
+    source, target = element.get("source", ""), element.get("dest", "")
+    if not source and not target:
+        node = element.get("node", "")
+        source, target = ("", node) if action in ("start", "promote") else (node, "")
+    message = f"{resource} would {action}"
+    if source and target and source != target:
+        message += f" from {source} to {target}"
+    elif source or target:
+        message += f" on {source or target}"
+    reason = element.get("reason", "")
+    return Move(resource=resource, action=action, source=source, target=target, reason=reason, message=message)

@@ -1,131 +1,89 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decides what it takes to bring a running corosync to another corosync.conf.
+"""Decides what it takes to bring a running corosync to a new corosync.conf.
 
-Decided from what corosync says it runs with, its map of keys, and not from what a task has just written: a change that
-was interrupted between file and reload is found by the next run.
+The comparison is with the keys that corosync runs with, not with the old file. So the next run finds a change that was
+interrupted between writing and reloading.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 
-from .corosync_syntax import keys_of, nodes_in
+from .parser import Keys, index_nodes, parse_number
 
-#: what all members of one membership have to share, or what corosync reads only at its start: all restart at once
-_TOGETHER = (
-    # corosync refuses to reload another address; pacemaker takes another name for a lost node
-    re.compile(r"node\.\d+\.(name|address\d)$"),
-    re.compile(
-        r"totem\.(version|cluster_name|transport|link_mode|ip_version|crypto_.*|secauth|netmtu|keyfile|threads)$"
-    ),
-    re.compile(r"totem\.interface\.\d+\.(knet_transport|mcastport)$"),
-    re.compile(
-        r"quorum\.(provider|wait_for_all|auto_tie_breaker|auto_tie_breaker_node|last_man_standing|last_man_standing_window|"
-        r"expected_votes_tracking|allow_downscale)$"
-    ),
+#: the sections whose keys corosync shows as they are in the file
+COMPARED_SECTIONS = ("totem.", "nodelist.", "quorum.", "logging.", "system.")
+#: settings that all members must share, or that corosync reads only at its start
+_NEEDS_RESTART = re.compile(
+    # corosync refuses to reload a new address, and Pacemaker treats a renamed node as lost
+    r"node\.\d+\.(name|address\d)|"
+    r"totem\.(version|cluster_name|transport|link_mode|ip_version|crypto_.*|secauth|netmtu|keyfile|threads)|"
+    r"totem\.(rrp_mode|ip_dscp|interface\.\d+\.(knet_transport|mcastport|ttl|broadcast|mcastaddr))|"
+    r"quorum\.(provider|wait_for_all|auto_tie_breaker|auto_tie_breaker_node|last_man_standing|"
+    r"last_man_standing_window|expected_votes_tracking|allow_downscale)|"
+    r"system\..*"
 )
-#: what corosync keeps in its map beside the file
-_OWN = re.compile(
-    r"quorum\.cancel_wait_for_all$|"
-    r"totem\.(interface\.\d+\.(bindnetaddr|bindnetport|mcastaddr)|config_|nodeid|keyfile|key$)"
+#: keys that corosync adds itself
+_ADDED_BY_COROSYNC = re.compile(
+    r"quorum\.cancel_wait_for_all|totem\.(interface\.\d+\.(bindnetport|mcastaddr)|config_.*|nodeid|keyfile)"
 )
-#: what corosync does while its map does not say so
+#: the nodelist is compared by node id; corosync overwrites bindnetaddr; the inline key is a secret
+_NOT_COMPARED = re.compile(r"nodelist\..*|totem\.interface\.\d+\.bindnetaddr|totem\.key")
+#: what corosync does if a key is not set
 _DEFAULTS = {"totem.link_mode": "passive"}
-_LINE = re.compile(r"^(?P<key>\S+) \((?P<kind>[a-z0-9]+)\) = (?P<value>.*)$")
 
 
-def running_keys(said: str) -> dict[str, str]:
-    """Return the map of keys that ``corosync-cmapctl`` has printed, as far as a corosync.conf can have them."""
-    found = {}
-    for line in said.splitlines():
-        match = _LINE.match(line)
-        if match and match["key"].split(".")[0] in ("totem", "nodelist", "quorum", "logging"):
-            found[match["key"]] = match["value"]
-    return found
+def needs_restart(setting: str) -> bool:
+    """Return whether a setting from ``compare_keys`` can change only while corosync is stopped on all members."""
+    return _NEEDS_RESTART.fullmatch(setting) is not None
 
 
-def plan(conf: str, running: Mapping[str, str], wanted: str, is_key_right: bool) -> tuple[str, list[str]]:
-    """Return what a node needs (none, write, reload, together or start), and why. ``running``: its map of keys."""
-    if not running:
-        return "start", ["corosync does not run"]
-    changed = {
-        **({} if is_key_right else {"totem.keyfile": "the key changes"}),
-        **differences(running, keys_of(wanted)),
-    }
-    if changed:
-        return "together" if any(map(together, changed)) else "reload", [
-            changed[key] for key in sorted(changed, key=together, reverse=True)
-        ]
-    return ("none", []) if conf == wanted else ("write", ["only its text differs"])
+def compare_keys(running: Keys, desired: Keys) -> dict[str, str]:
+    """Return setting -> message for each difference."""
+    differences = _compare_nodes(running, desired)
+    for key in sorted({*running, *desired}):
+        if not key.startswith(COMPARED_SECTIONS) or _NOT_COMPARED.fullmatch(key):
+            continue
+        if key not in desired and _ADDED_BY_COROSYNC.fullmatch(key):
+            continue
+        old, new = (keys.get(key, _DEFAULTS.get(key)) for keys in (running, desired))
+        if old != new and (parse_number(old) is None or parse_number(old) != parse_number(new)):
+            differences[key] = describe_change(key, running.get(key), desired.get(key))
+    return differences
 
 
-def together(key: str) -> bool:
-    """Return whether a key can't be changed while members with the old value run."""
-    return any(pattern.match(key) for pattern in _TOGETHER)
+def describe_change(setting: str, old: object, new: object) -> str:
+    """Return the message for a setting that changes. None means that it is not set."""
+    return f"{setting} is {'not set' if old is None else old}, will be {'removed' if new is None else new}"
 
 
-def differences(running: Mapping[str, str], wanted: Mapping[str, str]) -> dict[str, str]:
-    """Return key -> sentence for all that the running corosync has otherwise."""
-    found = _of_nodes(running, wanted)
-    running, wanted = ({key: one[key] for key in one if not key.startswith("nodelist.")} for one in (running, wanted))
-    for key, value in sorted(wanted.items()):
-        if running.get(key, _DEFAULTS.get(key)) != value:
-            found[key] = f"{key} is {running.get(key, 'not set')}, to be {value}"
-    for key in sorted(running.keys() - wanted.keys()):
-        if not _OWN.match(key) and running[key] != _DEFAULTS.get(key):
-            found[key] = f"{key} is {running[key]}, to be not set"
-    return found
+def _compare_nodes(running: Keys, desired: Keys) -> dict[str, str]:
+    """Nodes are matched by id. Their order in the file has no effect."""
+    before, after = index_nodes(running), index_nodes(desired)
+    differences = {f"node.{node_id}": f"{node.name} leaves" for node_id, node in before.items() if node_id not in after}
+    in_use = {address for node in before.values() for address in node.addresses.values()}
+    for node_id, node in after.items():
+        old = before.get(node_id)
+        if old is None:
+            differences[f"node.{node_id}"] = f"{node.name} joins"
+            # an address that another node has used so far is a change of address
+            old = node._replace(addresses=_drop_addresses(node.addresses, in_use))
+        if old.name != node.name:
+            differences[f"node.{node_id}.name"] = describe_change(f"name of node {node_id}", old.name, node.name)
+        if old.votes != node.votes:
+            differences[f"node.{node_id}.votes"] = describe_change(
+                f"quorum_votes of {node.name}", old.votes, node.votes
+            )
+        for link in sorted({*old.addresses, *node.addresses}):
+            old_address, new_address = old.addresses.get(link), node.addresses.get(link)
+            if old_address != new_address:
+                kind = "address" if (old_address and new_address) or new_address in in_use else "link"
+                message = describe_change(f"link {link} of {node.name}", old_address, new_address)
+                differences[f"node.{node_id}.{kind}{link}"] = message
+    return differences
 
 
-def _of_nodes(running: Mapping[str, str], wanted: Mapping[str, str]) -> dict[str, str]:
-    """Nodes are compared by their numbers. Their order in the file means nothing."""
-    before, after = nodes_in(running), nodes_in(wanted)
-    found = {f"node.{number}": f"{node.name} leaves" for number, node in before.items() if number not in after}
-    used = {address for node in before.values() for address in node.addresses.values()}
-    for number, node in after.items():
-        was = before.get(number)
-        if was is None:
-            found[f"node.{number}"] = f"{node.name} joins"
-            was = node._replace(addresses={link: one for link, one in node.addresses.items() if one not in used})
-        for name, old, new in (("name", was.name, node.name), ("votes", was.votes, node.votes)):
-            if old != new:
-                found[f"node.{number}.{name}"] = f"{name} of node {number} is {old}, to be {new}"
-        for link in sorted({*was.addresses, *node.addresses}):
-            old, new = was.addresses.get(link, ""), node.addresses.get(link, "")
-            if old != new:
-                kind = "address" if (old and new) or new in used else "link"
-                found[f"node.{number}.{kind}{link}"] = (
-                    f"link {link} of {node.name} is {old or 'not set'}, to be {new or 'removed'}"
-                )
-    return found
-
-
-def of_ours(text: str) -> dict[str, str]:
-    """Return the variables that the role has written into a file of the environment."""
-    match = re.search(r"^# BEGIN steadfast\.ha\.pacemaker$(.*?)^# END steadfast\.ha\.pacemaker$", text, re.M | re.S)
-    return dict(re.findall(r"^(\w+)=(.*)", match[1], re.MULTILINE)) if match else {}
-
-
-def restart_reasons(
-    environment: Sequence[str], program: str, wanted: Mapping[str, object], former: Sequence[str] = ()
-) -> list[str]:
-    """Return why a running pacemakerd has to be started anew.
-
-    environment: its own, as ``NAME=value``; program: where its link in /proc leads; wanted: what it should have;
-    former: names of what the role has given it so far.
-    """
-    present = dict(pair.split("=", 1) for pair in environment if "=" in pair)
-    reasons = [
-        f"{name} is {present.get(name, 'not set')}, to be {value}"
-        for name, value in sorted(wanted.items())
-        if present.get(name) != str(value)
-    ]
-    reasons += [
-        f"{name} is {present[name]}, to be not set"
-        for name in sorted(set(former))
-        if name in present and name not in wanted
-    ]
-    # an upgrade that was interrupted before the restart
-    return [*reasons, "the program on disk is another one"] if program.endswith(" (deleted)") else reasons
+def _drop_addresses(addresses: Mapping[int, str], dropped: set[str]) -> dict[int, str]:
+    return {link: address for link, address in addresses.items() if address not in dropped}

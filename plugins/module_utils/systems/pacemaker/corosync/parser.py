@@ -1,119 +1,216 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The syntax of corosync.conf(5): reads a text into a tree of sections, and writes one.
-
-A section is a list of pairs: a key with a text, or the name of a section within it with that section. Order is kept,
-because nodes and links are told apart by it.
-"""
+"""Parses corosync.conf(5) into the keys that corosync 3 shows with ``corosync-cmapctl``."""
 
 from __future__ import annotations
 
+import ipaddress
 import re
 from collections.abc import Mapping
-from typing import NamedTuple, Union
+from dataclasses import dataclass, field
+from typing import NamedTuple, Optional
 
-from ..common.refusal import Refused
+#: key, such as ``nodelist.node.0.ring0_addr`` -> value
+Keys = Mapping[str, str]
+MAX_LINKS = 8
+#: The options of an ``interface`` section that corosync stores under the link's number. It ignores all others.
+LINK_OPTIONS = frozenset(
+    "bindnetaddr mcastaddr broadcast mcastport ttl knet_link_priority knet_ping_interval knet_ping_timeout "
+    "knet_ping_precision knet_pong_count knet_transport".split()
+)
+_BLANKS = " \t"
+_NODE_KEY = re.compile(r"nodelist\.node\.(\d+)\.(.+)")
 
-HEADER = "# Ansible managed: role steadfast.ha.pacemaker\n"
 
-Section = list[tuple[str, Union[str, "Section"]]]
+class ParseError(Exception):
+    """A line that corosync would refuse."""
 
-_CONTROL = re.compile(r"[\x00-\x1f\x7f]")
+    def __init__(self, line: int, message: str) -> None:
+        super().__init__(message)
+        self.line = line
+
+
+class Option(NamedTuple):
+    """A line ``name: value``."""
+
+    name: str
+    value: str
+    line: int
+
+
+@dataclass
+class Section:
+    """A block ``name { ... }``. The root has no name."""
+
+    name: str
+    line: int
+    children: list[Option | Section] = field(default_factory=list)
+
+    @property
+    def options(self) -> dict[str, Option]:
+        """The options directly in this section. Of two with the same name, the last one counts."""
+        return {child.name: child for child in self.children if isinstance(child, Option)}
+
+    def get(self, name: str, default: str = "") -> str:
+        """Return the value of an option."""
+        return self.options[name].value if name in self.options else default
+
+    def find_sections(self, *path: str) -> list[Section]:
+        """Return all sections at a path below this one, such as ``("totem", "interface")``."""
+        if not path:
+            return [self]
+        children = [child for child in self.children if isinstance(child, Section) and child.name == path[0]]
+        return [section for child in children for section in child.find_sections(*path[1:])]
 
 
 class Node(NamedTuple):
-    """A node of the nodelist. ``addresses``: link -> address."""
+    """A node of the nodelist."""
 
     name: str
+    #: link -> address
     addresses: Mapping[int, str]
     votes: int = 1
+    #: its place in the nodelist, from 0
+    position: int = 0
 
 
-def parse(text: str) -> Section:
-    """Return the tree of a file. Raises Refused with the number of the line."""
-    root: Section = []
-    stack = [root]
-    for number, line in enumerate(map(str.strip, text.splitlines()), start=1):
+@dataclass
+class Config:
+    """A parsed corosync.conf."""
+
+    root: Section
+    keys: dict[str, str] = field(default_factory=dict)
+    #: key -> the line that has set it
+    lines: dict[str, int] = field(default_factory=dict)
+
+    def find_line(self, prefix: str) -> int:
+        """Return the line of a key, or the first line of the keys that start like this; 0 if there is none."""
+        lines = (line for key, line in self.lines.items() if key.startswith(prefix))
+        return self.lines.get(prefix) or min(lines, default=0)
+
+
+def parse_config(text: str) -> Config:
+    """Parse the text of a corosync.conf. Raises ParseError. No message shows a value, which may be a secret."""
+    config = Config(_parse_sections(text))
+    _collect_keys(config, config.root, "")
+    return config
+
+
+def _parse_sections(text: str) -> Section:
+    stack = [Section("", 0)]
+    for number, raw_line in enumerate(text.split("\n"), start=1):
+        line = raw_line.removesuffix("\r").strip(_BLANKS)
         if not line or line.startswith("#"):
             continue
-        if line == "}":
-            if len(stack) == 1:
-                raise Refused(f"corosync.conf line {number}: a brace is closed that was not opened")
+        # A comment needs a line of its own. Behind a value, '#' is a part of the value.
+        if line.endswith("{"):
+            section = Section(line[:-1].rstrip(f"{_BLANKS}:"), number)
+            if not section.name:
+                raise ParseError(number, "the name of the section must be on the same line as '{'")
+            stack[-1].children.append(section)
+            stack.append(section)
+        elif re.match(r"[^{:]*:", line):
+            name, value = line.split(":", 1)
+            stack[-1].children.append(Option(name.rstrip(_BLANKS), value.lstrip(_BLANKS), number))
+        elif line != "}":
+            raise ParseError(number, "expected 'name: value', 'name {' or '}', each on a line of its own")
+        elif len(stack) == 1:
+            raise ParseError(number, "'}' closes no section")
+        else:
             stack.pop()
-        elif line.endswith("{"):
-            inner: Section = []
-            stack[-1].append((line[:-1].strip(), inner))
-            stack.append(inner)
-        elif ":" in line:
-            key, value = line.split(":", 1)
-            stack[-1].append((key.strip(), value.strip()))
+    if len(stack) > 1:
+        raise ParseError(stack[-1].line, f"the section {stack[-1].name} is not closed")
+    return stack[0]
+
+
+def _collect_keys(config: Config, section: Section, prefix: str) -> None:
+    # corosync counts the nodes of each nodelist section from 0, so a second section overwrites the first
+    node_count = 0
+    for child in section.children:
+        path = prefix + child.name
+        if isinstance(child, Option):
+            config.keys[path], config.lines[path] = child.value, child.line
+        elif path == "nodelist.node":
+            _collect_keys(config, child, f"{path}.{node_count}.")
+            node_count += 1
+        elif path == "totem.interface":
+            _collect_interface(config, child)
+        elif path in ("logging.logger_subsys", "logging.logging_daemon"):
+            names = [child.get("name") if path.endswith("daemon") else "", child.get("subsys")]
+            _collect_keys(config, child, ".".join([path, *filter(None, names), ""]))
         else:
-            raise Refused(f"corosync.conf line {number}: neither a section nor 'key: value': {line!r}")
-    if len(stack) != 1:
-        raise Refused("corosync.conf: a section is not closed")
-    return root
+            _collect_keys(config, child, f"{path}.")
 
 
-def render(section: Section, depth: int = 0) -> str:
-    """Return the text of a tree. Raises Refused for a value that a line can't hold."""
-    indent = "    " * depth
-    lines = []
-    for key, value in section:
-        if not isinstance(value, str):
-            lines.append(f"{indent}{key} {{\n{render(value, depth + 1)}{indent}}}\n")
-        elif _CONTROL.search(value) or value != value.strip() or not value:
-            raise Refused(f"{key}: has to be one line without blanks around it, not {value!r}")
-        else:
-            lines.append(f"{indent}{key}: {value}\n")
-    return "".join(lines)
+def _collect_interface(config: Config, section: Section) -> None:
+    link = get_effective_link(section)
+    for name, option in section.options.items():
+        if name != "linknumber":
+            key = f"totem.interface.{link}.{name}" if name in LINK_OPTIONS else f"totem.interface.{name}"
+            config.keys[key], config.lines[key] = option.value, option.line
+    members = [child for member in section.find_sections("member") for child in member.children]
+    for index, address in enumerate(member for member in members if isinstance(member, Option)):
+        key = f"totem.interface.{link}.member.{index}"
+        config.keys[key], config.lines[key] = address.value, address.line
 
 
-def values(section: Section) -> dict[str, str]:
-    """Return what a section itself says, without its inner sections."""
-    return {key: value for key, value in section if isinstance(value, str)}
+def get_effective_link(interface: Section) -> int:
+    """Return the link to which corosync 3 applies an interface section. It ignores ``ringnumber``."""
+    return parse_number(interface.get("linknumber")) or 0
 
 
-def flat(root: Section) -> dict[str, str]:
-    """Return a file as corosync's own map of keys names it.
-
-    Such as ``nodelist.node.0.ring0_addr`` or ``totem.interface.1.knet_link_priority``.
-    """
-    found: dict[str, str] = {}
-
-    def walk(section: Section, prefix: str) -> None:
-        count = 0
-        for key, value in section:
-            if isinstance(value, str):
-                found[f"{prefix}{key}"] = value
-            elif key == "node":
-                walk(value, f"{prefix}node.{count}.")
-                count += 1
-            elif key == "interface":
-                number = values(value).get("linknumber", "0")
-                walk([pair for pair in value if pair[0] != "linknumber"], f"{prefix}interface.{number}.")
-            else:
-                walk(value, f"{prefix}{key}.")
-
-    walk(root, "")
-    return found
+def get_declared_link(interface: Section) -> int:
+    """Return the link that an interface section is meant for: ``linknumber``, or ``ringnumber`` of corosync 2."""
+    return parse_number(interface.get("linknumber") or interface.get("ringnumber")) or 0
 
 
-def keys_of(text: str) -> dict[str, str]:
-    """Return the map of keys of a file; empty for a damaged one."""
+def parse_number(text: Optional[str]) -> Optional[int]:
+    """Return a decimal number, or None if the text is not one."""
+    return int(text) if text and re.fullmatch(r"[+-]?[0-9]+", text) else None
+
+
+def get_number(keys: Keys, key: str, default: int = 0) -> int:
+    """Return the value of a numeric key, or the default if it is not set or invalid."""
+    number = parse_number(keys.get(key))
+    return default if number is None else number
+
+
+def get_link_port(keys: Keys, link: int) -> int:
+    """Return the port on which corosync listens for a link."""
+    return get_number(keys, f"totem.interface.{link}.mcastport", 5405 + link)
+
+
+def list_nodes(keys: Keys) -> list[tuple[Optional[int], Node]]:
+    """Return the nodelist as (id, node). The id is None if only a running corosync can tell it."""
+    options_by_position: dict[int, dict[str, str]] = {}
+    for key, value in keys.items():
+        if match := _NODE_KEY.fullmatch(key):
+            options_by_position.setdefault(int(match[1]), {})[match[2]] = value
+    nodes = []
+    for position, options in sorted(options_by_position.items()):
+        addresses = {
+            int(match[1]): value for name, value in options.items() if (match := re.fullmatch(r"ring(\d+)_addr", name))
+        }
+        name = options.get("name", addresses.get(0, ""))
+        node = Node(name, dict(sorted(addresses.items())), get_number(options, "quorum_votes", 1), position)
+        nodes.append((get_number(options, "nodeid") or _generate_node_id(keys, addresses.get(0, "")), node))
+    return nodes
+
+
+def _generate_node_id(keys: Keys, address: str) -> Optional[int]:
+    """A node without ``nodeid`` has its IPv4 address as its id."""
     try:
-        return flat(parse(text))
-    except Refused:
-        return {}
+        node_id = int(ipaddress.IPv4Address(address))
+    except ValueError:
+        return None
+    return node_id & 0x7FFFFFFF if keys.get("totem.clear_node_high_bit") == "yes" else node_id
 
 
-def nodes_in(keys: Mapping[str, str]) -> dict[int, Node]:
-    """Return number -> node of a map of keys."""
-    found = {}
-    for key, number in keys.items():
-        if key.startswith("nodelist.node.") and key.endswith(".nodeid") and number.isdigit():
-            at = key.removesuffix("nodeid")
-            addresses = {link: keys[f"{at}ring{link}_addr"] for link in range(8) if f"{at}ring{link}_addr" in keys}
-            found[int(number)] = Node(
-                keys.get(f"{at}name", addresses.get(0, "")), addresses, int(keys.get(f"{at}quorum_votes", "1"))
-            )
-    return found
+def index_nodes(keys: Keys) -> dict[int, Node]:
+    """Return id -> node. A node whose id is unknown gets a negative number, so that it is not overlooked."""
+    return {-1 - node.position if node_id is None else node_id: node for node_id, node in list_nodes(keys)}
+
+
+def parse_cmap(output: str) -> dict[str, str]:
+    """Return key -> value from the output of ``corosync-cmapctl``."""
+    return dict(re.findall(r"(?m)^(\S+) \([a-z0-9]+\) = (.*)$", output))

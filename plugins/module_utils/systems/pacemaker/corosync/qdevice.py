@@ -1,58 +1,55 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compares what the running client of a quorum device says of itself with a wanted corosync.conf.
+"""Compares the running client of the quorum device with corosync.conf.
 
-corosync's own map of keys does not tell: it has the new values from the reload on, also when the client was not
-restarted after it.
+corosync's keys cannot tell: they have the new values after a reload, also if the client was not restarted.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from .parser import Keys, get_number
 
-from .corosync_syntax import flat, parse
-
-_DEVICE = "quorum.device."
-_TLS = {"off": "Unsupported", "on": "Supported", "required": "Required"}
-_FFSPLIT = "Fifty-Fifty split"
+_TLS_LABELS = {"off": "Unsupported", "on": "Supported", "required": "Required"}
+_FFSPLIT_LABEL = "Fifty-Fifty split"
 
 
-def told(said: str) -> dict[str, str]:
-    """Return label -> value of what ``corosync-qdevice-tool -s -v`` has printed.
+def has_device(keys: Keys) -> bool:
+    """Return whether a configuration has a quorum device."""
+    return "quorum.device.model" in keys
 
-    Of a label that is there twice, the first counts: that of the device as such, before that of its model.
+
+def get_algorithm(keys: Keys) -> str:
+    """Return the algorithm of the quorum device."""
+    return keys.get("quorum.device.net.algorithm", "ffsplit")
+
+
+def is_client_outdated(status_output: str, desired: Keys) -> bool:
+    """Return whether the client runs with other settings than ``desired``.
+
+    ``status_output`` is that of ``corosync-qdevice-tool -s -v``. It is empty while the client is stopped.
     """
-    found: dict[str, str] = {}
-    for line in said.splitlines():
-        label, mark, value = line.partition(":")
-        if mark:
-            found.setdefault(label.strip(), value.strip())
-    return found
-
-
-def is_outdated(said: str, wanted: str) -> bool:
-    """Return whether the client runs with other settings than a corosync.conf has.
-
-    said: output of ``corosync-qdevice-tool -s -v``, empty while the client does not run, which is then started anyway.
-    """
-    keys, seen = flat(parse(wanted)), told(said)
-    if "quorum.device.model" not in keys:
+    if not has_device(desired):
         return False
-    if "Algorithm" in seen and (seen["Algorithm"] == _FFSPLIT) != (keys.get(_DEVICE + "net.algorithm") == "ffsplit"):
+    status: dict[str, str] = {}
+    for line in status_output.splitlines():
+        label, _colon, value = line.partition(":")
+        # a label comes twice: for the device, then for its model
+        status.setdefault(label.strip(), value.strip())
+    if "Algorithm" in status and (status["Algorithm"] == _FFSPLIT_LABEL) != (get_algorithm(desired) == "ffsplit"):
         return True
-    return any(seen.get(label, value) != value for label, value in _expected(keys).items())
+    return any(status.get(label, value) != value for label, value in _predict_status(desired).items())
 
 
-def _expected(keys: Mapping[str, str]) -> dict[str, str]:
-    timeout = int(keys.get(_DEVICE + "timeout", "10000"))
-    breaker = keys.get(_DEVICE + "net.tie_breaker", "lowest")
+def _predict_status(keys: Keys) -> dict[str, str]:
+    """The defaults are those of corosync-qdevice(8)."""
+    timeout = get_number(keys, "quorum.device.timeout", 10000)
+    tie_breaker = keys.get("quorum.device.net.tie_breaker", "lowest")
+    winner = f"{tie_breaker} node ID" if tie_breaker in ("lowest", "highest") else f"node ID {tie_breaker}"
     return {
         "HB interval": f"{timeout}ms",
-        "Sync HB interval": f"{keys.get(_DEVICE + 'sync_timeout', '30000')}ms",
-        "QNetd host": f"{keys.get(_DEVICE + 'net.host', '')}:{keys.get(_DEVICE + 'net.port', '5403')}",
-        "TLS": _TLS.get(keys.get(_DEVICE + "net.tls", ""), ""),
-        "Tie-breaker": f"Node with {breaker} node ID"
-        if breaker in ("lowest", "highest")
-        else f"Node with node ID {breaker}",
-        "Connect timeout": f"{keys.get(_DEVICE + 'net.connect_timeout', str(timeout * 4 // 5))}ms",
+        "Sync HB interval": f"{get_number(keys, 'quorum.device.sync_timeout', 30000)}ms",
+        "QNetd host": f"{keys.get('quorum.device.net.host', '')}:{get_number(keys, 'quorum.device.net.port', 5403)}",
+        "TLS": _TLS_LABELS.get(keys.get("quorum.device.net.tls", "on"), ""),
+        "Tie-breaker": f"Node with {winner}",
+        "Connect timeout": f"{get_number(keys, 'quorum.device.net.connect_timeout', timeout * 4 // 5)}ms",
     }

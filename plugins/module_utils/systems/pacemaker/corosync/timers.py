@@ -1,58 +1,62 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How long corosync takes to notice a loss, by its timers. All times are milliseconds."""
+"""How long corosync takes to notice the loss of a node. All times are milliseconds.
+
+``totem`` has the options of the section totem. An option that is missing or None has corosync's default.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Union
 
-#: corosync.conf(5), for 3.1 and newer
-TOKEN = 3000
-TOKEN_COEFFICIENT = 650
-TOKEN_RETRANSMITS = 4
-#: beside the wait for the token: messages go round, daemons write
-SETTLING = 100
-#: from a decision of the cluster to an address that answers: planning, an agent's start, a client's next attempt
-REACTION = 1500
+Totem = Mapping[str, Union[int, str, None]]
 
-
-def token(totem: Mapping[str, Any], nodes: int) -> int:
-    """Return T, the time after which a silent node counts as lost: token + (nodes - 2) * token_coefficient."""
-    base = int(_given(totem, "token", TOKEN))
-    return base + max(0, nodes - 2) * int(_given(totem, "token_coefficient", TOKEN_COEFFICIENT))
+#: defaults from corosync.conf(5), for 3.1 and newer
+_TOKEN = 3000
+_TOKEN_COEFFICIENT = 650
+_TOKEN_RETRANSMITS = 4
+#: for messages to go round and daemons to write, after the wait for the token
+_SETTLING = 100
+#: from a decision of the cluster to an address that answers: scheduling, the agent's start, the client's next attempt
+_REACTION = 1500
 
 
-def consensus(totem: Mapping[str, Any], nodes: int) -> int:
-    """Return how long the survivors take at most to agree on who is left, by default 1.2 T."""
-    return int(_given(totem, "consensus", token(totem, nodes) * 6 // 5))
+def compute_token_timeout(totem: Totem, node_count: int) -> int:
+    """Return after how long a silent node counts as lost: token + (nodes - 2) * token_coefficient."""
+    coefficient = _get_option(totem, "token_coefficient", _TOKEN_COEFFICIENT)
+    return _get_option(totem, "token", _TOKEN) + max(0, node_count - 2) * coefficient
 
 
-def detection(totem: Mapping[str, Any], nodes: int) -> int:
-    """Return when the survivors have a new membership at the latest: T + consensus."""
-    return token(totem, nodes) + consensus(totem, nodes)
+def compute_consensus_timeout(totem: Totem, node_count: int) -> int:
+    """Return how long the survivors take at most to agree on a membership."""
+    return _get_option(totem, "consensus", compute_token_timeout(totem, node_count) * 6 // 5)
 
 
-def hold(totem: Mapping[str, Any], nodes: int) -> int:
-    """Return how long a ring with nothing to send keeps the token, and with it the first message of a new membership.
-
-    As corosync computes it, see ``runtime.config.totem.hold`` in its map of keys.
-    """
-    retransmits = int(_given(totem, "token_retransmits_before_loss_const", TOKEN_RETRANSMITS))
-    retransmit = int(_given(totem, "token_retransmit", int(token(totem, nodes) / (retransmits + 0.2))))
-    return int(_given(totem, "hold", max(0, int(retransmit * 0.8) - 10)))
+def compute_detection_time(totem: Totem, node_count: int) -> int:
+    """Return when the survivors have a new membership at the latest."""
+    return compute_token_timeout(totem, node_count) + compute_consensus_timeout(totem, node_count)
 
 
-def settling(totem: Mapping[str, Any], nodes: int) -> int:
-    """Return how long the coordinator's updates of a lost node take to come back to it, at the most."""
-    return hold(totem, nodes) + SETTLING
+def compute_hold_time(totem: Totem, node_count: int) -> int:
+    """Return how long an idle ring holds the token: ``runtime.config.totem.hold`` of ``corosync-cmapctl``."""
+    retransmits = _get_option(totem, "token_retransmits_before_loss_const", _TOKEN_RETRANSMITS)
+    interval = _get_option(
+        totem, "token_retransmit", int(compute_token_timeout(totem, node_count) / (retransmits + 0.2))
+    )
+    return _get_option(totem, "hold", max(0, int(interval * 0.8) - 10))
 
 
-def promised(totem: Mapping[str, Any], nodes: int, fencing: int) -> int:
-    """Return how long a service may be away after a power loss, given how long fencing takes."""
-    return detection(totem, nodes) + fencing + REACTION
+def compute_settling_time(totem: Totem, node_count: int) -> int:
+    """Return how long the DC waits at most for its own updates about a lost node."""
+    return compute_hold_time(totem, node_count) + _SETTLING
 
 
-def _given(totem: Mapping[str, Any], key: str, default: int) -> Any:
-    value = totem.get(key)
-    return default if value is None else value
+def compute_failover_bound(totem: Totem, node_count: int, fencing_ms: int) -> int:
+    """Return the longest outage after a power loss, given how long fencing takes."""
+    return compute_detection_time(totem, node_count) + fencing_ms + _REACTION
+
+
+def _get_option(totem: Totem, name: str, default: int) -> int:
+    value = totem.get(name)
+    return default if value is None else int(value)

@@ -4,7 +4,7 @@
 
 - name: Enable maintenance mode
   steadfast.ha.pacemaker_node:
-    action: hold
+    action: start_run_maintenance
     wait_timeout: "{{ pacemaker_settle_timeout }}"
-  register: __pacemaker_held
-  when: inventory_hostname in __pacemaker_plan.hosts.hold
+  register: __pacemaker_maintenance
+  when: inventory_hostname in __pacemaker_hosts.maintenance_on

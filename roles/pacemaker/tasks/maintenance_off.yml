@@ -4,7 +4,7 @@
 
 - name: Disable maintenance mode
   steadfast.ha.pacemaker_node:
-    action: release
-    placement: "{{ __pacemaker_held.placement if inventory_hostname in __pacemaker_plan.hosts.hold else {} }}"
+    action: end_run_maintenance
+    placement: "{{ __pacemaker_maintenance.placement if inventory_hostname in __pacemaker_hosts.maintenance_on else {} }}"
     wait_timeout: "{{ pacemaker_settle_timeout }}"
-  when: __pacemaker_speaks
+  when: inventory_hostname == __pacemaker_coordinator

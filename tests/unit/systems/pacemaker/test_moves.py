@@ -9,8 +9,9 @@ from pathlib import Path
 from typing import Optional
 
 import pytest
-from module_utils.pacemaker import moving
-from module_utils.pacemaker.tools import Failed, Tools
+from module_utils.host.process import HostError
+from module_utils.systems.pacemaker import moves
+from module_utils.systems.pacemaker.cli import Cli
 
 RECORDED = Path(__file__).parent / "recorded"
 #: where the group runs, by what crm_mon says here
@@ -28,9 +29,9 @@ class Cluster:
         cib = (RECORDED / "running.xml").read_text(encoding="utf-8")
         self.cib = cib.replace("</constraints>", MOVE.format(target) + "</constraints>")
         self.wait = wait
-        self.foretold = ""
+        self.predicted = ""
         self.deleted: list[str] = []
-        self.tools = Tools(self.run, str(folder))
+        self.tools = Cli(self.run, str(folder))
 
     def run(self, arguments: Sequence[str], _stdin: Optional[str]) -> tuple[int, str, str]:
         if "--wait" in arguments:
@@ -40,33 +41,33 @@ class Cluster:
         answers = {
             "cibadmin": self.cib,
             "crm_mon": self.status,
-            "crm_simulate": f"<pacemaker-result><actions>{self.foretold}</actions></pacemaker-result>",
+            "crm_simulate": f"<pacemaker-result><actions>{self.predicted}</actions></pacemaker-result>",
         }
         return 0, answers[arguments[0]], ""
 
 
 def test_a_move_that_has_happened_leaves_nothing(tmp_path: Path) -> None:
     cluster = Cluster(tmp_path, HERE)
-    assert not moving.finish(cluster.tools, "web", HERE, 5)
+    assert not moves.finish_move(cluster.tools, "web", HERE, 5)
     (deleted,) = cluster.deleted
     assert "steadfast-move-web" in deleted
 
 
 def test_a_resource_that_would_go_back_is_held_where_it_is(tmp_path: Path) -> None:
     cluster = Cluster(tmp_path, HERE)
-    cluster.foretold = BACK
-    assert moving.finish(cluster.tools, "web", HERE, 5)
+    cluster.predicted = BACK
+    assert moves.finish_move(cluster.tools, "web", HERE, 5)
     assert cluster.deleted == []
 
 
-@pytest.mark.parametrize("foretold", ["", BACK])
-def test_a_move_that_failed_leaves_nothing_either_and_is_told(tmp_path: Path, foretold: str) -> None:
+@pytest.mark.parametrize("predicted", ["", BACK])
+def test_a_move_that_failed_leaves_nothing_either_and_is_told(tmp_path: Path, predicted: str) -> None:
     cluster = Cluster(tmp_path, THERE)
-    cluster.foretold = foretold
+    cluster.predicted = predicted
     with pytest.raises(
-        Failed, match=f"web was to move to {THERE}, and runs on {HERE}. The constraint .* is taken away"
+        HostError, match=f"web was to move to {THERE}, but runs on {HERE}. The constraint .* was removed"
     ):
-        moving.finish(cluster.tools, "web", THERE, 5)
+        moves.finish_move(cluster.tools, "web", THERE, 5)
     (deleted,) = cluster.deleted
     assert "steadfast-move-web" in deleted
 
@@ -74,12 +75,13 @@ def test_a_move_that_failed_leaves_nothing_either_and_is_told(tmp_path: Path, fo
 def test_a_move_that_takes_too_long_names_what_is_left(tmp_path: Path) -> None:
     cluster = Cluster(tmp_path, THERE, wait=124)
     with pytest.raises(
-        Failed, match=r"web-vip may move yet, as steadfast-move-web .*steadfast.ha.pacemaker_clear.*ended with 124"
+        HostError,
+        match=r"web-vip may still move, .* steadfast-move-web .*pacemaker_clear.*exit code 124",
     ):
-        moving.finish(cluster.tools, "web-vip", THERE, 5)
+        moves.finish_move(cluster.tools, "web-vip", THERE, 5)
     assert cluster.deleted == []
 
 
 def test_a_wait_says_what_to_know_when_it_is_in_vain(tmp_path: Path) -> None:
-    with pytest.raises(Failed, match=r"^It was taken: crm_resource ended with 124"):
-        Cluster(tmp_path, THERE, wait=124).tools.settle(5, "It was taken: ")
+    with pytest.raises(HostError, match=r"^It was taken: 'crm_resource .*' failed with exit code 124"):
+        Cluster(tmp_path, THERE, wait=124).tools.wait_until_idle(5, "It was taken")

@@ -1,0 +1,25 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action pacemaker_cib: checks the option ``configuration`` against the role's argument specs, then runs the module."""
+
+from __future__ import annotations
+
+from typing import Optional
+
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.pipeline.errors import ValidationError
+from ..module_utils.pipeline.types import Variables
+from ..plugin_utils.no_log import Result, run_hidden
+from ..plugin_utils.pacemaker import convert_configuration
+
+
+class ActionModule(ActionBase):
+    def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> Result:
+        result = super().run(tmp, task_vars)
+        try:
+            configuration = convert_configuration(self._task.args.get("configuration"))
+        except ValidationError as error:
+            return {**result, "failed": True, "msg": f"Nothing was changed. {error}"}
+        arguments = {**self._task.args, "configuration": configuration}
+        return {**result, **run_hidden(self, "steadfast.ha.pacemaker_cib", arguments, task_vars or {})}

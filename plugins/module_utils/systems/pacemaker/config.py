@@ -1,0 +1,129 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step render: renders the files of one host, and derives from the parsed corosync.conf what the node needs."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator
+
+from ...pipeline.errors import ValidationError
+from ...pipeline.templates import NoValues, Render, RenderedFile, Template, format_location
+from ...pipeline.types import Host
+from .corosync import qdevice
+from .corosync.changes import COMPARED_SECTIONS, compare_keys, needs_restart
+from .corosync.parser import Config as ParsedConfig
+from .corosync.parser import Keys, ParseError, index_nodes, parse_config
+from .environment import parse_environment
+from .layout import get_config_path
+from .types import Config, CorosyncAction, CorosyncValues, NodeChange, Params, State, Values
+
+COROSYNC_CONF = Template("pacemaker", "corosync.conf.j2", CorosyncValues, "pacemaker_config_template")
+#: becomes a marked block in the distribution's file, so it needs no header
+ENVIRONMENT = Template("pacemaker", "pacemaker.j2", NoValues, "pacemaker_environment_template", "none")
+
+PacemakerHost = Host[Params, State, Values]
+
+
+def render_config(host: PacemakerHost, render: Render) -> Config:
+    """Return the files of a host, and what they take. Raises ValidationError for a file that cannot be parsed."""
+    params, values = host.params, host.values
+    corosync_conf = render(COROSYNC_CONF, CorosyncValues(nodes=values["nodes"]), get_config_path(params["layout"]))
+    environment = render(ENVIRONMENT, NoValues(), params["environment_file"] or "pacemaker")
+    try:
+        parse_environment(environment["text"])
+    except ParseError as error:
+        raise ValidationError(f"{format_location(environment, error.line)}: {error}") from None
+    keys = parse_rendered(corosync_conf).keys
+    nodes = index_nodes(keys)
+    return Config(
+        corosync_conf=corosync_conf,
+        environment=environment,
+        change=_derive_change(host, keys, corosync_conf["content"]),
+        params=params,
+        values=values,
+        node_names={str(node_id): node.name for node_id, node in nodes.items()},
+        pcs_hosts={
+            node.name: next(iter(node.addresses.values()), "")
+            for node in nodes.values()
+            if node.name in values["present_nodes"]
+        },
+        units=host.state["units"],
+        in_run_maintenance=host.state["cib"]["in_run_maintenance"],
+    )
+
+
+def parse_rendered(file: RenderedFile) -> ParsedConfig:
+    """Parse a rendered corosync.conf. Raises ValidationError, which names the template and the line."""
+    try:
+        return parse_config(file["text"])
+    except ParseError as error:
+        raise ValidationError(f"{format_location(file, error.line)}: {error}") from None
+
+
+def list_secrets(host: PacemakerHost) -> list[str]:
+    """Return the values that no message and no diff may show."""
+    declared = [value for pairs in host.params["secrets"].values() if pairs for value in _list_texts(pairs)]
+    return [host.values["authkey"], host.values["hacluster_password"], *declared]
+
+
+def _list_texts(pairs: object) -> list[str]:
+    """The CIB checks the shape of pacemaker_secrets later."""
+    return [str(value) for value in pairs.values() if value is not None] if isinstance(pairs, dict) else [str(pairs)]
+
+
+def _derive_change(host: PacemakerHost, keys: Keys, content: str) -> NodeChange:
+    params, state, values = host.params, host.state, host.values
+    nodes = index_nodes(keys)
+    action, reasons = _choose_action(host, keys, content)
+    # a node that has missed a change restarts alone
+    has_missed_change = (
+        action in ("reload", "restart") and values["is_cluster_quorate"] and not state["corosync"]["quorate"]
+    )
+    stops_first = has_missed_change or bool(values["reset_reason"])
+    services = ["corosync", "qdevice", "pacemaker"] if qdevice.has_device(keys) else ["corosync", "pacemaker"]
+    client = state["units"]["qdevice"]
+    removes_qdevice = not qdevice.has_device(keys) and bool(client["pid"] or client["is_enabled"])
+    service_changes = list(_compare_services(host, services))
+    if removes_qdevice:
+        service_changes.append("the quorum device is removed")
+    return NodeChange(
+        # 0 if the file lacks this node, which the rules refuse
+        node_id=next((node_id for node_id, node in nodes.items() if node.name == params["node_name"]), 0),
+        action="start" if stops_first else action,
+        reasons=["it joins the cluster"] if values["reset_reason"] else reasons,
+        stops_first=stops_first,
+        services=services,
+        service_changes=service_changes,
+        removes_qdevice=removes_qdevice,
+        restarts_qdevice=qdevice.is_client_outdated(state["corosync"]["device"], keys),
+        removed_nodes=[node for node in values["known_nodes"] if not node["is_member"] and node["id"] not in nodes],
+    )
+
+
+def _choose_action(host: PacemakerHost, keys: Keys, content: str) -> tuple[CorosyncAction, list[str]]:
+    corosync = host.state["corosync"]
+    if not corosync["loaded"]:
+        return "start", ["corosync does not run"]
+    differences = compare_keys(corosync["loaded"], keys)
+    if host.params["current_authkey"] != host.values["authkey"] or not corosync["is_key_loaded"]:
+        differences = {"totem.keyfile": "the key changes", **differences}
+    # corosync does not show these as they are written, so the old file has to do
+    for key in sorted({*keys, *corosync["file"]["keys"]}):
+        if not key.startswith(COMPARED_SECTIONS) and keys.get(key) != corosync["file"]["keys"].get(key):
+            differences[key] = f"{key} changes"
+    if differences:
+        reasons = [differences[setting] for setting in sorted(differences, key=needs_restart, reverse=True)]
+        return "restart" if any(map(needs_restart, differences)) else "reload", reasons
+    if corosync["file"]["checksum"] != hashlib.sha256(content.encode()).hexdigest():
+        return "write", ["only its text differs"]
+    return "none", []
+
+
+def _compare_services(host: PacemakerHost, services: list[str]) -> Iterator[str]:
+    for service in services:
+        unit, name = host.state["units"][service], host.params["layout"]["services"][service].removesuffix(".service")
+        if not unit["pid"]:
+            yield f"{name} does not run"
+        elif unit["is_enabled"] != host.params["enabled"]:
+            yield f"{name} is {'enabled' if unit['is_enabled'] else 'disabled'} at boot"

@@ -1,0 +1,47 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The steps of the system pacemaker."""
+
+from __future__ import annotations
+
+from ...pipeline.system import System
+from ...pipeline.types import Arguments, StateQuery
+from .checks import check_configs
+from .config import COROSYNC_CONF, ENVIRONMENT, list_secrets, render_config
+from .health import check_health, list_served_addresses
+from .params import parse_params
+from .plan import plan_change
+from .types import Params
+from .values import compute_values
+
+
+def build_state_arguments(query: StateQuery[Params]) -> Arguments:
+    """Return the arguments for pacemaker_info in a run. verify.yml tolerates less."""
+    if query.params is None:
+        return {"absent": query.absent}
+    # the playbook opens the firewall of qnetd after the role, and checks the device then
+    checked_later = query.get_variable(query.host, "__pacemaker_checked_later") or []
+    return {
+        "layout": query.params["layout"],
+        "absent": query.absent,
+        "wants_fencing": not query.params["configuration"]["without_fencing"],
+        # a run reports past failures and an operator's maintenance as notes
+        "tolerates": ["failures", "maintenance", "probes", *checked_later],
+    }
+
+
+PACEMAKER = System(
+    name="pacemaker",
+    templates=(COROSYNC_CONF, ENVIRONMENT),
+    parse_params=parse_params,
+    build_state_arguments=build_state_arguments,
+    compute_values=compute_values,
+    render_config=render_config,
+    check_configs=check_configs,
+    plan_change=plan_change,
+    check_health=check_health,
+    list_served=list_served_addresses,
+    list_secrets=list_secrets,
+    logs="'journalctl -u corosync -u pacemaker'",
+    facts=("distribution", "network", "platform"),
+)

@@ -1,0 +1,356 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The data that travels between the steps of this system."""
+
+from __future__ import annotations
+
+from typing import Literal, Optional, TypedDict
+
+from ...host.network import Interfaces
+from ...host.packages import OsFamily
+from ...pipeline.templates import RenderedFile
+from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation
+from .cib.types import Configuration, Pairs, Secrets
+from .layout import Layout
+
+
+class Qdevice(TypedDict, total=False):
+    """The keys of ``pacemaker_qdevice`` that Python reads. The template reads all."""
+
+    host: str
+    qnetd: str
+
+
+class VariableParams(CommonParams):
+    """The variables that become params as they are. ``roles/pacemaker/meta/argument_specs.yml`` describes them."""
+
+    node_name: str
+    node_id: int
+    votes: int
+    cluster_name: str
+    addresses: list[str]
+    transport: str
+    links: list[Pairs]
+    link_mode: str
+    crypto_cipher: str
+    crypto_hash: str
+    totem: Pairs
+    quorum: Pairs
+    corosync_logging: Pairs
+    qdevice: Qdevice
+    qnetd_ca: str
+    authkey: str
+    rotate_authkey: bool
+    hacluster_password: str
+    rotate_hacluster_password: bool
+    manage_pcs: bool
+    packages: list[str]
+    agent_packages: list[str]
+    repository: str
+    upgrade: bool
+    environment_file: str
+    enabled: bool
+    scope: str
+    secrets: Secrets
+    reset_members: list[str]
+    removed_members: list[str]
+    replace_config: bool
+
+
+class Params(VariableParams):
+    """The checked variables of one host."""
+
+    layout: Layout
+    configuration: Configuration
+    #: the key that the node has now, in base64; empty if it has none
+    current_authkey: str
+    #: protocol -> the ranges of ports, [first, last], that the role node opens; None if it does not manage the firewall
+    open_ports: Optional[dict[str, list[list[int]]]]
+    #: the kinds of findings that the variables ask for, and that verify therefore tolerates
+    tolerates: list[str]
+
+
+class NodeStatus(TypedDict):
+    """A node, as crm_mon shows it."""
+
+    online: bool
+    standby: bool
+    maintenance: bool
+    pending: bool
+    unclean: bool
+    shutdown: bool
+    is_dc: bool
+    resources_running: int
+
+
+class ResourceStatus(TypedDict):
+    """A primitive with all its instances."""
+
+    agent: str
+    #: the group, clone or bundle that contains it, or ''
+    parent: str
+    cloned: bool
+    active: bool
+    managed: bool
+    failed: bool
+    blocked: bool
+    orphaned: bool
+    target_role: str
+    nodes: list[str]
+    #: node -> role
+    roles: dict[str, str]
+
+
+class CloneStatus(TypedDict):
+    """A clone. ``instances`` also counts those that run nowhere."""
+
+    promotable: bool
+    unique: bool
+    managed: bool
+    target_role: str
+    instances: int
+    nodes: list[str]
+    promoted: list[str]
+
+
+class Failure(TypedDict):
+    """A failed action that has not been cleaned up."""
+
+    resource: str
+    action: str
+    node: str
+    status: str
+    reason: str
+    at: str
+
+
+class Ban(TypedDict):
+    """A constraint that keeps a resource off a node."""
+
+    id: str
+    resource: str
+    node: str
+    weight: str
+    promoted_only: bool
+
+
+class FencingStatus(TypedDict):
+    """Whether fencing is enabled, its devices, and its past actions."""
+
+    enabled: bool
+    devices: list[str]
+    history: list[dict[str, str]]
+
+
+class Status(TypedDict):
+    """The cluster, as Pacemaker on one node sees it."""
+
+    running: bool
+    quorate: bool
+    #: the designated coordinator, or ''
+    dc: str
+    maintenance_mode: bool
+    symmetric: bool
+    nodes: dict[str, NodeStatus]
+    resources: dict[str, ResourceStatus]
+    clones: dict[str, CloneStatus]
+    failures: list[Failure]
+    bans: list[Ban]
+    fencing: FencingStatus
+    #: daemons of Pacemaker that do not run on this node
+    missing_daemons: list[str]
+    #: nodes that no fence device covers
+    unfenced: list[str]
+
+
+class CibSummary(TypedDict):
+    """What distinguishes one CIB from another. It has no secrets. While Pacemaker is stopped, it is read from disk."""
+
+    exists: bool
+    cluster_name: str
+    #: admin_epoch and epoch
+    version: list[int]
+    checksum: str
+    #: node id -> name
+    nodes: dict[str, str]
+    #: the top-level resources
+    resources: list[str]
+    #: the addresses that resources manage
+    addresses: list[str]
+    #: constraint that a move has left -> its resource
+    moves: dict[str, str]
+    has_probes: bool
+    #: whether a run of the role has enabled maintenance mode, and not yet disabled it
+    in_run_maintenance: bool
+
+
+class ConfigFile(TypedDict):
+    """corosync.conf on a node. Its text may contain secrets, so only the checksum is here."""
+
+    #: SHA-256; empty if the file does not exist
+    checksum: str
+    #: whether the role has written it
+    is_managed: bool
+    keys: dict[str, str]
+    #: why the file cannot be parsed, or ''
+    error: str
+
+
+class CorosyncState(TypedDict):
+    """corosync on one node."""
+
+    file: ConfigFile
+    #: the keys that it runs with; empty while it is stopped
+    loaded: dict[str, str]
+    #: the id of this node; 0 while it is stopped
+    id: int
+    quorate: bool
+    #: [link, node id] of each peer that is not connected
+    links_down: list[list[int]]
+    #: the output of ``corosync-qdevice-tool -s -v``
+    device: str
+    #: false if the key file is newer than the process
+    is_key_loaded: bool
+
+
+class UnitState(TypedDict):
+    """A systemd unit. ``pid`` is 0 while it is stopped."""
+
+    pid: int
+    is_enabled: bool
+
+
+class State(Status, CommonState):  # type: ignore[misc]  # both bases declare 'running: bool'
+    """What the module pacemaker_info returns."""
+
+    cib: CibSummary
+    corosync: CorosyncState
+    #: by the keys of ``pacemaker_services``
+    units: dict[str, UnitState]
+    interfaces: Interfaces
+    host_name: str
+    #: tolerated findings, and constraints that moves have left
+    notes: list[str]
+
+
+class NodeValues(TypedDict):
+    """A member, for the nodelist."""
+
+    #: its name in the inventory
+    host: str
+    #: its ``pacemaker_node_name``
+    name: str
+    #: the id that it has in the cluster; for a new node its ``pacemaker_node_id``, or the lowest free id
+    id: int
+    #: its ``pacemaker_addresses``, one for each link
+    addresses: list[str]
+    #: its ``pacemaker_votes``
+    votes: int
+
+
+class CorosyncValues(TypedDict):
+    """``computed`` in corosync.conf.j2."""
+
+    #: All members, in the order of ``pacemaker_members``. An absent one is as the cluster knows it.
+    nodes: list[NodeValues]
+
+
+class KnownNode(TypedDict):
+    """A node that the cluster has before this run."""
+
+    #: negative if only a running corosync could tell it
+    id: int
+    name: str
+    #: its name in the inventory; empty if the inventory does not have it
+    host: str
+    is_member: bool
+
+
+class Values(TypedDict):
+    """What one host needs to know about the others."""
+
+    nodes: list[NodeValues]
+    known_nodes: list[KnownNode]
+    #: the host that knows the cluster best, and that changes the CIB
+    coordinator: str
+    #: whether corosync has quorum on that host
+    is_cluster_quorate: bool
+    #: the names of the nodes in this run
+    present_nodes: list[str]
+    #: in base64
+    authkey: str
+    hacluster_password: str
+    #: why the files of this host are set aside, or ''
+    reset_reason: str
+    #: whether this machine takes the place of a known node without having its files
+    is_replacement: bool
+
+
+#: ``write``: only the text of the file differs. ``restart``: on all nodes at once.
+CorosyncAction = Literal[Action, "write"]
+
+
+class NodeChange(TypedDict):
+    """What the rendered corosync.conf means for one node."""
+
+    node_id: int
+    action: CorosyncAction
+    reasons: list[str]
+    #: whether the daemons are stopped first, because the node is outside of the cluster
+    stops_first: bool
+    #: keys of ``pacemaker_services``, in the order of their start
+    services: list[str]
+    #: services that are stopped, or wrongly enabled or disabled
+    service_changes: list[str]
+    removes_qdevice: bool
+    restarts_qdevice: bool
+    #: the nodes that the cluster has, and the file has not
+    removed_nodes: list[KnownNode]
+
+
+class Config(TypedDict):
+    """The files of one node, and all that it needs to validate and apply them. Contains secrets."""
+
+    corosync_conf: RenderedFile
+    environment: RenderedFile
+    change: NodeChange
+    params: Params
+    values: Values
+    #: node id -> name, from the rendered file
+    node_names: dict[str, str]
+    #: name -> first address of the nodes in this run, from the rendered file
+    pcs_hosts: dict[str, str]
+    units: dict[str, UnitState]
+    in_run_maintenance: bool
+
+
+class Platform(TypedDict):
+    """What depends on the distribution of a node."""
+
+    os_family: OsFamily
+    packages: list[str]
+    agent_packages: list[str]
+    repository: str
+    environment_file: str
+
+
+class Validation(CommonValidation):
+    """What the module pacemaker_validate returns."""
+
+    platform: Platform
+    missing_packages: list[str]
+    #: packages for which a newer version is available
+    upgrades: list[str]
+    environment_differs: bool
+    #: why pacemakerd has to restart
+    restart_reasons: list[str]
+    #: why the node needs a new certificate from qnetd, and why pcs has to be set up
+    certificate_reason: Optional[str]
+    pcs_reason: Optional[str]
+    #: only on the coordinator
+    cib_changes: list[str]
+    cib_moves: list[str]
+    undeclared: list[str]
+
+
+PacemakerCluster = Cluster[Params, State, Values, Config, Validation]

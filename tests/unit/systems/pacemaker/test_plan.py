@@ -1,0 +1,423 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""From variables and states to the plan. Each kind of fault has a test that searches for more of its kind."""
+
+from __future__ import annotations
+
+import base64
+import copy
+import itertools
+from typing import Any
+from xml.etree.ElementTree import Element, fromstring
+
+import pytest
+from hypothesis import example, given, settings
+from hypothesis import strategies as st
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.pacemaker import health, moves, operations, preconditions, state
+from module_utils.systems.pacemaker.cib import elements, fencing
+from module_utils.systems.pacemaker.cib.existing import find_unfenced_members
+from module_utils.systems.pacemaker.cib.rename import rename_nodes
+from module_utils.systems.pacemaker.cli import Cli
+from module_utils.systems.pacemaker.packages import choose_platform
+from module_utils.systems.pacemaker.validate import check_certificate
+from module_utils.systems.pacemaker.verbs import Request, plan_request
+from pacemaker_simulator import Machine, Simulator
+
+KEY = base64.b64encode(b"k" * 128).decode()
+VIP = {
+    **dict.fromkeys(("failed", "blocked", "orphaned", "cloned"), False),
+    "agent": "ocf:heartbeat:IPaddr2",
+    "nodes": ["db3"],
+    "active": True,
+    "managed": True,
+    "target_role": "",
+    "parent": "",
+}
+SETTINGS = {"cluster_name": "other", "authkey": KEY, "totem": {"token": 5000}, "crypto_cipher": "aes128"}
+
+
+def edit(cluster: Simulator, what: str, place: int) -> None:
+    machine = cluster.machines[place % len(cluster.machines)]
+    if what == "rename":
+        machine.name += "new"
+    elif what == "address":
+        machine.addresses[place % len(machine.addresses)] += "0"
+    elif what == "links":
+        for each in cluster.machines:
+            each.addresses = each.addresses[:1]
+    elif what == "order":
+        cluster.machines.reverse()
+    elif what == "add":
+        number = len(cluster.machines) + 1
+        cluster.machines.append(
+            Machine(f"db{number}", [f"10.0.0.{number}", f"10.0.1.{number}"][: len(machine.addresses)])
+        )
+    else:
+        cluster.variables[what] = SETTINGS[what]
+
+
+EDITS = st.tuples(st.sampled_from(["rename", "address", "links", "order", "add", *SETTINGS]), st.integers(0, 3))
+
+
+@given(st.integers(1, 4), st.lists(EDITS, min_size=1, max_size=3), st.integers(0, 14))
+@example(3, [("rename", 1)], 0)
+@example(3, [("authkey", 0), ("cluster_name", 0)], 5)
+@example(2, [("authkey", 0), ("rename", 0), ("address", 1)], 4)
+@example(3, [("address", 1), ("totem", 0)], 0)
+def test_any_change_is_done_wherever_its_first_run_ends(count: int, edits: list[tuple[str, int]], steps: int) -> None:
+    cluster = Simulator(count)
+    numbers = [(machine, machine.node_id) for machine in cluster.machines]
+    for what, place in edits:
+        edit(cluster, what, place)
+    cluster.run(steps)
+    cluster.run()
+    assert cluster.plan().tasks == []
+    assert all(machine.node_id == number and machine.cib["resources"] == ["web0"] for machine, number in numbers)
+
+
+@pytest.mark.parametrize("what", ["links", "order", "add", "totem"])
+def test_what_a_reload_can_do_restarts_nothing(what: str) -> None:
+    cluster = Simulator(2)
+    edit(cluster, what, 0)
+    assert "maintenance_on" not in cluster.run().tasks
+
+
+def test_a_reload_that_takes_the_quorum_for_a_moment_is_done_in_maintenance_mode() -> None:
+    cluster = Simulator(2)
+    for _ in range(2):
+        edit(cluster, "add", 0)
+    assert cluster.run().tasks[0] == "maintenance_on"
+
+
+@settings(max_examples=150)
+@given(st.data())
+def test_no_former_life_replaces_the_cluster(data: st.DataObject) -> None:
+    def one_of(*values: Any) -> Any:
+        return data.draw(st.sampled_from(values))
+
+    cluster = Simulator(one_of(2, 3), authkey=KEY)
+    former = Simulator(
+        one_of(1, 2, 3), one_of("x", "db"), 9, cluster_name=one_of("lab", "former"), authkey=one_of("", KEY)
+    )
+    new = one_of(*former.machines)
+    new.name, new.cib["version"] = "db7", one_of([0, 1], [0, 10], [0, 5000], [1, 0])
+    new.cib["checksum"] = "other"
+    for name, nothing in [("loaded", {}), ("conf", ""), ("key", "")][: one_of(0, 1, 2, 3)]:
+        setattr(new, name, nothing)
+    for machine in cluster.machines[: one_of(0, 1, 3)]:
+        machine.loaded = {}
+    cluster.machines.insert(one_of(0, 3), new)
+    try:
+        cluster.run()
+    except ValidationError as error:
+        said = error.args
+    else:
+        said = ()
+    assert all(sentence.startswith("db7 has ") and "pacemaker_reset_members" in sentence for sentence in said)
+    cluster.variables["reset_members"] = ["db7"]
+    cluster.run()
+    assert {name for machine in cluster.machines for name in machine.cib["resources"]} == {"web0"}
+    assert cluster.plan().tasks == []
+
+
+def test_a_new_cluster_does_not_take_over_what_one_machine_brings() -> None:
+    cluster = Simulator(2, "x", cluster_name="former")
+    cluster.machines[:1] = [Machine(f"db{n}", [f"10.1.0.{n}", f"10.1.1.{n}"]) for n in (1, 2)]
+    cluster.variables["cluster_name"] = "lab"
+    with pytest.raises(
+        ValidationError, match=r"x2 has the corosync.conf of another cluster .*'former' with x1, x2.* old CIB"
+    ):
+        cluster.plan()
+
+
+def test_stopped_machines_with_new_names_and_addresses_are_known_by_their_old_address_or_asked_about() -> None:
+    cluster = Simulator()
+    for machine in cluster.machines:
+        machine.name, machine.addresses = f"{machine.name}new", [f"{address}0" for address in machine.addresses]
+    cluster.run(4)
+    with pytest.raises(ValidationError, match="do not reset"):
+        cluster.plan()
+    for machine in cluster.machines:
+        machine.other_addresses = [machine.addresses[0][:-1]]
+    cluster.run()
+    assert [(machine.node_id, machine.cib["resources"]) for machine in cluster.machines] == [
+        (n, ["web0"]) for n in (1, 2, 3)
+    ]
+
+
+def test_every_outage_has_a_way_out() -> None:
+    """Each machine runs, is stopped, has lost corosync.conf, or has come back with other addresses."""
+    for outages in itertools.product(("runs", "stopped", "bare", "moved"), repeat=3):
+        cluster = Simulator()
+        for machine, outage in zip(cluster.machines, outages):
+            machine.loaded = machine.loaded if outage == "runs" else {}
+            machine.conf, machine.key = ("", "") if outage == "bare" else (machine.conf, machine.key)
+            machine.addresses = [address + "0" * (outage == "moved") for address in machine.addresses]
+        cluster.run()
+        assert cluster.plan().tasks == [], outages
+        assert [(machine.node_id, machine.cib["resources"]) for machine in cluster.machines] == [
+            (n, ["web0"]) for n in (1, 2, 3)
+        ]
+
+
+def test_a_member_that_has_missed_a_new_key_restarts_alone() -> None:
+    cluster = Simulator()
+    cluster.machines[0].key = KEY
+    assert {step.node for step in cluster.run().steps} == {"db1"}
+
+
+def test_the_newest_cib_of_a_member_wins_only_while_the_cluster_is_down() -> None:
+    cluster = Simulator()
+    cluster.machines[0].loaded, cluster.machines[0].cib["version"] = {}, [0, 11]
+    with pytest.raises(ValidationError, match=r"db1 has a CIB .* that would replace"):
+        cluster.plan()
+    cluster.machines[1].loaded = {}
+    assert "reset" not in cluster.run().tasks
+
+
+TWO = {"members": ["db1", "db2"], "inventory": {"db3": {}}, "removed_members": ["db3"]}
+ONE = {"members": ["db1"], "inventory": {"db2": {}, "db3": {}}, "removed_members": ["db2", "db3"]}
+ABSENT = {"absent_members": ["db3"]}
+FOREIGN = {"corosync/file/is_managed": False}
+DLM = {**VIP, "agent": "ocf:pacemaker:controld"}
+#: words of the refusal -> variables and states that close the gate, then those that open it as the words say
+PRECONDITIONS: dict[str, tuple[dict[str, Any], ...]] = {
+    "Add the address": ({"authkey": KEY}, {"interfaces": {}}, {"authkey": KEY}, {}),
+    "Correct the host name": ({}, {"host_name": "db2"}, {}, {}),
+    "pacemaker_replace_config": ({}, FOREIGN, {"replace_config": True}, FOREIGN),
+    "add it to pacemaker_removed_members": ({**TWO, "removed_members": []}, {}, TWO, {}),
+    "stonith_admin --confirm db3": (TWO, {"nodes/db3/unclean": True}, TWO, {"nodes/db3/online": False}),
+    "not in the inventory": ({**TWO, "inventory": {}}, {}, {**TWO, "inventory": {}}, {"nodes/db3/online": False}),
+    "End the maintenance": (TWO, {"resources/vip": VIP, "maintenance_mode": True}, TWO, {"resources/vip": VIP}),
+    "Start pacemaker": (TWO, {"running": False, "nodes": {}}, TWO, {}),
+    "db3 is online": (ABSENT, {}, ABSENT, {"nodes/db3/online": False}),
+    "remove fewer": (ONE, {}, TWO, {}),
+    "Bring that back": (
+        {"absent_members": ["db3"], "quorum": {"wait_for_all": True}},
+        {},
+        {**TWO, "quorum": {"wait_for_all": True}},
+        {},
+    ),
+    "Repair the other link": ({}, {"corosync/links_down": [[0, 2]]}, {}, {"corosync/links_down": [[1, 2]]}),
+    "DLM": ({"authkey": KEY}, {"resources/dlm": DLM}, {"authkey": KEY}, {"resources/dlm": {**DLM, "active": False}}),
+}
+
+
+@pytest.mark.parametrize("words", PRECONDITIONS)
+def test_each_precondition_opens_as_its_message_says(words: str) -> None:
+    closing, overrides, opening, later_overrides = PRECONDITIONS[words]
+    cluster = Simulator()
+    usual = cluster.variables
+    edit(cluster, "links" if "link" in words else "totem", 0)
+    cluster.variables = {**usual, **closing}
+    with pytest.raises(ValidationError, match=words):
+        cluster.plan(overrides)
+    cluster.variables = {**usual, **opening}
+    assert cluster.plan(later_overrides).steps
+
+
+#: words of the refusal -> what the members see
+REPLACEMENTS = {
+    "which is online. Switch the old machine off": {"nodes": {"db3": {"online": True, "unclean": False}}},
+    "stonith_admin --confirm db3": {"nodes": {"db3": {"online": False, "unclean": True}}},
+    "Only a running member can tell": {"running": False, "nodes": {}},
+}
+
+
+@pytest.mark.parametrize("words", REPLACEMENTS)
+def test_a_new_machine_replaces_a_node_only_when_the_old_one_is_off(words: str) -> None:
+    cluster = Simulator()
+    cluster.machines[2] = Machine("db3", cluster.machines[2].addresses)
+    overrides = copy.deepcopy(REPLACEMENTS[words])
+    for node in overrides["nodes"].values():
+        node.update(pending=False, standby=False, maintenance=False)
+    with pytest.raises(ValidationError, match=f"db3 has no files of this cluster.*{words}"):
+        cluster.plan(overrides)
+    assert {step.node for step in cluster.run().steps} == {"db3"}
+    assert (cluster.machines[2].node_id, cluster.machines[2].key) == (3, cluster.machines[0].key)
+
+
+def test_an_offline_machine_is_touched_only_with_consent() -> None:
+    cluster = Simulator()
+    cluster.machines[2].loaded = {}
+    for consent in ([], ["db3"]):
+        cluster.variables.update(TWO, removed_members=consent)
+        plan = cluster.plan()
+        assert plan.details["hosts"]["remove"] == consent
+        assert "remove db3 from the CIB" in [step.action for step in plan.steps]
+
+
+def test_node_ids_stay_and_a_new_node_gets_one_that_no_node_has_or_had() -> None:
+    cluster = Simulator()
+    cluster.machines[1] = Machine("db4", ["10.0.0.4", "10.0.1.4"])
+    cluster.machines.reverse()
+    assert cluster.check().configs["db1"]["node_names"] == {"3": "db3", "4": "db4", "1": "db1"}
+    for old, new, words in (
+        ("nodeid: 3", "nodeid: 7", "the cluster knows it as 3. To change an id"),
+        ("nodeid: 4", "nodeid: 2", "the nodeid 2 of db4 belongs to db2"),
+    ):
+        cluster.edit_text = lambda text, old=old, new=new: text.replace(old, new)
+        with pytest.raises(ValidationError, match=words):
+            cluster.plan()
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "action"),
+    [
+        ("", "", "none"),
+        ("    ", "\t", "write"),
+        ("version: 2", "version: 2\ntoken: 5000", "reload"),
+        ("logging {", "uidgid {\nuid: root\n}\nlogging {", "reload"),
+        ("logging {", "system {\nsched_rr: no\n}\nlogging {", "restart"),
+        ("aes256", "aes128", "restart"),
+        ("10.0.1.2", "10.0.1.20", "restart"),
+    ],
+)
+def test_the_action_follows_the_rendered_text(old: str, new: str, action: str) -> None:
+    cluster = Simulator()
+    cluster.edit_text = lambda text: text.replace(old, new)
+    assert {config["change"]["action"] for config in cluster.check().configs.values()} == {action}
+
+
+def test_a_file_that_cannot_be_parsed_is_never_fine() -> None:
+    cluster = Simulator()
+    for machine in cluster.machines:
+        machine.conf += "}\n"
+    assert "corosync.conf is damaged" in health.check_health(cluster.check().states).problems[0]
+    assert "cannot be parsed" in health.check_health(cluster.check(FOREIGN).states).not_checked[0]
+    with pytest.raises(ValidationError, match="pacemaker_replace_config"):
+        cluster.plan(FOREIGN)
+
+
+@pytest.mark.parametrize(
+    ("release", "variables", "expected"),
+    [
+        (("Debian", "12.9"), {"manage_pcs": False}, "pacemaker-cli-utils fence-agents  /etc/default/pacemaker"),
+        (("Debian", "13"), {}, "pacemaker-cli-utils pcs fence-agents-ipmilan fence-agents-sbd  /etc/default/pacemaker"),
+        (
+            ("Ubuntu", "24.04"),
+            {"agent_packages": []},
+            "pacemaker-cli-utils pcs corosync-qdevice resource-agents fence-agents  /etc/default/pacemaker",
+        ),
+        (
+            ("Rocky", "9.4"),
+            {"agent_packages": []},
+            "pacemaker-cli pcs resource-agents fence-agents-all highavailability /etc/sysconfig/pacemaker",
+        ),
+    ],
+)
+def test_packages_of_each_distribution(release: tuple[str, str], variables: dict[str, Any], expected: str) -> None:
+    params = (
+        Simulator(1, **{"agent_packages": ["fence-agents-ipmilan", "fence-agents-sbd"], **variables})
+        .check()
+        .params["db1"]
+    )
+    family = "RedHat" if release[0] == "Rocky" else "Debian"
+    platform = choose_platform(params, family, release, has_qdevice=release[0] == "Ubuntu")
+    words = [*platform["packages"], *platform["agent_packages"], platform["repository"], platform["environment_file"]]
+    assert " ".join(words) == f"corosync pacemaker {expected}"
+
+
+def test_no_precondition_is_missing_in_that_table() -> None:
+    with open(preconditions.__file__, encoding="utf-8") as file:
+        assert file.read().count(" yield ") - 1 == len(PRECONDITIONS) + len(REPLACEMENTS)
+
+
+#: what is wrong -> the cause that the message has to name
+FAULTS = {
+    "no quorum": {"quorate": False},
+    "db3 is unclean": {"nodes/db3/unclean": True},
+    "db3 is offline": {"nodes/db3/online": False},
+    "link 1 (10.0.1.2, port 5406)": {"corosync/links_down": [[1, 2]]},
+    "pacemaker-attrd": {"missing_daemons": ["pacemaker-attrd"]},
+    "cli-ban-vip": {"resources/vip": {**VIP, "active": False}, "bans": [{"id": "cli-ban-vip", "resource": "vip"}]},
+    "at once": {"resources/two": {**VIP, "nodes": ["db1", "db2"]}},
+    "no device": {"fencing/enabled": True},
+    "enable-startup-probes": {"cib/has_probes": False},
+}
+
+
+def test_no_run_is_green_while_something_is_wrong_and_no_fault_blocks_a_change() -> None:
+    cluster = Simulator()
+    for (fault, overrides), (other, more) in itertools.combinations_with_replacement(FAULTS.items(), 2):
+        said = "\n".join(health.check_health(cluster.check({**overrides, **more}).states).problems)
+        assert fault in said
+        assert other in said or "unclean" in fault
+        plan = cluster.plan({**overrides, **more})
+        assert (plan.tasks, plan.ends_with_health) == ([], True)
+    edit(cluster, "address", 0)
+    assert all("corosync" in cluster.plan(overrides).tasks for overrides in FAULTS.values())
+
+
+def test_a_cluster_that_is_all_in_standby_is_not_healthy() -> None:
+    overrides = {"resources/vip": {**VIP, "active": False}, **{f"nodes/db{n}/standby": True for n in (1, 2, 3)}}
+    assert "in standby" in Simulator().check(overrides).states["db1"]["problems"][0]
+
+
+def test_a_file_that_corosync_has_not_loaded_and_a_silent_device_are_named() -> None:
+    problems = Simulator().check({"corosync/loaded/quorum.device.model": "net"}).states["db1"]["problems"]
+    assert "has not loaded" in problems[0]
+    assert "TCP port 5403" in problems[1]
+
+
+def test_links_that_are_down_are_read() -> None:
+    link = "LINK ID {} udp\n\tstatus:\n\t\tnodeid:          1:\tlocalhost\n\t\tnodeid:          2:\t{}\n"
+    assert state.parse_links_down(link.format(0, "connected") + link.format(1, "disconnected")) == [[1, 2]]
+
+
+def test_a_move_by_hand_is_in_the_way_only_while_it_says_something_else() -> None:
+    zones = ("", "Z", " +01:00", " -08:00")
+    for year, zone, node, score in itertools.product((2001, 2999), zones, ("db1", "db2"), ("INFINITY", "-INFINITY")):
+        entry = fromstring(
+            f'<rsc_location id="cli-x"><rule score="{score}"><expression attribute="#uname" value="{node}"/>'
+            f'<date_expression operation="lt" end="{year}-01-01 10:00:00{zone}"/></rule></rsc_location>'
+        )
+        is_against = (node, score) in (("db1", "INFINITY"), ("db2", "-INFINITY"))
+        assert moves.blocks_move(entry, "db2") == (is_against and year == 2999)
+
+
+@pytest.mark.parametrize("names", [("one", "node2"), ("one", "two"), ("node2", "node1")])
+def test_a_renamed_node_keeps_its_constraints_and_its_plug(names: tuple[str, str], request: Any) -> None:
+    cib: Element = request.getfixturevalue("live")
+    places = [(machine, key) for machine in cib.iter() for key, value in machine.items() if value == "node1"]
+    assert rename_nodes(cib, dict(zip("12", names)))
+    assert {machine.get(key) for machine, key in places} == {names[0]}
+    power, spare = cib.findall(".//primitive[@class='stonith']")
+    assert fencing.read_targets(power) == fencing.read_targets(spare) == set(names)
+    assert f"{names[0]}:1" in elements.to_text(power)
+    assert f"{names[0]}:node1" in elements.to_text(spare)
+    assert find_unfenced_members(cib) == []
+    assert not rename_nodes(cib, dict(zip("12", names)))
+
+
+@pytest.mark.parametrize(
+    ("nodes", "words"), [([], "not found"), (["node2"], "not found"), (["node1", "node2"], "twice")]
+)
+def test_maintenance_stays_unless_a_resource_is_where_it_was(nodes: list[str], words: str, new_cib: Element) -> None:
+    found = Simulator(2, "node").check({"resources/vip": {**VIP, "nodes": ["node1"]}}).states["node1"]
+    before = operations.read_placement(found, new_cib)
+    operations.check_placement(before, found, new_cib)
+    found["resources"]["vip"]["nodes"] = nodes
+    with pytest.raises(ValidationError, match=words):
+        operations.check_placement(before, found, new_cib)
+
+
+@pytest.mark.parametrize("action", ["start_run_maintenance", "end_run_maintenance"])
+def test_a_maintenance_of_an_operator_is_left_alone(action: str, new_cib: Element) -> None:
+    assert not plan_request(Request(action), {"maintenance_mode": True}, new_cib).commands
+
+
+@pytest.mark.parametrize("flag", ["online", "unclean"])
+def test_a_node_that_may_still_run_is_not_forgotten(flag: str, new_cib: Element) -> None:
+    with pytest.raises(ValidationError, match="may still run"):
+        plan_request(Request("remove", "db3"), {"nodes": {"db3": {"online": False, flag: True}}}, new_cib)
+
+
+@pytest.mark.parametrize(
+    ("signer", "name", "is_renewed"),
+    [("words\nA\nB", "pair", False), ("A\nB", "other", True), ("A\nC", "pair", True), ("", "pair", False)],
+)
+def test_a_certificate_that_qnetd_would_not_take_is_renewed(signer: str, name: str, is_renewed: bool) -> None:
+    tools = Cli(lambda arguments, _stdin: (0, "A\r\nB" if "-a" in arguments else 'Subject: "CN=pair"', ""), "")
+    assert bool(check_certificate(tools, "nssdb", base64.b64encode(signer.encode()).decode(), name)) == is_renewed
