@@ -9,6 +9,7 @@ plugin_routing:
   # The arguments of these modules may contain secrets.
   modules:
     heartbeat_validate: {action_plugin: steadfast.ha.hide_arguments}
+    keepalived_validate: {action_plugin: steadfast.ha.hide_arguments}
     node_apply: {action_plugin: steadfast.ha.hide_arguments}
     node_files: {action_plugin: steadfast.ha.hide_arguments}
     pacemaker_corosync: {action_plugin: steadfast.ha.hide_arguments}

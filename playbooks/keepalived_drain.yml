@@ -14,6 +14,9 @@
   vars:
     members: "{{ keepalived_members | default(groups[keepalived_group | default('keepalived')] | default([])) }}"
     is_drain: "{{ drained | default(true) | bool }}"
+  module_defaults:
+    steadfast.ha.keepalived_info:
+      service_name: "{{ keepalived_service_name | default('keepalived') }}"
   tasks:
     - name: Refuse without a target
       ansible.builtin.assert:
@@ -25,9 +28,9 @@
 
     - name: Read the state of the node
       steadfast.ha.keepalived_info:
-      register: told
+      register: state_before
 
-    - name: Read the state of the others, who could take over
+    - name: Read the state of the other nodes, which could take over
       steadfast.ha.keepalived_info:
       loop: "{{ members | reject('in', [inventory_hostname]) | list }}"
       delegate_to: "{{ item }}"
@@ -35,22 +38,22 @@
       ignore_unreachable: true
       when: is_drain
 
-    - name: Refuse what would not work, or leave nobody with the addresses
+    - name: Stop if the node cannot be drained, or if no other node can take over
       ansible.builtin.assert:
         that:
-          - told.maintenance_file | length > 0
+          - state_before.maintenance_file | length > 0
           - not is_drain or others.results | selectattr('running', 'defined') | selectattr('running') | rejectattr('is_in_maintenance')
             | selectattr('problems', 'equalto', []) | list | length > 0
         fail_msg: >-
           Nothing was changed.
-          {{ (told.maintenance_file | length == 0) | ternary(
+          {{ (state_before.maintenance_file | length == 0) | ternary(
             'keepalived on ' ~ inventory_hostname ~ ' watches no file that would drain it. Run the playbook steadfast.ha.keepalived first.',
-            'No other node is well and not drained itself, so nobody would have the addresses.') }}
+            'All other nodes are unhealthy or drained, so no node would have the addresses.') }}
         quiet: true
 
     - name: Drain
       ansible.builtin.copy:
-        dest: "{{ told.maintenance_file }}"
+        dest: "{{ state_before.maintenance_file }}"
         content: "1\n"
         owner: root
         group: root
@@ -59,17 +62,17 @@
 
     - name: End the drain
       ansible.builtin.file:
-        path: "{{ told.maintenance_file }}"
+        path: "{{ state_before.maintenance_file }}"
         state: absent
       when: not is_drain
 
-    - name: Wait until the node says so
+    - name: Wait until keepalived has noticed the change
       steadfast.ha.keepalived_info:
-      register: told_after
+      register: state_after
       until:
-        - told_after.running
-        - not is_drain or told_after.held_here | length == 0
-        - is_drain or told_after.problems | length == 0
+        - state_after.running
+        - not is_drain or state_after.held_here | length == 0
+        - is_drain or state_after.problems | length == 0
       retries: 30
       delay: 1
       when: not ansible_check_mode

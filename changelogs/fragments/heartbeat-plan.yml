@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 breaking_changes:
-  - heartbeat_plan - the module is called ``heartbeat_validate`` and takes a draft, as ``keepalived_trial`` does. The role heartbeat alone used it.
+  - heartbeat_plan - the module is called ``heartbeat_validate`` and takes a draft, as ``keepalived_validate`` does. The role heartbeat alone used it.
   - role heartbeat - refuses ``strategy`` free, with which the nodes would have been planned one without the other.
 minor_changes:
   - role heartbeat - a run shows one table before it touches anything, with node, step, what clients will notice, and the reason. It ends with one

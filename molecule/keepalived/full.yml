@@ -23,7 +23,7 @@
   ansible.builtin.import_playbook: firewalls.yml
 
 - name: Change what all nodes have to agree on
-  ansible.builtin.import_playbook: in_step.yml
+  ansible.builtin.import_playbook: synchronized_reload.yml
 
 - name: Break what is behind HAProxy's address
   ansible.builtin.import_playbook: balancer.yml

@@ -96,7 +96,7 @@
       ansible.builtin.assert:
         that:
           - scenario_told | length > 0
-          - scenario_told | reject('search', "accept its configuration. .Line [0-9]+. Unknown keyword 'no_such_keyword'.$") | list | length == 0
+          - scenario_told | reject('search', "does not accept this. Unknown keyword 'no_such_keyword'.$") | list | length == 0
         fail_msg: "{{ scenario_objection }}"
         quiet: true
       vars:

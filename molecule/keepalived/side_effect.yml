@@ -10,10 +10,11 @@
   vars:
     watch_id: reload
 
-- name: Change how often HAProxy is looked at
+- name: Check HAProxy more often, with a user's template
   ansible.builtin.import_playbook: steadfast.ha.keepalived
   vars:
     scenario_haproxy_interval: 1
+    keepalived_config_template: own-keepalived.conf.j2
 
 - name: Judge it like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
@@ -25,6 +26,27 @@
     # not look for less than that has missed nothing.
     watch_budgets: {"*": {outage_ms: 150, blind_ms: 500}, page: {outage_ms: 150, moves: 0, blind_ms: 500}}
 
+- name: Try a template that gives all nodes the same priority
+  hosts: keepalived
+  gather_facts: false
+  vars:
+    keepalived_config_template: own-keepalived.conf.j2
+    scenario_priority: "100"
+  tasks:
+    - name: See that the daemon runs with the user's template
+      ansible.builtin.command:
+        argv: [grep, "^[$]VIP=", /etc/keepalived/keepalived.conf]
+      changed_when: false
+
+    - name: Expect a refusal
+      ansible.builtin.include_tasks: tasks/refused.yml
+      loop:
+        - words: "node2: keepalived.conf:[0-9]+ .rendered from own-keepalived.conf.j2.: web has the same priority"
+          instances: "{{ keepalived_instances }}"
+      loop_control:
+        loop_var: asked
+        label: "{{ asked.words }}"
+
 - name: Break the group on purpose
   ansible.builtin.import_playbook: steadfast.ha.drill
   vars:
@@ -33,3 +55,5 @@
 
 - name: Run the playbook again
   ansible.builtin.import_playbook: again.yml
+  vars:
+    keepalived_config_template: own-keepalived.conf.j2

@@ -13,7 +13,8 @@ version_added: 0.1.0
 description:
   - Asks the running daemon for its JSON dump, with the signal that C(keepalived --signum=JSON) names, and compares what
     it says with the addresses that the kernel has.
-  - Finds the configuration by the arguments of the running process, so it also reads groups that the role did not make.
+  - Finds the configuration by the arguments of the running process, so it reads any group.
+  - Follows includes, parameters and conditions in that file.
   - Makes the kernel look up who answers at the addresses that other nodes hold.
   - Changes nothing. A daemon that is not running is an answer, not a failure.
 author: the steadfast.ha authors (@steadfast-ha)
@@ -28,6 +29,14 @@ options:
     type: list
     elements: str
     default: []
+  service_name:
+    description: Name of the systemd unit, without C(.service).
+    type: str
+    default: keepalived
+  config_dir:
+    description: Directory of keepalived.conf, unless the running process names another file.
+    type: path
+    default: /etc/keepalived
 notes:
   - Needs root, since it signals the daemon.
 """
@@ -37,7 +46,7 @@ EXAMPLES = r"""
   steadfast.ha.keepalived_info:
   register: keepalived
 
-- name: Stop when this node does not think that all is well
+- name: Stop when this node has a problem
   ansible.builtin.assert:
     that: keepalived.problems | length == 0
     fail_msg: "{{ keepalived.problems | join('; ') }}"
@@ -73,7 +82,7 @@ held_here:
   elements: str
   returned: always
   sample: [VI_1]
-moving:
+vips:
   description: Addresses that keepalived moves, by its configuration and by what it runs.
   type: list
   elements: str
@@ -95,7 +104,9 @@ is_edited:
   returned: always
   sample: false
 shared_hash:
-  description: Hash of the configuration that all nodes share, from the file. Empty when the role did not write it.
+  description: >-
+    Hash of the configuration that all nodes share, from the file. V(unknown) for your own template. Empty when the
+    role did not write the file.
   type: str
   returned: always
   sample: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
@@ -144,8 +155,14 @@ os_family:
   type: str
   returned: always
   sample: Debian
+not_checked:
+  description: The lines of the configuration that this module does not understand, each with the reason.
+  type: list
+  elements: str
+  returned: always
+  sample: []
 problems:
-  description: What keeps this node from being healthy in its own eyes, one sentence each.
+  description: What is wrong with this node, judged without the other nodes.
   type: list
   elements: str
   returned: always
@@ -155,8 +172,8 @@ problems:
 import os
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import NEEDS_ROOT
-from ansible_collections.steadfast.ha.plugins.module_utils.keepalived.state import read
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.state import StateArguments, read_state
 
 
 def main() -> None:
@@ -165,12 +182,16 @@ def main() -> None:
         argument_spec={
             "wait": {"type": "float", "default": 0.0},
             "holds": {"type": "list", "elements": "str", "default": []},
+            "service_name": {"type": "str", "default": "keepalived"},
+            "config_dir": {"type": "path", "default": "/etc/keepalived"},
         },
         supports_check_mode=True,
     )
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
-    state = read(lambda command: module.run_command(list(command)), module.params["wait"], module.params["holds"])
+    params = module.params
+    arguments = StateArguments(service_name=params["service_name"], config_dir=params["config_dir"])
+    state = read_state(lambda command: module.run_command(list(command)), arguments, params["wait"], params["holds"])
     module.exit_json(changed=False, **state)
 
 

@@ -8,6 +8,7 @@ from typing import Any
 
 from ..module_utils.pipeline.system import System
 from ..module_utils.systems.heartbeat.system import HEARTBEAT
+from ..module_utils.systems.keepalived.system import KEEPALIVED
 from ..module_utils.systems.node.system import NODE
 from ..module_utils.systems.pacemaker.system import PACEMAKER
 
@@ -16,6 +17,7 @@ AnySystem = System[Any, Any, Any, Any, Any]
 
 _ALL: list[AnySystem] = [
     HEARTBEAT,
+    KEEPALIVED,
     NODE,
     PACEMAKER,
 ]

@@ -43,7 +43,7 @@ drill_budgets:
 # What VRRP promises with the group's own variables, in milliseconds: three adverts, the skew of the slowest backup and 100 ms
 # after a silent loss; the skew and 100 ms after a clean stop; a check's time on top where a service fails. A busy machine gets
 # three times that; `make figures` holds its reports to what is promised.
-drill_promised: "{{ hostvars[groups.keepalived[0]] | steadfast.ha.keepalived_promises(groups.keepalived) }}"
+drill_promised: "{{ hostvars[groups.keepalived[0]] | steadfast.ha.keepalived_failover_bounds(groups.keepalived) }}"
 drill_room: "{{ lookup('ansible.builtin.env', 'STEADFAST_ROOM') | default('3', true) | float }}"
 drill_series:
   - title: VRRP output of the master dropped

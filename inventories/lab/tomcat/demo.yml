@@ -70,7 +70,7 @@ drill_promised:
   lossy: 1400
   balancer: 2000
   apache: 3000
-  address: "{{ hostvars[groups.keepalived[0]] | steadfast.ha.keepalived_promises(groups.keepalived) }}"
+  address: "{{ hostvars[groups.keepalived[0]] | steadfast.ha.keepalived_failover_bounds(groups.keepalived) }}"
 # A busy machine gets three times that; `make figures` holds its reports to what is promised.
 drill_room: "{{ lookup('ansible.builtin.env', 'STEADFAST_ROOM') | default('3', true) | float }}"
 

@@ -11,7 +11,7 @@
         name: steadfast.ha.keepalived
       vars:
         keepalived_instances: "{{ asked.instances }}"
-        keepalived_extra_here: "{{ 'no_such_keyword yes' if inventory_hostname == asked.spoiled | default('') else '' }}"
+        keepalived_host_extra: "{{ 'no_such_keyword yes' if inventory_hostname == asked.spoiled | default('') else '' }}"
 
     - name: Note that nobody objected
       ansible.builtin.set_fact:

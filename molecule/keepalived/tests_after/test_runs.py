@@ -23,15 +23,20 @@ def test_a_change_goes_through_the_nodes_one_at_a_time_and_the_masters_last(runs
 
 
 def test_a_second_run_changes_what_was_asked_for_and_nothing_that_the_first_has_left_undone(runs: Runs) -> None:
-    tasks = ("Write keepalived.conf", "Load the configuration into keepalived")
-    wanted = [(f"node{number}", f"steadfast.ha.rolling : {task}") for number in (1, 2, 3) for task in tasks]
+    tasks = ("Write keepalived.conf and the drop-in of the unit", "Load the configuration into keepalived")
+    wanted = [(f"node{number}", f"steadfast.ha.cluster : {task}") for number in (1, 2, 3) for task in tasks]
     assert sorted(runs.side_effects(PLAY)[0].changed) == sorted(wanted)
+
+
+def test_a_wrong_template_changes_nothing(runs: Runs) -> None:
+    [play] = runs.side_effects("Try a template that gives all nodes the same priority")
+    assert play.changed == ()
 
 
 def test_a_run_after_failovers_changes_nothing(runs: Runs, is_full: bool) -> None:
     plays = runs.side_effects(PLAY)
     assert plays[1].changed == plays[-1].changed == ()
-    # A reload and one after drills; in the full list a restart, its way back, one beside a drained node, two for a node
+    # A reload and one after drills, both with a user's template; in the full list a restart, its way back, one beside a drained node, two for a node
     # that was set up by hand, two about firewalls, one more address, its way back, and one after the game day.
     assert len(plays) == (12 if is_full else 2)
 

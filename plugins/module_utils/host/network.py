@@ -31,6 +31,7 @@ class Link(TypedDict, total=False):
 
     ifname: str
     address: str
+    link_type: str
     flags: list[str]
     operstate: str
     mtu: int

@@ -22,22 +22,28 @@ keepalived_router_id: "{{ inventory_hostname }}"
 keepalived_global_options: {}
 keepalived_global_extra: ""
 keepalived_extra: ""
-keepalived_extra_here: ""
+keepalived_host_extra: ""
 keepalived_script_user: keepalived_script
-keepalived_is_script_security_enabled: true
+keepalived_script_security_enabled: true
 keepalived_script_dir: /usr/libexec/keepalived
 keepalived_maintenance_file: /etc/keepalived/maintenance
 keepalived_config_dir: /etc/keepalived
 keepalived_packages:
   - keepalived
 keepalived_version: ""
-keepalived_is_enabled: true
-keepalived_is_sandboxed: true
+keepalived_enabled: true
+keepalived_sandbox_enabled: true
 keepalived_unit_extra: ""
 keepalived_sysctl:
   net.ipv4.ip_nonlocal_bind: 1
   net.ipv6.ip_nonlocal_bind: 1
-keepalived_no_log: "{{ steadfast_no_log | default(true) }}"
+keepalived_config_template: keepalived.conf.j2
+keepalived_unit_template: steadfast.conf.j2
+keepalived_sysctl_template: sysctl.conf.j2
+keepalived_service_name: keepalived
+keepalived_unit_dir: /etc/systemd/system
+keepalived_sysctl_path: /etc/sysctl.d/60-steadfast-keepalived.conf
+keepalived_tmpfiles_path: /etc/tmpfiles.d/steadfast-keepalived.conf
 keepalived_allow_unsafe_change: false
 keepalived_replace_config: false
 keepalived_settle_timeout: 60

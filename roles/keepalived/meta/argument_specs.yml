@@ -216,7 +216,7 @@ argument_specs:
         type: dict
         default: {}
         description: Device, network or instance to the address (or addresses, IPv4 and IPv6) from which this very host speaks VRRP there, set
-          per host in the inventory. Needed only where facts do not tell it, e.g. for an absent member.
+          per host in the inventory. Needed only where the role cannot read it, e.g. for an absent member.
       keepalived_priority_start:
         type: int
         default: 100
@@ -260,8 +260,8 @@ argument_specs:
           name: *name
           service:
             type: str
-            description: 'systemd unit to watch with the check that this role brings: when it is not well, it is restarted once; if that does
-              not help, the check fails until it is well again.'
+            description: 'systemd unit to watch with the check that this role brings: when it is not healthy, it is restarted once; if that does
+              not help, the check fails until it is healthy again.'
           check:
             type: list
             elements: str
@@ -531,32 +531,32 @@ argument_specs:
       keepalived_extra:
         type: str
         default: ''
-        description: Lines at the end of the file, as they are. Equal on all nodes.
-      keepalived_extra_here:
+        description: Lines at the end of the file, as they are. They have to be equal on all nodes.
+      keepalived_host_extra:
         type: str
         default: ''
-        description: The same for lines that may differ from node to node.
+        description: Lines after those, which may differ from node to node.
       keepalived_script_user:
         type: str
         default: keepalived_script
         description: User (and group if wanted) that runs checks and notify scripts. Created as a system user.
-      keepalived_is_script_security_enabled:
+      keepalived_script_security_enabled:
         type: bool
         default: true
-        description: Refuse to run scripts as root that somebody else could change?
+        description: Refuse to run scripts as root that another user could change?
       keepalived_script_dir:
         type: path
         default: /usr/libexec/keepalived
-        description: Folder of the check script. The default has the right SELinux label on EL.
+        description: Directory of the check script. The default has the right SELinux label on EL.
       keepalived_maintenance_file:
         type: str
         default: /etc/keepalived/maintenance
         description: While this file is there with a number that is not 0 in it, the node gives up all addresses and takes none. Empty for no
-          such switch. Its folder has to exist and to be root's alone.
+          such switch. Its directory has to exist, and only root may write to it.
       keepalived_config_dir:
         type: path
         default: /etc/keepalived
-        description: Folder of keepalived.conf.
+        description: Directory of keepalived.conf.
       keepalived_packages:
         type: list
         elements: str
@@ -568,11 +568,11 @@ argument_specs:
         default: ''
         description: Exact version of the first package, as the package manager writes it. A change of it upgrades one node at a time. Empty takes
           what the distribution has and leaves an installed one alone.
-      keepalived_is_enabled:
+      keepalived_enabled:
         type: bool
         default: true
         description: Does the daemon start at boot?
-      keepalived_is_sandboxed:
+      keepalived_sandbox_enabled:
         type: bool
         default: true
         description: Put the daemon and its scripts in a sandbox of systemd? Without it, only the restart after a crash is arranged.
@@ -586,10 +586,34 @@ argument_specs:
           net.ipv4.ip_nonlocal_bind: 1
           net.ipv6.ip_nonlocal_bind: 1
         description: Kernel settings for the nodes. By default services may bind to an address that is not there yet.
-      keepalived_no_log:
-        type: bool
-        default: '{{ steadfast_no_log | default(true) }}'
-        description: Hides the output of tasks that handle passwords.
+      keepalived_config_template:
+        type: str
+        default: keepalived.conf.j2
+        description: Template of keepalived.conf. Searched beside the playbook and beside the inventory. A file without Jinja works, too.
+      keepalived_unit_template:
+        type: str
+        default: steadfast.conf.j2
+        description: Template of the drop-in for the systemd unit.
+      keepalived_sysctl_template:
+        type: str
+        default: sysctl.conf.j2
+        description: Template of the file with the kernel settings.
+      keepalived_service_name:
+        type: str
+        default: keepalived
+        description: Name of the systemd unit, without C(.service).
+      keepalived_unit_dir:
+        type: path
+        default: /etc/systemd/system
+        description: Directory for the drop-in and for the units of the checks.
+      keepalived_sysctl_path:
+        type: path
+        default: /etc/sysctl.d/60-steadfast-keepalived.conf
+        description: File for O(keepalived_sysctl).
+      keepalived_tmpfiles_path:
+        type: path
+        default: /etc/tmpfiles.d/steadfast-keepalived.conf
+        description: File that creates the runtime directory of the checks at boot.
       keepalived_allow_unsafe_change:
         type: bool
         default: false
@@ -603,11 +627,11 @@ argument_specs:
       keepalived_settle_timeout:
         type: int
         default: 60
-        description: Seconds that a node gets to be well again after a change.
+        description: Seconds that a node gets to be healthy again after a change.
       keepalived_listen_seconds:
         type: float
         default: 3
-        description: How long to listen on the segment of a new virtual router for strangers that use its number. 0 for not at all.
+        description: How long to listen on the segment of a new virtual router for other machines that use its id. 0 for not at all.
       keepalived_firewall_openings:
         type: list
         elements: dict

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The whole way through a system, in a copy of the collection whose nodes are stand-ins.
 
-Roles, playbooks, actions, drafts, trials and health rules are the real ones.
+Roles, playbooks, actions, templates, validations and health rules are the real ones.
 """
 
 from __future__ import annotations
@@ -18,7 +18,6 @@ from typing import Any
 import pytest
 from staged import ROOT, conftest
 
-ROOMS = {"heartbeat": "systems/heartbeat", "keepalived": "keepalived"}
 VIP = "192.0.2.100"
 NETWORK = {
     "default_interface": "eth0",
@@ -30,23 +29,17 @@ STATUS = {
 }  # fmt: skip
 MASTER = {
     "running": True, "pid": 0, "is_foreign": False, "is_in_maintenance": False, "shared_hash": "1", "members": ["n1"],
-    "macs": [], "neighbours": {}, "held_here": ["web"], "moving": [VIP], "os_family": "Debian", "is_enabled": True,
+    "is_edited": False, "not_checked": [],
+    "macs": [], "neighbours": {}, "held_here": ["web"], "vips": [VIP], "os_family": "Debian",
     "instances": {"web": {"state": "master", "virtual_router_id": 51, "addresses": [VIP]}}, "default_interface": "eth0",
     "interfaces": {"eth0": [{"address": ip, "prefix": 24, "scope": "global"} for ip in ("192.0.2.11", VIP)]},
 }  # fmt: skip
-#: what state.read returns: a healthy node that holds the VIP
+#: what read_state returns: a healthy node that holds the VIP
 STATES = {
     "heartbeat": f"{{**ask_daemon(lambda _request: {STATUS}, Expected()), **{NETWORK}}}",
-    "keepalived": f"{{**{MASTER}, 'problems': health.problems({MASTER})}}",
+    "keepalived": f"{{**{MASTER}, 'problems': find_node_problems({MASTER})}}",
 }
-#: The real trial, but no command is run, and this machine need not have the node's interfaces.
-TRIAL = """
-_compare = compare
-def compare(run, *given, **more):
-    return {**_compare(lambda command: (0, "", ""), *given, **more), "objections": []}
-def _tested(run, draft):
-    return []
-"""
+#: The real validation, but no command is run, and this machine need not have the node's interfaces.
 VALIDATE = """
 _validate_node = validate_node
 def validate_node(run, *given, **more):
@@ -54,7 +47,7 @@ def validate_node(run, *given, **more):
 """
 TOUCHING = (
     r"(?:ansible\.builtin\.(?:apt|command|dnf|group|package|systemd_service|user)"
-    r"|steadfast\.ha\.(?:node_files|heartbeat_(?!validate)\w+)):"
+    r"|steadfast\.ha\.(?:heartbeat_(?!validate)\w+)):"
 )
 #: Prints its arguments, as a module does with -vvv.
 STAND_IN = """
@@ -100,15 +93,14 @@ class Copy:
     def __init__(self, folder: Path, system: str) -> None:
         self.folder, self.system, self.etc = folder, system, folder / "etc"
         self.root = folder / "ansible_collections" / "steadfast" / "ha"
-        for name in ("meta", "playbooks", "plugins", "roles/cluster", "roles/node", "roles/rolling", f"roles/{system}"):
+        for name in ("meta", "playbooks", "plugins", "roles/cluster", "roles/node", f"roles/{system}"):
             shutil.copytree(ROOT / name, self.root / name)
         shutil.copy(ROOT / "galaxy.yml", self.root)
         (self.etc / "notify").mkdir(parents=True)
         (self.root / "plugins/action/stand_in.py").write_text(STAND_IN)
         for path in self.root.glob("roles/*/tasks/*.yml"):
-            # heartbeat writes with the real node_files, all of it below etc
-            touching = TOUCHING.replace("node_files|", "") if system == "heartbeat" else TOUCHING
-            text = re.sub(touching, "steadfast.ha.stand_in:", path.read_text())
+            # node_files is the real one, and writes below etc.
+            text = re.sub(TOUCHING, "steadfast.ha.stand_in:", path.read_text())
             text = re.sub(r'stand_in: (".*")', r"stand_in: {cmd: \1}", text)
             path.write_text(re.sub(r" +(owner|group): root\n", "", text))
         for path in self.root.glob(f"plugins/modules/{system}_*.py"):
@@ -116,16 +108,12 @@ class Copy:
         node_files = self.root / "plugins/modules/node_files.py"
         owners = iter((os.getuid(), os.getgid()))
         node_files.write_text(re.sub('"root"', lambda _match: f'"{next(owners)}"', node_files.read_text()))
-        if system == "heartbeat":
-            self.append("state.py", f"def read_state(*given, **more):\n    return {STATES[system]}\n")
-            self.append("validate.py", VALIDATE)
-        else:
-            self.append("state.py", f"def read(*given, **more):\n    return {STATES[system]}\n")
-            self.append("trial.py", TRIAL)
+        self.append("state.py", f"def read_state(*given, **more):\n    return {STATES[system]}\n")
+        self.append("validate.py", VALIDATE)
 
     def append(self, name: str, code: str) -> None:
         """Add code to a file of the system."""
-        path = self.root / "plugins" / "module_utils" / ROOMS[self.system] / name
+        path = self.root / "plugins" / "module_utils" / "systems" / self.system / name
         path.write_text(path.read_text() + code)
 
     def role(self, entry: str) -> dict[str, Any]:
@@ -137,7 +125,8 @@ class Copy:
         """Return all that Ansible prints."""
         variables = {**VARIABLES, "ha_system": self.system, f"{self.system}_config_dir": str(self.etc)}
         variables.update({f"heartbeat_{name}_path": str(self.etc / name) for name in ("zipapp", "hbctl")})
-        variables["heartbeat_unit_dir"] = str(self.etc)
+        variables.update({f"keepalived_{name}_path": str(self.etc / name) for name in ("sysctl", "tmpfiles")})
+        variables.update(dict.fromkeys([f"{self.system}_unit_dir", "keepalived_script_dir"], str(self.etc)))
         inventory = {"all": {"vars": variables, "children": {self.system: {"hosts": {"n1": {}}}}}}
         (self.folder / "hosts.json").write_text(json.dumps(inventory))
         (self.folder / "plays.json").write_text(json.dumps(plays))
@@ -150,10 +139,10 @@ class Copy:
 @pytest.mark.parametrize(
     ("system", "rules"),
     [
-        ("keepalived", ["problems", "complaints"]),
+        ("keepalived", ["find_node_problems", "_check_instance"]),
         ("heartbeat", ["find_node_problems", "_check_holder"]),
         # alone, a rule that compares nodes is tried several times
-        pytest.param("keepalived", ["complaints"], marks=pytest.mark.slow),
+        pytest.param("keepalived", ["_check_instance"], marks=pytest.mark.slow),
     ],
 )
 def test_a_new_health_rule_shows_in_plan_verify_and_drills(tmp_path: Path, system: str, rules: list[str]) -> None:
@@ -172,7 +161,7 @@ def test_a_new_health_rule_shows_in_plan_verify_and_drills(tmp_path: Path, syste
         ("heartbeat", "authkeys", "auth 1\n1 sha256 hush-old-0123456789\n", "hush-extra"),
         ("keepalived", "keepalived.conf", "authentication {\n\tauth_pass\thush-old\n}\n", "hush-new"),
     ],
-    ids=list(ROOMS),
+    ids=["heartbeat", "keepalived"],
 )
 def test_a_verbose_run_with_diff_shows_no_secret(
     tmp_path: Path, system: str, file: str, before: str, written: str
@@ -196,6 +185,32 @@ def test_a_name_that_is_there_twice_is_refused_before_a_file_is_written(tmp_path
 
 def test_a_system_without_the_role_node_says_what_is_missing(tmp_path: Path) -> None:
     copy = Copy(tmp_path, "keepalived")
-    copy.append("state.py", "_read = read\ndef read(*given, **more):\n    return {**_read(), 'running': False}\n")
+    copy.append(
+        "state.py", f"def read_state(*given, **more):\n    return {{**{STATES['keepalived']}, 'running': False}}\n"
+    )
     play = {**copy.role("main"), "vars": {"__keepalived_needs": {"time": True, "sysctl": {}}}}
     assert "settings that this play does not make: time." in " ".join(copy.run([play], "--check").split())
+
+
+def test_a_password_in_a_users_template_is_not_shown(tmp_path: Path) -> None:
+    copy = Copy(tmp_path, "keepalived")
+    text = "$PASSWORD={}\nvrrp_instance web {{\nvirtual_router_id 51\nauthentication {{\nauth_pass $PASSWORD\n}}\n}}\n"
+    (copy.etc / "keepalived.conf").write_text(text.format("hush-old"))
+    (tmp_path / "my.conf").write_text(text.format("hush-own"))
+    output = copy.run([{**copy.role("main"), "vars": {"keepalived_config_template": "my.conf"}}], "--diff", "-vvv")
+    assert "hush-own" in (copy.etc / "keepalived.conf").read_text(), output.partition("fatal:")[2] or output
+    assert "+$PASSWORD=***" in output
+    assert [line for line in output.splitlines() if "hush" in line] == []
+
+
+def test_a_play_that_would_give_a_wrong_plan_is_refused(tmp_path: Path) -> None:
+    copy = Copy(tmp_path, "keepalived")
+    wrong = {"keepalived_instnces": [], "keepalived_vip": VIP, "keepalived_members": ["n1", "n2"]}
+    output = " ".join(
+        copy.run([{**copy.role("main"), "strategy": "free"}, {**copy.role("main"), "vars": wrong}]).split()
+    )
+    assert "strategy: remove 'free' from the play" in output
+    assert "n2: not in this play, not reached, or failed above" in output
+    assert "keepalived_instnces has no effect: did you mean keepalived_instances?" in output
+    assert "keepalived_vip" not in output
+    assert not (copy.etc / "keepalived.conf").exists()

@@ -1,0 +1,129 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compares the running and the new configuration of one node, and decides what the change takes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Optional
+
+from ...pipeline.types import Action
+from .parser import Document, Statement, find_all, merge_blocks
+from .routers import Router, read_routers
+from .types import Change
+
+#: global keywords that keepalived reads only when it starts (keepalived.conf(5))
+_READ_AT_START = ("net_namespace", "net_namespace_ipvs", "instance", "use_pid_dir", "nftables", "vrrp_notify_fifo")
+
+
+@dataclass(frozen=True)
+class Running:
+    """What a running daemon has."""
+
+    document: Document
+    #: why it needs a restart or a reload, even if both documents mean the same
+    restart_reasons: Sequence[str] = ()
+    reload_reasons: Sequence[str] = ()
+
+
+def decide_change(running: Optional[Running], wanted: Document) -> Change:
+    """Return the least that is enough to run ``wanted``."""
+    if running is None:
+        reasons = ["keepalived does not run"]
+        return {"action": "start", "reasons": reasons, "split_brain_risks": [], "synchronized_changes": []}
+    old_routers, unreadable = read_routers(running.document)
+    new_routers = read_routers(wanted)[0]
+    pairs = _pair_routers(old_routers, new_routers)
+    restart_reasons = [*running.restart_reasons, *_list_global_restart_reasons(running.document, wanted)]
+    # keepalived loses addresses when a reload removes an instance, or changes what it is bound to.
+    for old in old_routers:
+        if all(new["name"] != old["name"] for new in new_routers):
+            restart_reasons.append(
+                f"{old['name']} is {'renamed' if any(old is pair[0] for pair in pairs) else 'removed'}"
+            )
+    restart_reasons += _describe([(old, _list_binding_differences(old, new)) for old, new in pairs])
+    reload_reasons = _describe_differences(running.document, wanted) or list(running.reload_reasons)
+    action: Action = "restart" if restart_reasons else "reload" if reload_reasons else "none"
+    risks = _describe([(old, list_protocol_differences(old, new)) for old, new in pairs])
+    if action != "none":
+        risks += [f"the running configuration cannot be compared ({entry})" for entry in unreadable]
+    return {
+        "action": action,
+        "reasons": restart_reasons or reload_reasons,
+        "split_brain_risks": risks,
+        "synchronized_changes": _describe([(old, list_advert_differences(old, new)) for old, new in pairs]),
+    }
+
+
+def list_protocol_differences(first: Router, second: Router) -> list[str]:
+    """Return the settings that keep two nodes from hearing each other at all."""
+    differences = {
+        "virtual_router_id": first["virtual_router_id"] != second["virtual_router_id"],
+        "version": first["version"] != second["version"],
+        "address family": first["family"] != second["family"],
+        "mode (unicast or multicast)": bool(first["unicast_peers"]) != bool(second["unicast_peers"]),
+    }
+    return [name for name, is_different in differences.items() if is_different]
+
+
+def list_advert_differences(first: Router, second: Router) -> list[str]:
+    """Return the settings for which a node drops the adverts of another (RFC 3768, 7.1). A reload can change them."""
+    differences = {
+        "virtual_ipaddress": first["virtual_ipaddress"] != second["virtual_ipaddress"],
+        "authentication": first["authentication"] != second["authentication"],
+        # In version 3, a backup adopts the interval of its master.
+        "advert_int": first["advert_int"] != second["advert_int"] and 2 in (first["version"], second["version"]),
+    }
+    return [name for name, is_different in differences.items() if is_different]
+
+
+def _list_binding_differences(old: Router, new: Router) -> list[str]:
+    before, after = ({"interface": router["interface"], **router["bindings"]} for router in (old, new))
+    changed = [keyword for keyword in {**before, **after} if before.get(keyword) != after.get(keyword)]
+    return changed + [name for name in list_protocol_differences(old, new) if not name.startswith("mode")]
+
+
+def _describe(differences: Sequence[tuple[Router, list[str]]]) -> list[str]:
+    return [f"{router['name']} changes {', '.join(keywords)}" for router, keywords in differences if keywords]
+
+
+def _pair_routers(old_routers: Sequence[Router], new_routers: Sequence[Router]) -> list[tuple[Router, Router]]:
+    """Return each instance that stays, before and after. A renamed one is recognised by its addresses."""
+    kept_names = {router["name"] for router in old_routers} & {router["name"] for router in new_routers}
+    return [
+        (old, new)
+        for old in old_routers
+        for new in new_routers
+        if old["name"] == new["name"]
+        or (
+            kept_names.isdisjoint([old["name"], new["name"]])
+            and set(old["virtual_ipaddress"]) & set(new["virtual_ipaddress"])
+        )
+    ]
+
+
+def _list_global_restart_reasons(old: Document, new: Document) -> list[str]:
+    before, after = ([*entry.statements, *merge_blocks(entry.statements, "global_defs")] for entry in (old, new))
+    changed = [keyword for keyword in _READ_AT_START if find_all(before, keyword) != find_all(after, keyword)]
+    return [f"{keyword} is read only at the start" for keyword in changed]
+
+
+def _describe_differences(old: Document, new: Document) -> list[str]:
+    """Return a few words for each block that differs. They never contain a value, which might be secret."""
+    before, after = _index_blocks(old), _index_blocks(new)
+    differences = [f"new {title}" for title in after if title not in before]
+    differences += [f"no {title} any more" for title in before if title not in after]
+    for title in (title for title in before if title in after and before[title] != after[title]):
+        keywords = dict.fromkeys(statement.keyword for statement in [*before[title], *after[title]])
+        changed = [word for word in keywords if find_all(before[title], word) != find_all(after[title], word)]
+        differences.append(f"{title.split()[-1]} changes {', '.join(changed or ['the order of its lines'])}")
+    return differences
+
+
+def _index_blocks(document: Document) -> dict[str, list[Statement]]:
+    blocks: dict[str, list[Statement]] = {}
+    for statement in document.statements:
+        title = " ".join(statement.words) if statement.block else statement.keyword
+        blocks.setdefault(title, []).extend(statement.block or [statement])
+    return blocks

@@ -1,0 +1,77 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Asks the running daemon for its JSON dump, and reads it."""
+
+from __future__ import annotations
+
+import json
+import os
+import time
+from collections.abc import Mapping
+from typing import Any, Optional
+
+from ...host.files import read_text
+from ...host.process import HostError, Run
+from .types import InstanceState
+
+#: from keepalived's vrrp.h
+_STATES = {0: "init", 1: "backup", 2: "master", 3: "fault", 97: "deleted", 98: "stop"}
+#: Where the versions write the dump, below the root of the process: its /tmp may be private.
+_DUMP_PATHS = ("tmp/keepalived.json", "run/keepalived/keepalived.json", "run/keepalived.json")
+
+
+def request_dump(run: Run, pid: int, timeout_s: float) -> Optional[dict[str, InstanceState]]:
+    """Return the instances by name, or None if the daemon writes no dump in time. Raises HostError and OSError."""
+    code, output, error_output = run(["keepalived", "--signum=JSON"])
+    if code or not output.strip().isdigit():
+        raise HostError(f"this keepalived has no JSON dump: {error_output.strip() or output.strip()}")
+    versions = {path: _read_version(path) for path in (f"/proc/{pid}/root/{name}" for name in _DUMP_PATHS)}
+    os.kill(pid, int(output))
+    deadline, last_error = time.monotonic() + timeout_s, None
+    while time.monotonic() < deadline:
+        time.sleep(0.05)
+        for path in (path for path, version in versions.items() if _read_version(path) not in (None, version)):
+            try:
+                return parse_dump(read_text(path))
+            except HostError as error:  # The daemon may still be writing.
+                last_error = error
+    if last_error:
+        raise last_error
+    return None
+
+
+def parse_dump(text: str) -> dict[str, InstanceState]:
+    """Return the instances by name. A dump is a list, or an object with the list ``vrrp``. Raises HostError."""
+    try:
+        content = json.loads(text)
+        entries = content["vrrp"] if isinstance(content, dict) else content
+        return {entry["data"]["iname"]: _parse_instance(entry["data"], entry.get("stats") or {}) for entry in entries}
+    except (ValueError, KeyError, TypeError) as error:
+        raise HostError(f"keepalived's JSON dump cannot be read: {type(error).__name__} {error}") from None
+
+
+def _read_version(path: str) -> Optional[tuple[int, int]]:
+    """Return what changes when a file is written again, or None if it does not exist."""
+    try:
+        status = os.stat(path)
+    except OSError:
+        return None
+    return status.st_ino, status.st_mtime_ns
+
+
+def _parse_instance(data: Mapping[str, Any], stats: Mapping[str, int]) -> InstanceState:
+    lines = [str(line).split() for key in ("vips", "evips") for line in data.get(key) or ()]
+    return {
+        "state": _STATES.get(int(data["state"]), str(data["state"])),
+        "virtual_router_id": int(data.get("vrid", 0)),
+        "interface": str(data.get("ifp_ifname", "")),
+        "version": int(data.get("version", 2)),
+        "priority": int(data.get("base_priority", 0)),
+        "effective_priority": int(data.get("effective_priority", 0)),
+        "advert_interval": float(data.get("adver_int", 0)),
+        "addresses": [line[0].split("/")[0] for line in lines if line],
+        "last_transition": float(data.get("last_transition", 0)),
+        "adverts_sent": stats.get("advert_sent", 0),
+        "adverts_received": stats.get("advert_rcvd", 0),
+        "became_master": stats.get("become_master", 0),
+    }

@@ -1,0 +1,90 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step verify: the health rules of keepalived. The plan prints what they find; verify and drills fail on it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+
+from ...pipeline import vips
+from ...pipeline.types import Health
+from .header import OWN_TEMPLATE
+from .types import State
+
+
+def find_node_problems(state: State, holds: Iterable[str] = ()) -> list[str]:
+    """Return what is wrong with one running node. These rules also hold while another node is down or changing.
+
+    ``holds`` are the instances that have to be master here.
+    """
+    problems = [f"no node answers at {address}" for address, mac in state["neighbours"].items() if not mac]
+    problems += [f"{name} has moved away from this node" for name in holds if name not in state["held_here"]]
+    present = {entry["address"] for entries in state["interfaces"].values() for entry in entries}
+    for name, instance in state["instances"].items():
+        role = instance["state"]
+        if role == "fault" and not state["is_in_maintenance"]:
+            problems.append(f"{name} is in state fault: a check fails, or an interface is down")
+        elif role not in ("master", "backup", "fault"):
+            problems.append(f"{name} is in state {role}")
+        missing = [address for address in instance["addresses"] if address not in present]
+        remaining = [address for address in instance["addresses"] if address in present]
+        if role == "master" and missing:
+            problems.append(f"{name} is master, but the interface lacks {', '.join(missing)}")
+        if role != "master" and remaining:
+            problems.append(f"{name} is {role}, but the interface still has {', '.join(remaining)}")
+    return problems
+
+
+def check_health(states: Mapping[str, State]) -> Health:
+    """Judge a group at rest: each instance has one master, which all nodes find at its addresses."""
+    problems = [f"{node}: {problem}" for node, state in states.items() for problem in state["problems"]]
+    problems += [f"{node}: keepalived.conf was changed by hand" for node, state in states.items() if state["is_edited"]]
+    running = {node: state for node, state in states.items() if state["running"]}
+    names = sorted({name for state in running.values() for name in state["instances"]})
+    for name in names:
+        problems += _check_instance(name, running)
+    nodes_by_hash: dict[str, list[str]] = {}
+    for node, state in running.items():
+        if state["shared_hash"] != OWN_TEMPLATE:
+            nodes_by_hash.setdefault(state["shared_hash"], []).append(node)
+    if len(nodes_by_hash) > 1:
+        problems.append("the configurations differ: " + "; ".join(", ".join(nodes) for nodes in nodes_by_hash.values()))
+    not_checked = [f"{node}: not checked: {entry}" for node, state in states.items() for entry in state["not_checked"]]
+    if running and not names:
+        not_checked.append("not checked: keepalived runs no VRRP instance, and virtual servers are not examined")
+        return Health(problems, "keepalived runs, but no node holds an address.", not_checked)
+    held = {node: [_describe_instance(state, name) for name in state["held_here"]] for node, state in states.items()}
+    drained = [node for node, state in states.items() if state["is_in_maintenance"]]
+    return Health(problems, vips.describe_holders(held, drained), not_checked)
+
+
+def list_served(state: State) -> list[str]:
+    """Return the addresses that this node is master of."""
+    return [address for name in state["held_here"] for address in state["instances"][name]["addresses"]]
+
+
+def _describe_instance(state: State, name: str) -> str:
+    addresses = state["instances"][name]["addresses"]
+    return f"{name} ({', '.join(addresses)})" if addresses else name
+
+
+def _check_instance(name: str, states: Mapping[str, State]) -> list[str]:
+    instances = {node: state["instances"][name] for node, state in states.items() if name in state["instances"]}
+    problems = [f"{node} does not know {name}" for node in states if node not in instances]
+    if len({instance["virtual_router_id"] for instance in instances.values()}) > 1:
+        problems.append(f"{name} has different virtual router ids on the nodes")
+    if len({frozenset(instance["addresses"]) for instance in instances.values()}) > 1:
+        problems.append(f"{name} has different addresses on the nodes")
+    masters = [node for node, instance in instances.items() if instance["state"] == "master"]
+    if not masters:
+        return [*problems, f"{name} has 0 masters"]
+    if len(masters) > 1:
+        advice = "Check the cables, and that firewalls let VRRP through (IP protocol 112)"
+        return [*problems, f"{name} has {len(masters)} masters: {', '.join(masters)}. {advice}"]
+    master, macs = masters[0], states[masters[0]]["macs"]
+    return problems + [
+        f"{node} finds {address} of {name} at {mac}, which is not {master}'s"
+        for node, state in states.items()
+        for address in instances[master]["addresses"]
+        if node != master and macs and (mac := state["neighbours"].get(address)) and mac not in macs
+    ]

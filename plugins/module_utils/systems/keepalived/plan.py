@@ -1,0 +1,192 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step plan: decides which node does what, and in which order."""
+
+from __future__ import annotations
+
+from typing import TypedDict
+
+from ...pipeline import vips
+from ...pipeline.errors import raise_errors
+from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
+from .config import CONF
+from .routers import list_vips
+from .timing import compute_bounds
+from .types import KeepalivedCluster
+
+_ALLOW = "keepalived_allow_unsafe_change=true"
+
+
+class FormerMember(TypedDict):
+    """A node that has left the group, as the shared task file remove_members takes it."""
+
+    name: str
+    host: str
+    state: str
+
+
+class Details(TypedDict):
+    """What the task files read from the plan."""
+
+    former_members: list[FormerMember]
+    #: the hosts that reload at the same moment
+    reloading: list[str]
+    #: so that the first member becomes master, not the fastest
+    starts_in_order: bool
+
+
+class ExpectedArguments(TypedDict):
+    """Arguments of the module keepalived_info."""
+
+    holds: list[str]
+
+
+class TurnArguments(TypedDict):
+    """What the task files of a turn read."""
+
+    expected: ExpectedArguments
+
+
+def plan_change(cluster: KeepalivedCluster) -> Plan:
+    """Return what the run does. Raises ValidationError with every reason against it."""
+    validations, is_unsafe_allowed = cluster.validations, cluster.shared_params["allow_unsafe_change"]
+    new_addresses = vips.check_new_addresses(
+        _name_vip_source(cluster),
+        [probe for validation in validations.values() for probe in validation["new_addresses"]],
+        [state["interfaces"] for state in cluster.states.values()],
+    )
+    outages = [] if is_unsafe_allowed else _check_outages(cluster)
+    raise_errors([*_check_foreign_files(cluster), *new_addresses.errors, *outages])
+
+    is_synchronized = any(validation["synchronized_changes"] for validation in validations.values())
+    is_all_at_once = is_unsafe_allowed or is_synchronized or not any(state["pid"] for state in cluster.states.values())
+    actions = {host: validation["action"] for host, validation in validations.items()}
+    order = vips.order_nodes(cluster.members, actions, _get_held(cluster))
+    known_members = dict.fromkeys(name for state in cluster.states.values() for name in state["members"])
+    former_members = [name for name in known_members if name not in cluster.members]
+    install_steps = [
+        Step(host, "install support files", shorten_reasons(validation["missing"]))
+        if validation["is_installed"]
+        else Step(host, "install keepalived", "it is not installed")
+        for host, validation in validations.items()
+        if validation["missing"] or not validation["is_installed"]
+    ]
+    install_tasks = ["install"] if install_steps else []
+    # Only an installed keepalived can test the configuration.
+    if not all(validation["is_installed"] for validation in validations.values()):
+        install_tasks.append("replan")
+    tasks = ["remove_members"] if former_members else []
+    if order:
+        tasks.append("load_together" if is_all_at_once else "rolling")
+    return Plan(
+        install_steps=install_steps,
+        install_tasks=install_tasks,
+        steps=[
+            *(Step(name, "stop keepalived", "it is no longer a member") for name in former_members),
+            *(_describe_step(cluster, host, is_all_at_once) for host in order),
+        ],
+        tasks=tasks,
+        turns=[] if is_all_at_once else [_build_turn(cluster, host) for host in order],
+        details=Details(
+            former_members=[{"name": name, "host": name, "state": "unknown"} for name in former_members],
+            reloading=[host for host in order if actions[host] == "reload"],
+            starts_in_order=True,
+        ),
+        warnings=new_addresses.warnings,
+    )
+
+
+def _name_vip_source(cluster: KeepalivedCluster) -> str:
+    """Return where the user has written the VIPs."""
+    template = next(iter(cluster.configs.values()))["conf"]["template"]
+    return "keepalived_instances" if template == CONF.name else f"keepalived.conf (rendered from {template})"
+
+
+def _get_held(cluster: KeepalivedCluster) -> vips.Held:
+    return {host: state["held_here"] for host, state in cluster.states.items()}
+
+
+def _check_foreign_files(cluster: KeepalivedCluster) -> list[str]:
+    return [
+        f"{host} runs with {state['config_file']}, which this role did not write"
+        + (f". It moves {', '.join(state['vips'])}" if state["vips"] else "")
+        + ". To replace it, set keepalived_replace_config=true; a dated copy is kept"
+        for host, state in cluster.states.items()
+        if state["is_foreign"] and not cluster.params[host]["replace_config"]
+    ]
+
+
+def _check_outages(cluster: KeepalivedCluster) -> list[str]:
+    """Return the changes that would interrupt the service, or give two masters for a time."""
+    errors = _check_order(cluster)
+    if errors and any(state["is_foreign"] for state in cluster.states.values()):
+        errors.append(
+            "To replace a running configuration one node at a time, write its values into keepalived_instances: "
+            "virtual_router_id, addresses, version, advert_interval, auth, and 'mode: multicast' if it has no "
+            "unicast_peer. Or use your file as it is, with keepalived_config_template"
+        )
+    if not any(validation["routers"] for validation in cluster.validations.values()):
+        errors += vips.check_not_emptied("keepalived", _name_vip_source(cluster), _get_held(cluster))
+    return errors
+
+
+def _check_order(cluster: KeepalivedCluster) -> list[str]:
+    """Return why the nodes cannot be changed one at a time, or together by a reload."""
+    validations = cluster.validations
+    running = {host: state for host, state in cluster.states.items() if state["pid"]}
+    risks = dict.fromkeys(risk for validation in validations.values() for risk in validation["split_brain_risks"])
+    if risks and len(running) > 1:
+        return [
+            "While this change goes through the nodes one at a time, they do not hear each other, and two take the "
+            f"same address: {'; '.join(risks)}. To change all nodes at once, with a short interruption, set {_ALLOW}"
+        ]
+    restarts = {host: entry["reasons"] for host, entry in validations.items() if entry["action"] == "restart"}
+    synchronized = dict.fromkeys(change for entry in validations.values() for change in entry["synchronized_changes"])
+    if synchronized and restarts:
+        return [
+            f"All nodes have to load at once that {'; '.join(synchronized)}, but another part of this change needs "
+            f"restarts, one node at a time. Make them in two runs, or restart all nodes at once with {_ALLOW}"
+        ]
+    ready = [host for host, state in running.items() if not state["is_in_maintenance"] and not state["problems"]]
+    return vips.check_takeover("keepalived", restarts, _get_held(cluster), ready)
+
+
+def _list_kept(cluster: KeepalivedCluster, host: str) -> list[str]:
+    """Return the instances that a node is master of, and that its new configuration still has."""
+    names = [router["name"] for router in cluster.validations[host]["routers"]]
+    return [name for name in cluster.states[host]["held_here"] if name in names]
+
+
+def _build_turn(cluster: KeepalivedCluster, host: str) -> Turn:
+    """A reload must not move any address."""
+    holds = _list_kept(cluster, host) if cluster.validations[host]["action"] == "reload" else []
+    return Turn(host, {host: TurnArguments(expected={"holds": holds})}, ["apply", "load", "wait_healthy"])
+
+
+def _describe_step(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) -> Step:
+    validation = cluster.validations[host]
+    action = validation["action"]
+    title = f"{action}, all at once" if is_all_at_once and action != "start" else action
+    return Step(host, title, shorten_reasons(validation["reasons"]), _describe_effect(cluster, host, is_all_at_once))
+
+
+def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) -> str:
+    """Return what clients will notice."""
+    state, validation = cluster.states[host], cluster.validations[host]
+    held, kept, wanted = state["held_here"], _list_kept(cluster, host), set(list_vips(validation["routers"]))
+    if ending := [
+        name for name in held if name not in kept and wanted.isdisjoint(state["instances"][name]["addresses"])
+    ]:
+        return f"{', '.join(ending)} ends"
+    if validation["action"] != "restart" or not held:
+        return "nothing"
+    is_interrupted = is_all_at_once or len(cluster.members) == 1
+    bounds = [
+        compute_bounds(router["advert_int"], router["version"], router["priority"])
+        for entry in cluster.validations.values()
+        for router in entry["routers"]
+        if router["name"] in kept
+    ]
+    longest_ms = max((entry["silent_loss"] if is_interrupted else entry["clean_stop"] for entry in bounds), default=0)
+    duration = f", up to {longest_ms / 1000:.1f} s" if longest_ms else ""
+    return f"{', '.join(held)} {'interrupted' if is_interrupted else 'moves'}{duration}"

@@ -1,0 +1,117 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads the VRRP instances of a parsed configuration, with keepalived's defaults (keepalived.conf(5))."""
+
+from __future__ import annotations
+
+import ipaddress
+from collections.abc import Sequence
+from typing import TypedDict
+
+from .parser import Document, Statement, find_all, find_last, get_value, merge_blocks, walk
+
+#: keepalived sends no more of a password.
+PASSWORD_BYTES = 8
+#: keywords that bind an instance to a device, beside ``interface``
+_BINDINGS = ("use_vmac", "use_ipvlan", "vrf")
+
+
+class Router(TypedDict):
+    """A ``vrrp_instance`` block."""
+
+    name: str
+    #: keyword -> its file and line; '' -> those of the block
+    locations: dict[str, str]
+    interface: str
+    #: keyword -> its line, for use_vmac, use_ipvlan and vrf
+    bindings: dict[str, str]
+    #: 0 if it is missing
+    virtual_router_id: int
+    family: int
+    version: int
+    priority: int
+    #: in seconds
+    advert_int: float
+    #: type and password as they are sent, or ''
+    authentication: str
+    #: the addresses in the adverts, sorted, without prefix lengths
+    virtual_ipaddress: list[str]
+    #: all addresses with their prefix lengths, also the excluded ones
+    addresses: list[str]
+    unicast_src_ip: str
+    #: empty for multicast
+    unicast_peers: list[str]
+
+
+def read_routers(document: Document) -> tuple[list[Router], list[str]]:
+    """Return the instances, and a message for each part of the document that is not understood."""
+    default_version = get_value(merge_blocks(document.statements, "global_defs"), "vrrp_version", "2")
+    routers, unreadable = [], list(document.unreadable)
+    for statement in find_all(document.statements, "vrrp_instance"):
+        try:
+            routers.append(_read_router(statement, default_version))
+        except ValueError as error:
+            unreadable.append(str(error))
+    return routers, unreadable
+
+
+def locate(router: Router, keyword: str = "") -> str:
+    """Return file and line of a keyword, or of the block if it does not have that keyword."""
+    return router["locations"].get(keyword, router["locations"][""])
+
+
+def list_vips(routers: Sequence[Router]) -> list[str]:
+    """Return all addresses of the instances, without prefix lengths."""
+    return [address.partition("/")[0] for router in routers for address in router["addresses"]]
+
+
+def list_passwords(document: Document) -> list[str]:
+    """Return the passwords, wherever they stand."""
+    return [statement.value for statement in find_all(walk(document.statements), "auth_pass", "password")]
+
+
+def _read_router(instance: Statement, default_version: str) -> Router:
+    """Raises ValueError, which names the line."""
+    body = instance.block
+    advertised = [_read_address(line) for line in merge_blocks(body, "virtual_ipaddress")]
+    excluded = [_read_address(line) for line in merge_blocks(body, "virtual_ipaddress_excluded")]
+    peers = [_read_address(line).partition("/")[0] for line in merge_blocks(body, "unicast_peer")]
+    source = find_last(body, "unicast_src_ip") or find_last(body, "mcast_src_ip")
+    is_ipv6 = any(":" in address for address in [*advertised, *peers][:1]) or bool(find_last(body, "native_ipv6"))
+    version = int(_read_number(body, "version", 3 if is_ipv6 or default_version == "3" else 2))
+    authentication = merge_blocks(body, "authentication")
+    password = get_value(authentication, "auth_pass").encode()[:PASSWORD_BYTES].hex()
+    auth_type = get_value(authentication, "auth_type")
+    return {
+        "name": instance.value,
+        "locations": {"": instance.location, **{statement.keyword: statement.location for statement in body}},
+        "interface": get_value(body, "interface"),
+        "bindings": {statement.keyword: " ".join(statement.words) for statement in find_all(body, *_BINDINGS)},
+        "virtual_router_id": int(_read_number(body, "virtual_router_id", 0)),
+        "family": 6 if is_ipv6 else 4,
+        "version": version,
+        "priority": int(_read_number(body, "priority", 100)),
+        "advert_int": _read_number(body, "advert_int", 1),
+        "authentication": f"{auth_type} {password}" if auth_type and version == 2 else "",
+        "virtual_ipaddress": sorted(address.partition("/")[0] for address in advertised),
+        "addresses": advertised + excluded,
+        "unicast_src_ip": _read_address(source, 1).partition("/")[0] if source else "",
+        "unicast_peers": peers,
+    }
+
+
+def _read_address(statement: Statement, position: int = 0) -> str:
+    word = "".join(statement.words[position : position + 1])
+    try:
+        return ipaddress.ip_interface(word).with_prefixlen
+    except ValueError:
+        raise ValueError(f"{statement.location}: {word!r} is not an IP address") from None
+
+
+def _read_number(body: Sequence[Statement], keyword: str, default: float) -> float:
+    statement = find_last(body, keyword)
+    if statement is None:
+        return default
+    if not statement.value.replace(".", "", 1).isdecimal():
+        raise ValueError(f"{statement.location}: {keyword} needs a number, not {statement.value!r}")
+    return float(statement.value)

@@ -1,0 +1,117 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for the parsed keepalived.conf of all nodes. The nodes have parsed it, because they have the included files."""
+
+from __future__ import annotations
+
+import ipaddress
+import itertools
+from collections.abc import Iterator, Mapping, Sequence
+
+from ...pipeline.errors import group_by_message, suggest
+from ...pipeline.types import Findings
+from .changes import list_advert_differences, list_protocol_differences
+from .routers import Router, list_vips, locate
+from .types import KeepalivedCluster, OtherRouter, State
+
+Routers = Mapping[str, Sequence[Router]]
+
+
+def check_configs(cluster: KeepalivedCluster) -> Findings:
+    """Return what is wrong with the new files. Each error names host, file and line."""
+    validations = cluster.validations
+    warnings = list(dict.fromkeys(warning for params in cluster.params.values() for warning in params["warnings"]))
+    unreadable = group_by_message({host: validation["unreadable"] for host, validation in validations.items()})
+    if unreadable and not cluster.shared_params["allow_unsafe_change"]:
+        advice = (
+            "The role cannot check this file, so two nodes might take the same address. Correct the line, or set "
+            "keepalived_allow_unsafe_change=true"
+        )
+        return Findings([*unreadable, advice], warnings)
+    routers = {host: validation["routers"] for host, validation in validations.items()}
+    errors = {
+        host: [
+            *validations[host]["file_errors"],
+            *_check_interfaces(cluster, host),
+            *_check_own_addresses(routers[host], cluster.states[host]),
+            *_check_other_groups(routers[host], cluster.states[host], cluster.values[host]["other_routers"]),
+        ]
+        for host in routers
+    }
+    if unreadable:
+        return Findings(group_by_message(errors), [*warnings, *(f"not checked: {entry}" for entry in unreadable)])
+    return Findings(group_by_message(errors) or list(check_agreement(routers, cluster.states)), warnings)
+
+
+def check_agreement(routers: Routers, states: Mapping[str, State]) -> Iterator[str]:
+    """Yield the reasons why the nodes would not elect exactly one master for each instance."""
+    by_name: dict[str, dict[str, Router]] = {}
+    for host, host_routers in routers.items():
+        for router in host_routers:
+            by_name.setdefault(router["name"], {})[host] = router
+    for name, by_host in by_name.items():
+        first_host, first = next(iter(by_host.items()))
+        if missing := [host for host in routers if host not in by_host]:
+            yield f"{first_host}: {locate(first)}: {name} is missing on {', '.join(missing)}. All members need it"
+        for host, router in by_host.items():
+            for keyword in [*list_protocol_differences(first, router), *list_advert_differences(first, router)]:
+                yield (
+                    f"{host}: {locate(router, keyword)}: {name} has another {keyword} than on {first_host}, so both "
+                    "would become master. Make them equal"
+                )
+        for (host, router), (other_host, other) in itertools.combinations(by_host.items(), 2):
+            if router["priority"] == other["priority"]:
+                yield (
+                    f"{other_host}: {locate(other, 'priority')}: {name} has the same priority {other['priority']} as "
+                    f"on {host}. Give each node its own"
+                )
+        for (host, router), (other_host, other) in itertools.permutations(by_host.items(), 2):
+            own = [entry["address"] for entry in states[other_host]["interfaces"].get(other["interface"], [])]
+            addresses = {other["unicast_src_ip"], *own} - set(list_vips([other]))
+            if router["unicast_peers"] and addresses.isdisjoint(router["unicast_peers"]):
+                yield (
+                    f"{host}: {locate(router, 'unicast_peer')}: unicast_peer of {name} has no address of {other_host}, "
+                    "so both would become master. Add it"
+                )
+
+
+def _check_interfaces(cluster: KeepalivedCluster, host: str) -> Iterator[str]:
+    validation, interfaces = cluster.validations[host], cluster.states[host]["interfaces"]
+    if validation["has_dynamic_interfaces"] or "network" in cluster.pending_prerequisites:
+        return
+    for router in validation["routers"]:
+        if router["interface"] not in ("", *interfaces):
+            yield f"{locate(router, 'interface')}: there is no interface {suggest(router['interface'], interfaces)}"
+
+
+def _check_own_addresses(routers: Sequence[Router], state: State) -> Iterator[str]:
+    """As a backup, keepalived would remove such an address, and with it perhaps the way to the node."""
+    own = {entry["address"]: interface for interface, entries in state["interfaces"].items() for entry in entries}
+    for router in routers:
+        for address in list_vips([router]):
+            if address in own and address not in state["vips"]:
+                yield (
+                    f"{locate(router, 'virtual_ipaddress')}: {address} is on {own[address]} already, and keepalived "
+                    "did not put it there. If it is the node's own address, choose another one. If another program "
+                    "holds it, stop that first"
+                )
+
+
+def _check_other_groups(routers: Sequence[Router], state: State, others: Sequence[OtherRouter]) -> Iterator[str]:
+    for router, other in itertools.product(routers, others):
+        if router["virtual_router_id"] != other["virtual_router_id"] or router["family"] not in other["families"]:
+            continue
+        own = [f"{entry['address']}/{entry['prefix']}" for entry in state["interfaces"].get(router["interface"], [])]
+        if any(_is_same_segment(*pair) for pair in itertools.product([*own, *router["addresses"]], other["networks"])):
+            yield (
+                f"{locate(router, 'virtual_router_id')}: {router['name']} and {other['name']} of {other['host']}, "
+                f"which is in another group, have the same virtual_router_id {other['virtual_router_id']} on one "
+                "segment. Choose another one"
+            )
+
+
+def _is_same_segment(first: str, second: str) -> bool:
+    networks = [ipaddress.ip_network(text, strict=False) for text in (first, second)]
+    if any(network.num_addresses == 1 or network.is_link_local for network in networks):
+        return False
+    return networks[0].version == networks[1].version and networks[0].overlaps(networks[1])

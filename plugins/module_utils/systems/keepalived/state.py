@@ -1,0 +1,148 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step state, on the node: reads keepalived as it runs. Changes nothing, and needs no variable of the role."""
+
+from __future__ import annotations
+
+import os
+import socket
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import TypedDict
+
+from ...host import network, systemd
+from ...host.files import read_text
+from ...host.packages import detect_os_family
+from ...host.process import HostError, Run, poll
+from ...pipeline.types import StateQuery
+from .dump import request_dump
+from .header import parse_header
+from .health import find_node_problems
+from .parser import find_all, get_value, parse_config
+from .preprocessor import read_matching_files
+from .routers import list_vips, read_routers
+from .types import Params, State
+
+#: the name of the ``track_file`` that drains a node
+_MAINTENANCE = "steadfast_maintenance"
+#: Seconds to wait for the dump. Without VRRP, as for virtual servers alone, there is no process that writes one.
+_DUMP_TIMEOUT_S, _UNLIKELY_DUMP_TIMEOUT_S = 5.0, 1.0
+_NEIGHBOUR_TIMEOUT_S = 3.0
+
+
+class StateArguments(TypedDict):
+    """Arguments of the module keepalived_info."""
+
+    service_name: str
+    config_dir: str
+
+
+@dataclass(frozen=True)
+class Options:
+    """The command line options that decide which configuration a daemon reads."""
+
+    config_file: str
+    config_id: str
+
+
+def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
+    """Return the arguments for the module keepalived_info."""
+    return {
+        "service_name": query.get_variable(query.host, "keepalived_service_name") or "keepalived",
+        "config_dir": query.get_variable(query.host, "keepalived_config_dir") or "/etc/keepalived",
+    }
+
+
+def read_state(run: Run, arguments: StateArguments, wait_s: float = 0.0, holds: Sequence[str] = ()) -> State:
+    """Return the state of this node, as soon as it has no problems or after ``wait_s`` seconds.
+
+    ``holds`` are the instances that have to be master here.
+    """
+    return poll(lambda: _read_once(run, arguments, holds), lambda state: not state["problems"], wait_s, 0.5)
+
+
+def read_options(pid: int, default_file: str) -> Options:
+    """Return the options of a process. Process 0 has none."""
+    return parse_options(read_text(f"/proc/{pid}/cmdline").split("\0") if pid else [], default_file)
+
+
+def parse_options(arguments: Sequence[str], default_file: str) -> Options:
+    """Return the options in a command line. If one is repeated, the last counts."""
+    return Options(
+        _find_option(arguments, "-f", "--use-file") or default_file,
+        _find_option(arguments, "-i", "--config-id") or socket.gethostname().partition(".")[0],
+    )
+
+
+def _find_option(arguments: Sequence[str], short: str, long: str) -> str:
+    value = ""
+    for argument, following in zip(arguments, [*arguments[1:], ""]):
+        if argument in (short, long):
+            value = following
+        elif argument.startswith((short, f"{long}=")):
+            value = argument.removeprefix(short).removeprefix(f"{long}=")
+    return value
+
+
+def _read_once(run: Run, arguments: StateArguments, holds: Sequence[str]) -> State:
+    name = arguments["service_name"]
+    unit = systemd.read_unit(run, f"{name}.service", "ActiveState", "MainPID", "UnitFileState")
+    pid, is_enabled = (
+        systemd.get_main_pid(unit) if systemd.is_running(unit) else 0,
+        unit.get("UnitFileState") == "enabled",
+    )
+    options = read_options(pid, f"{arguments['config_dir']}/keepalived.conf")
+    content = read_text(options.config_file)
+    header, document = (
+        parse_header(content),
+        parse_config(content, options.config_file, options.config_id, read_matching_files),
+    )
+    routers, unreadable = read_routers(document)
+    switches = [entry for entry in find_all(document.statements, "track_file") if entry.value == _MAINTENANCE]
+    maintenance_file = get_value(switches[0].block, "file") if switches else ""
+    links = network.read_links(run)
+    state: State = {
+        "running": False,
+        "problems": [f"{name}.service does not run. Start it: systemctl start {name}"],
+        "pid": pid,
+        "is_enabled": is_enabled,
+        "instances": {},
+        "held_here": [],
+        "vips": sorted(set(list_vips(routers))),
+        "config_file": options.config_file,
+        "is_foreign": bool(document.statements or unreadable) and not header.shared_hash and (pid > 0 or is_enabled),
+        "is_edited": header.is_edited,
+        "shared_hash": header.shared_hash,
+        "members": list(header.members),
+        "maintenance_file": maintenance_file,
+        "is_in_maintenance": os.path.exists(maintenance_file),
+        "interfaces": network.parse_interfaces(links),
+        "default_interface": network.read_default_interface(run),
+        "macs": sorted({link["address"] for link in links if link.get("link_type") == "ether"}),
+        "neighbours": {},
+        "os_family": detect_os_family(),
+        "not_checked": unreadable,
+    }
+    return _add_daemon_state(run, state, bool(routers or unreadable), holds) if pid else state
+
+
+def _add_daemon_state(run: Run, state: State, expects_instances: bool, holds: Sequence[str]) -> State:
+    """The daemon is asked even if its file seems to have no instance: it may run another text."""
+    try:
+        instances = request_dump(run, state["pid"], _DUMP_TIMEOUT_S if expects_instances else _UNLIKELY_DUMP_TIMEOUT_S)
+    except (HostError, OSError) as error:
+        return {**state, "problems": [str(error)]}
+    if not instances and expects_instances:
+        return {**state, "problems": [f"keepalived reports no instance, although {state['config_file']} has some"]}
+    instances = instances or {}
+    vips = {address for instance in instances.values() for address in instance["addresses"]}
+    present = {entry["address"] for entries in state["interfaces"].values() for entry in entries}
+    running: State = {
+        **state,
+        "running": True,
+        "instances": instances,
+        "held_here": sorted(name for name, instance in instances.items() if instance["state"] == "master"),
+        "vips": sorted(vips.union(state["vips"])),
+        "neighbours": network.resolve_neighbours(run, sorted(vips - present), _NEIGHBOUR_TIMEOUT_S),
+    }
+    return {**running, "problems": find_node_problems(running, holds)}

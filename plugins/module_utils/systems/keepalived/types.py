@@ -1,0 +1,223 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The data that travels between the steps of keepalived."""
+
+from __future__ import annotations
+
+from typing import TypedDict
+
+from ...host.files import FileEntry
+from ...host.network import AddressProbe, Interfaces
+from ...host.packages import OsFamily
+from ...pipeline.templates import RenderedFile
+from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Host
+from .routers import Router
+
+
+class InstanceParams(TypedDict):
+    """What the other hosts need from an entry of ``keepalived_instances``. Unset strings are empty."""
+
+    name: str
+    interface: str
+    network: str
+    is_unicast: bool
+    preferred: str
+    priorities: dict[str, int]
+    #: 4, 6, or both
+    families: list[int]
+
+
+class RoleParams(CommonParams):
+    """The variables that Python reads as they are."""
+
+    priority_start: int
+    priority_step: int
+    script_user: str
+    script_dir: str
+    config_dir: str
+    service_name: str
+    unit_dir: str
+    sysctl_path: str
+    tmpfiles_path: str
+    host_extra: str
+    packages: list[str]
+    version: str
+    enabled: bool
+    allow_unsafe_change: bool
+    replace_config: bool
+    listen_seconds: float
+
+
+class Params(RoleParams):
+    """The checked variables of one host."""
+
+    instances: list[InstanceParams]
+    #: the addresses of ``keepalived_instances``, without prefix lengths
+    vips: list[str]
+    #: instance, network or interface -> the addresses from which this host sends adverts there
+    addresses: dict[str, list[str]]
+    #: the units that steadfast-check watches
+    services: list[str]
+    sysctl: dict[str, str]
+    has_dynamic_interfaces: bool
+    secrets: list[str]
+    warnings: list[str]
+
+
+class InstanceState(TypedDict):
+    """A VRRP instance, as the running daemon reports it."""
+
+    #: master, backup, fault, init, deleted or stop
+    state: str
+    virtual_router_id: int
+    interface: str
+    version: int
+    priority: int
+    effective_priority: int
+    #: in seconds
+    advert_interval: float
+    #: without prefix lengths
+    addresses: list[str]
+    #: in seconds since 1970
+    last_transition: float
+    adverts_sent: int
+    adverts_received: int
+    became_master: int
+
+
+class State(CommonState):
+    """See RETURN of the module keepalived_info."""
+
+    pid: int
+    is_enabled: bool
+    instances: dict[str, InstanceState]
+    held_here: list[str]
+    vips: list[str]
+    config_file: str
+    is_foreign: bool
+    is_edited: bool
+    shared_hash: str
+    members: list[str]
+    maintenance_file: str
+    is_in_maintenance: bool
+    interfaces: Interfaces
+    default_interface: str
+    macs: list[str]
+    neighbours: dict[str, str]
+    os_family: OsFamily
+    not_checked: list[str]
+
+
+class VrrpValues(TypedDict):
+    """One ``vrrp_instance`` block."""
+
+    #: the name of the entry; with IPv4 and IPv6 addresses, the second block ends in ``_6``
+    name: str
+    #: 4 or 6
+    family: int
+    #: the interface of this host
+    interface: str
+    #: the priority of this host
+    priority: int
+    #: the priority of each member, by its inventory name
+    priorities: dict[str, int]
+    #: the address of this host; empty for multicast, and for a group of one node
+    unicast_src_ip: str
+    #: the addresses of the other members; empty for multicast
+    unicast_peers: list[str]
+
+
+class ConfValues(TypedDict):
+    """``computed`` in keepalived.conf.j2."""
+
+    #: For the name of each entry of ``keepalived_instances``: its blocks, one for each address family.
+    instances: dict[str, list[VrrpValues]]
+
+
+class UnitValues(TypedDict):
+    """``computed`` in the drop-in of the unit."""
+
+    #: Debian or RedHat
+    os_family: str
+    #: whether the rendered keepalived.conf has a ``virtual_server``; included files are not searched
+    has_virtual_servers: bool
+
+
+class OtherRouter(TypedDict):
+    """An instance of another group in the inventory."""
+
+    host: str
+    name: str
+    virtual_router_id: int
+    families: list[int]
+    networks: list[str]
+
+
+class Values(TypedDict):
+    """What depends on several hosts."""
+
+    conf: ConfValues
+    #: all known addresses of the members
+    member_addresses: list[str]
+    other_routers: list[OtherRouter]
+    #: random, and equal for all hosts of a run: with it, nodes can show that their passwords are equal
+    salt: str
+
+
+class Config(TypedDict):
+    """The files of one node, and what else the module keepalived_validate needs."""
+
+    conf: RenderedFile
+    drop_in: FileEntry
+    support_files: list[FileEntry]
+    service_name: str
+    sysctl: dict[str, str]
+    #: the path units that restart a service when its check asks for that
+    restart_units: list[str]
+    services: list[str]
+    user: str
+    enabled: bool
+    package: str
+    version: str
+    member_addresses: list[str]
+    listen_seconds: float
+    salt: str
+
+
+class Change(TypedDict):
+    """What a new configuration takes on one node."""
+
+    action: Action
+    reasons: list[str]
+    #: why nodes with the old and with the new configuration would not hear each other
+    split_brain_risks: list[str]
+    #: what all nodes have to load at the same moment
+    synchronized_changes: list[str]
+
+
+class FileSummary(TypedDict):
+    """What the rules need from the new file of one node. It has no secrets."""
+
+    #: The instances of the new file, with its includes and conditions resolved on the node. Passwords are hashed.
+    routers: list[Router]
+    #: whether that file lets keepalived wait for interfaces
+    has_dynamic_interfaces: bool
+    #: what is wrong with that file, judged without the other nodes
+    file_errors: list[str]
+    #: the parts of that file that the parser does not understand
+    unreadable: list[str]
+
+
+class Validation(CommonValidation, Change, FileSummary):
+    """What the module keepalived_validate returns."""
+
+    is_installed: bool
+    #: what the tag install has to add
+    missing: list[str]
+    new_addresses: list[AddressProbe]
+    #: whether the present file has text that the role did not write
+    needs_backup: bool
+
+
+KeepalivedHost = Host[Params, State, Values]
+KeepalivedCluster = Cluster[Params, State, Values, Config, Validation]

@@ -1,0 +1,182 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step validate, on the node: does keepalived accept the new files, and what does the change take?
+
+This depends on what the node has and runs, not on what a task has just changed. So the next run finishes one that was
+interrupted between writing and loading.
+"""
+
+from __future__ import annotations
+
+import hmac
+import os
+import re
+import shutil
+import time
+from collections.abc import Sequence
+from typing import Optional
+
+from ...host import network, packages, systemd
+from ...host.files import diff_entries, diff_texts, find_differing, read_text
+from ...host.process import Run
+from ...pipeline.templates import format_location, mask_secrets
+from ...pipeline.types import Unmet
+from .changes import Running, decide_change
+from .config_test import has_user, run_config_test
+from .file_rules import check_file
+from .header import parse_header
+from .listen import find_id_conflicts
+from .parser import Document, find_last, merge_blocks, parse_config
+from .preprocessor import read_matching_files
+from .routers import list_passwords, list_vips, read_routers
+from .state import Options, read_options
+from .types import Config, FileSummary, Validation
+
+_RUNTIME_DIR = "/run/steadfast-keepalived"
+_PROPERTIES = ("ActiveState", "MainPID", "UnitFileState", "NeedDaemonReload", "StateChangeTimestamp")
+#: errors of keepalived's test that may go away when the node has its interfaces and packages
+_IS_MISSING = re.compile(r"(?i)not found|n.t exist|non-existent|unable to access|cannot find|no such file")
+#: The hashes in the header would allow to guess a short password.
+_SECRET_KEYWORDS = ("auth_pass", "password", "checksum of the lines below")
+
+
+def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
+    """Return the validation of this node. Changes nothing."""
+    conf = config["conf"]
+    unit = systemd.read_unit(run, f"{config['service_name']}.service", *_PROPERTIES)
+    options = read_options(systemd.get_main_pid(unit) if systemd.is_running(unit) else 0, conf["path"])
+    wanted = parse_config(conf["text"], conf["path"], options.config_id, read_matching_files, conf["template"])
+    summary = describe_file(wanted, config["salt"])
+    routers = summary["routers"]
+    present = parse_config(read_text(options.config_file), options.config_file, options.config_id, read_matching_files)
+    present_routers = read_routers(present)[0]
+    change = decide_change(_read_running(run, config, unit, options, present), wanted)
+
+    is_installed, is_changing = (
+        shutil.which("keepalived", path="/usr/sbin:/usr/bin") is not None,
+        change["action"] != "none",
+    )
+    test_errors = run_config_test(run, config, options.config_id) if is_installed and is_changing else []
+    errors, unmet = _describe_test_errors(config, test_errors)
+    errors += find_id_conflicts(routers, present_routers, config["member_addresses"], config["listen_seconds"])
+    new_addresses = network.probe_addresses(run, set(list_vips(routers)) - set(list_vips(present_routers)))
+    warnings = [
+        f"{probe['address']} is in no network of the node. Check it: clients need a route to it"
+        for probe in new_addresses
+        if not probe["is_local"]
+    ]
+    for message in check_services(run, config["services"] if is_changing else []):
+        # In check mode, an earlier task of the play has not installed its service.
+        if is_check_mode:
+            warnings.append(message)
+        else:
+            unmet.append({"prerequisites": ["packages", "services"], "message": message})
+
+    content, missing = read_text(conf["path"]), _list_missing(run, config, unit)
+    header, passwords = parse_header(content), [*list_passwords(present), *list_passwords(wanted)]
+    diffs = [
+        *diff_entries([*config["support_files"], config["drop_in"]]),
+        diff_texts(conf["path"], content, conf["content"], _SECRET_KEYWORDS),
+    ]
+    return {
+        **change,
+        **summary,
+        "errors": [mask_secrets(error, passwords) for error in errors],
+        "unmet": unmet,
+        "warnings": warnings,
+        "is_pending": is_changing or bool(missing) or not is_installed,
+        "diffs": [mask_secrets(diff, passwords) for diff in diffs if diff],
+        "is_installed": is_installed,
+        "missing": missing,
+        "new_addresses": new_addresses,
+        "needs_backup": content not in ("", conf["content"]) and (header.is_edited or not header.shared_hash),
+    }
+
+
+def describe_file(document: Document, salt: str) -> FileSummary:
+    """Return what the rules need. A keyed hash stands for each password, so equal passwords stay equal."""
+    routers, unreadable = read_routers(document)
+    for router in routers:
+        router["authentication"] = hmac.digest(salt.encode(), router["authentication"].encode(), "sha256").hex()
+    global_defs = merge_blocks(document.statements, "global_defs")
+    return {
+        "routers": routers,
+        "has_dynamic_interfaces": find_last(global_defs, "dynamic_interfaces") is not None,
+        "file_errors": check_file(document, routers),
+        "unreadable": unreadable,
+    }
+
+
+def check_services(run: Run, names: Sequence[str]) -> list[str]:
+    """Return a message for each checked service that this node does not have."""
+    return [
+        f"keepalived_scripts: {name} is not installed, so its check would fail. Correct the name, or install it first"
+        for name, unit in systemd.read_units(run, names, "LoadState").items()
+        if unit.get("LoadState") == "not-found"
+    ]
+
+
+def list_restart_reasons(run: Run, config: Config, pid: int, config_file: str) -> list[str]:
+    """Return why a running daemon has to restart, whatever its configuration says."""
+    reasons = []
+    if config_file != config["conf"]["path"]:
+        reasons.append(f"it reads {config_file}, not {config['conf']['path']}")
+    if systemd.read_revision(pid) != systemd.parse_revision(config["drop_in"]["content"]):
+        reasons.append("the settings of its unit have changed")
+    if config["version"] and config["version"] not in (versions := packages.read_versions(run, config["package"])):
+        reasons.append(f"version {config['version']} is wanted, {versions[0] if versions else 'another'} is installed")
+    return reasons
+
+
+def _read_running(
+    run: Run, config: Config, unit: systemd.Unit, options: Options, present: Document
+) -> Optional[Running]:
+    if not systemd.is_running(unit):
+        return None
+    loaded_at = systemd.parse_timestamp(unit, "StateChangeTimestamp")
+    paths = [path for path in (options.config_file, *present.included_paths) if os.path.exists(path)]
+    # A file from the future was written while the clock was wrong.
+    reload_reasons = [
+        f"it has not loaded {path}" for path in paths if loaded_at < os.stat(path).st_mtime <= time.time()
+    ]
+    if read_text(options.config_file) != config["conf"]["content"]:
+        reload_reasons = ["keepalived.conf has other comments or another layout"]
+    reload_reasons += [f"{path} differs" for path in find_differing([config["drop_in"]])]
+    restart_reasons = list_restart_reasons(run, config, systemd.get_main_pid(unit), options.config_file)
+    return Running(present, restart_reasons, reload_reasons)
+
+
+def _describe_test_errors(config: Config, lines: Sequence[str]) -> tuple[list[str], list[Unmet]]:
+    errors: list[str] = []
+    unmet: list[Unmet] = []
+    for line in lines:
+        match = re.match(r"\(Line (\d+)\) *(.*)", line)
+        location = format_location(config["conf"], int(match[1]) if match else 0)
+        message = f"{location}: keepalived does not accept this: {match[2] if match else line}"
+        if _IS_MISSING.search(line):
+            unmet.append({"prerequisites": ["network", "packages", "services"], "message": message})
+        else:
+            errors.append(message)
+    return errors, unmet
+
+
+def _list_missing(run: Run, config: Config, unit: systemd.Unit) -> list[str]:
+    """Return what has to be there beside the daemon, and is not."""
+    missing = [] if has_user(config["user"]) else [f"user {config['user']}"]
+    missing += [f"file {path}" for path in find_differing(config["support_files"])]
+    if not os.path.isdir(_RUNTIME_DIR):
+        missing.append(f"directory {_RUNTIME_DIR}")
+    for name, value in config["sysctl"].items():
+        path = "/proc/sys/" + (name if "/" in name else name.replace(".", "/"))
+        if os.path.exists(path) and read_text(path).split() != value.split():
+            missing.append(f"kernel setting {name}={value}")
+    names = config["restart_units"]
+    units = systemd.read_units(run, [*names, *(name.replace(".path", ".service") for name in names)], *_PROPERTIES)
+    for name in names:
+        if (units.get(name, {}).get("ActiveState"), units.get(name, {}).get("UnitFileState")) != ("active", "enabled"):
+            missing.append(f"unit {name}")
+    if any(entry.get("NeedDaemonReload") == "yes" for entry in (unit, *units.values())):
+        missing.append("systemd has not read changed unit files")
+    if (unit.get("UnitFileState") == "enabled") != config["enabled"]:
+        missing.append(f"{config['service_name']}.service has to be {'enabled' if config['enabled'] else 'disabled'}")
+    return missing

@@ -1,0 +1,62 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Module keepalived_validate: compares a node with its new files, and says what the change takes."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: keepalived_validate
+short_description: Compare a node with its new keepalived configuration
+version_added: 0.2.0
+description:
+  - Internal. M(steadfast.ha.cluster_validate) runs it for the role C(keepalived).
+  - Gives the new file to C(keepalived --config-test), and parses it together with the files that it includes.
+  - Before the node joins a virtual router, listens for other machines with the same id. It cannot hear their unicast.
+author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: steadfast.ha.reading
+options:
+  config:
+    description: The result of M(steadfast.ha.cluster_render) for this node.
+    type: dict
+    required: true
+notes:
+  - Needs root. In check mode, checked services need not be installed yet.
+"""
+
+EXAMPLES = r"""
+- name: Validate the rendered files on the node
+  steadfast.ha.keepalived_validate:
+    config: "{{ __keepalived_render.config }}"
+"""
+
+RETURN = r"""
+validation:
+  description: See C(Validation) in C(plugins/module_utils/systems/keepalived/types.py).
+  type: dict
+  returned: success
+"""
+
+import os
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.validate import validate_node
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(argument_spec={"config": {"type": "dict", "required": True}}, supports_check_mode=True)
+    if os.geteuid():
+        module.fail_json(msg=NEEDS_ROOT)
+    validation = validate_node(
+        lambda command: module.run_command(list(command), expand_user_and_vars=False),
+        module.params["config"],
+        module.check_mode,
+    )
+    module.exit_json(changed=False, validation=validation)
+
+
+if __name__ == "__main__":
+    main()

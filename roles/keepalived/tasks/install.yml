@@ -1,0 +1,59 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# A running daemon notices nothing of this, and each task may be repeated.
+- name: Install the package, the user and support files
+  when: __keepalived_node.missing | length > 0 or not __keepalived_node.is_installed
+  block:
+    - name: Install keepalived
+      ansible.builtin.include_role:
+        name: steadfast.ha.cluster
+        tasks_from: install
+      vars:
+        cluster_packages: "{{ [__keepalived_package] + keepalived_packages[1:] }}"
+        cluster_os_family: "{{ __keepalived_state.os_family }}"
+      when: not __keepalived_node.is_installed
+
+    - name: Create the group of the user that runs checks
+      ansible.builtin.group:
+        name: "{{ keepalived_script_user.split() | last }}"
+        system: true
+
+    - name: Create the user that runs checks
+      ansible.builtin.user:
+        name: "{{ keepalived_script_user.split() | first }}"
+        group: "{{ keepalived_script_user.split() | last }}"
+        system: true
+        create_home: false
+        home: /nonexistent
+        shell: /usr/sbin/nologin
+      when: keepalived_script_user.split() | first != 'root'
+
+    - name: Write the check script, its units and the kernel settings
+      steadfast.ha.node_files:
+        files: "{{ __keepalived_config.support_files }}"
+      # The plan shows the differences.
+      diff: false
+
+    - name: Apply the kernel settings, and create the runtime directory of the checks
+      ansible.builtin.command:
+        argv: "{{ item }}"
+      loop:
+        - [sysctl, --ignore, "--load={{ keepalived_sysctl_path }}"]
+        - [systemd-tmpfiles, --create, "{{ keepalived_tmpfiles_path }}"]
+      changed_when: false
+
+    - name: Reload systemd, and set whether keepalived starts at boot
+      ansible.builtin.systemd_service:
+        name: "{{ keepalived_service_name }}.service"
+        enabled: "{{ keepalived_enabled }}"
+        masked: false
+        daemon_reload: true
+
+    - name: Enable the units that restart a service when its check asks for that
+      ansible.builtin.systemd_service:
+        name: "{{ item }}"
+        state: started
+        enabled: true
+      loop: "{{ __keepalived_config.restart_units }}"

@@ -1,0 +1,151 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A keepalived group on plain data, from its variables to the plan. The templates are rendered by Ansible."""
+
+from __future__ import annotations
+
+import dataclasses
+import fnmatch
+from pathlib import Path
+from typing import Any
+
+import pytest
+from module_utils.pipeline.errors import ValidationError, raise_errors
+from module_utils.pipeline.plan import Plan
+from module_utils.systems.keepalived import changes, header, parser, routers, validate
+from module_utils.systems.keepalived.system import KEEPALIVED
+from pipeline_run import PipelineRun
+
+PATH, VIP = "/etc/keepalived/keepalived.conf", "192.0.2.100"
+WEB: dict[str, Any] = {"name": "web", "virtual_router_id": 51, "addresses": [{"ip": VIP, "prefix": 24}]}
+
+
+def parse(text: str) -> parser.Document:
+    """Parse a text that includes nothing."""
+    return parser.parse_config(text, PATH)
+
+
+def to_lines(statements: Any) -> list[Any]:
+    """Return statements as strings, and blocks as pairs of a string and a list."""
+    lines = [(" ".join(statement.words), to_lines(statement.block)) for statement in statements]
+    return [line if line[1] else line[0] for line in lines]
+
+
+def find_block(text: str, title: str) -> list[Any]:
+    """Return the lines of a block at the top level."""
+    return list(dict(line for line in to_lines(parse(text).statements) if isinstance(line, tuple))[title])
+
+
+def make_idle(name: str, network: str = "192.0.2", interface: str = "eth0") -> dict[str, Any]:
+    """Return the state of a node where keepalived does not run."""
+    addresses = [(f"fe80::{name[1:]}", 64, "link"), (f"{network}.1{name[1:]}", 24, "global")]
+    addresses.append((f"2001:db8::1{name[1:]}", 64, "global"))
+    return {
+        "running": False, "pid": 0, "is_enabled": False, "config_file": PATH, "is_foreign": False, "is_edited": False,
+        "shared_hash": "", "maintenance_file": "", "is_in_maintenance": False, "instances": {}, "neighbours": {},
+        "interfaces": {"lo": [], interface: [dict(zip(("address", "prefix", "scope"), entry)) for entry in addresses]},
+        "default_interface": interface, "macs": [name], "vips": [], "held_here": [], "members": [], "not_checked": [],
+        "os_family": "Debian", "problems": ["keepalived.service does not run"],
+    }  # fmt: skip
+
+
+class Group:
+    """Nodes n1, n2, ... on which keepalived does not run until ``start``."""
+
+    def __init__(self, size: int = 3, directory: Path = Path("/nonexistent"), **variables: Any) -> None:
+        """``directory`` has the user's templates. The variables have no prefix."""
+        self.members = [f"n{number}" for number in range(1, size + 1)]
+        self.states = {name: make_idle(name) for name in self.members}
+        #: host -> the file that its daemon runs
+        self.running: dict[str, str] = {}
+        #: path -> text, on all nodes
+        self.files: dict[str, str] = {}
+        self.restart_reasons: dict[str, list[str]] = {}
+        #: host -> keys that replace those of its validation
+        self.validations: dict[str, dict[str, Any]] = {}
+        self.inventory: dict[str, dict[str, Any]] = {}
+        self.directory = directory
+        self.set_variables(**variables)
+
+    def set_variables(self, *, by_host: dict[str, dict[str, Any]] | None = None, **variables: Any) -> None:
+        """Replace all variables."""
+        self.variables, self.by_host = {"instances": [WEB], **variables}, by_host or {}
+
+    def make_run(self) -> PipelineRun:
+        """Return the pipeline for the present variables."""
+        present = [name for name in self.members if name not in self.variables.get("absent_members", ())]
+        merged = {name: {**self.variables, **self.by_host.get(name, {})} for name in present}
+        hosts = {name: {f"keepalived_{key}": value for key, value in merged[name].items()} for name in present}
+        states = {name: self.states.setdefault(name, make_idle(name)) for name in present}
+        groups = {"keepalived": self.members}
+        return PipelineRun(KEEPALIVED, hosts, states, groups, inventory=self.inventory, playbook_dir=self.directory)
+
+    def render(self, host: str = "n2") -> str:
+        """Return the keepalived.conf of a host."""
+        return str(self.make_run().render().configs[host]["conf"]["content"])
+
+    def start(self) -> Group:
+        """Let all nodes run what the variables say. The first member is master."""
+        for name, config in self.make_run().render().configs.items():
+            self.run_file(name, config["conf"]["content"])
+        return self
+
+    def run_file(self, name: str, content: str) -> None:
+        """Let a node run this keepalived.conf."""
+        self.running[name] = content
+        is_master, shared_hash = name == self.members[0], header.parse_header(content).shared_hash
+        present = routers.read_routers(self._parse(name, content))[0]
+        vips = routers.list_vips(present)
+        instances = {
+            router["name"]: {
+                "state": "master" if is_master else "backup",
+                "virtual_router_id": router["virtual_router_id"],
+                "addresses": routers.list_vips([router]),
+            }
+            for router in present
+        }
+        self.states[name].update(
+            running=True, pid=7, shared_hash=shared_hash, is_foreign=not shared_hash, instances=instances, vips=vips,
+            problems=[], held_here=list(instances) if is_master else [], members=header.parse_header(content).members,
+        )  # fmt: skip
+
+    def _parse(self, host: str, text: str, template: str = "") -> parser.Document:
+        def read_files(pattern: str) -> list[tuple[str, str]]:
+            return [(path, self.files[path]) for path in sorted(fnmatch.filter(self.files, pattern))]
+
+        return parser.parse_config(text, PATH, host, read_files, template)
+
+    def _validate(self, host: str, config: Any) -> dict[str, Any]:
+        wanted, running = self._parse(host, config["conf"]["text"], config["conf"]["template"]), None
+        if host in self.running:
+            reload_reasons = [] if self.running[host] == config["conf"]["content"] else ["another text"]
+            present = self._parse(host, self.running[host])
+            running = changes.Running(present, self.restart_reasons.get(host, []), reload_reasons)
+        return {
+            **changes.decide_change(running, wanted),
+            **validate.describe_file(wanted, config["salt"]),
+            "is_installed": True,
+            "missing": [],
+            "new_addresses": [],
+            **self.validations.get(host, {}),
+        }
+
+    def plan(self) -> Plan:
+        """Return what the next run would do. Its warnings are in ``warnings``."""
+        cluster = self.make_run().render()
+        validations = {host: self._validate(host, config) for host, config in cluster.configs.items()}
+        cluster = dataclasses.replace(cluster, validations=validations)
+        findings = KEEPALIVED.check_configs(cluster)
+        raise_errors(findings.errors)
+        self.warnings = list(findings.warnings)
+        return KEEPALIVED.plan_change(cluster)
+
+    def list_steps(self) -> list[tuple[str, str]]:
+        """Return node and action of each step."""
+        return [(step.node, step.action) for step in self.plan().steps]
+
+    def get_error(self) -> str:
+        """Return the refusal of the next run."""
+        with pytest.raises(ValidationError) as error:
+            self.plan()
+        return str(error.value)

@@ -1,0 +1,117 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a change of one node takes."""
+
+from __future__ import annotations
+
+import subprocess
+from typing import Any
+
+import pytest
+from keepalived_group import PATH, parse
+from module_utils.host import systemd
+from module_utils.systems.keepalived import config_test, validate
+from module_utils.systems.keepalived.changes import Running, decide_change
+
+
+def write(*lines: str) -> str:
+    return "\n".join(["vrrp_instance web {", "interface eth0", *lines, "}"])
+
+
+def decide(old: str, new: str) -> Any:
+    return decide_change(Running(parse(old)), parse(new))
+
+
+def test_the_least_that_is_enough_is_done() -> None:
+    document = parse(write())
+    assert decide_change(None, document)["action"] == "start"
+    assert decide_change(Running(document), document)["action"] == "none"
+    assert decide_change(Running(document, reload_reasons=["x"]), document)["action"] == "reload"
+    assert decide_change(Running(document, restart_reasons=["x"]), document)["action"] == "restart"
+    assert decide(write(), "")["reasons"] == ["web is removed"]
+    assert decide(write(), write("version 2"))["action"] == "reload"
+
+
+def test_a_reason_names_what_differs_but_no_value() -> None:
+    assert decide(write(), write("priority 90", "debug 1"))["reasons"] == ["web changes priority, debug"]
+    assert decide("a {\n x\n}\n", "b {\n x\n}\npassword x")["reasons"] == ["new b", "new password", "no a any more"]
+    assert decide(write(), "# a comment\n" + write())["reasons"] == []
+
+
+@pytest.mark.parametrize("keyword", ["interface", "use_vmac", "use_ipvlan", "vrf", "version", "virtual_router_id"])
+def test_what_an_instance_is_bound_to_needs_a_restart(keyword: str) -> None:
+    change = decide(write(f"{keyword} 2"), write(f"{keyword} 3"))
+    assert (change["action"], change["reasons"]) == ("restart", [f"web changes {keyword}"])
+    assert change["split_brain_risks"] == (change["reasons"] if keyword.startswith("v") and keyword != "vrf" else [])
+
+
+def test_another_address_family_is_a_risk() -> None:
+    assert decide(write("version 3"), write("native_ipv6"))["split_brain_risks"] == ["web changes address family"]
+
+
+@pytest.mark.parametrize("layout", ["global_defs {{\n{} {}\n}}", "{} {}"])
+@pytest.mark.parametrize(
+    "keyword", ["net_namespace", "net_namespace_ipvs", "instance", "use_pid_dir", "nftables", "vrrp_notify_fifo"]
+)
+def test_what_is_read_only_at_the_start_needs_a_restart(layout: str, keyword: str) -> None:
+    change = decide(layout.format(keyword, "a"), layout.format(keyword, "b"))
+    assert (change["action"], change["reasons"]) == ("restart", [f"{keyword} is read only at the start"])
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "keyword"),
+    [
+        ("virtual_ipaddress { 192.0.2.1 }", "virtual_ipaddress { 192.0.2.1\n192.0.2.2 }", "virtual_ipaddress"),
+        ("virtual_ipaddress { 192.0.2.1/24 }", "virtual_ipaddress { 192.0.2.1/25 dev eth0 }", ""),
+        ("advert_int 1", "advert_int 2", "advert_int"),
+        ("version 3\nadvert_int 1", "version 3\nadvert_int 2", ""),
+        ("", "advert_int 1\nversion 2", ""),
+        ("priority 90", "priority 80", ""),
+        (
+            "authentication { auth_type PASS\nauth_pass a }",
+            "authentication { auth_type PASS\nauth_pass b }",
+            "authentication",
+        ),
+    ],
+)
+def test_a_change_of_the_adverts_has_to_be_synchronized(old: str, new: str, keyword: str) -> None:
+    change = decide(write(old), write(new))
+    assert change["synchronized_changes"] == ([f"web changes {keyword}"] if keyword else [])
+    assert change["split_brain_risks"] == []
+
+
+@pytest.mark.parametrize(
+    ("code", "output", "errors"),
+    [
+        (0, "a warning", []),
+        (5, "Non-existent interface", ["Non-existent interface"]),
+        (5, "(Line 60) Rule has no preference specified - setting to 16384.", []),
+        (5, "Rule has no preference specified\nUnknown keyword 'x'", ["Unknown keyword 'x'"]),
+        (6, "", ["keepalived --config-test ended with 6"]),
+        # as 2.2.7 ends when there are scripts
+        (-15, "(x: Line 3) Warning - cannot track\n", []),
+        (-15, "", []),
+        (143, "", []),
+        (-15, "(Line 7) Unknown keyword\n(keepalived.conf: Line 7) Unknown keyword\n", ["(Line 7) Unknown keyword"]),
+    ],
+)
+def test_errors_of_the_config_test(code: int, output: str, errors: list[str]) -> None:
+    assert config_test.parse_test_output(code, output) == errors
+
+
+def test_a_check_of_an_unknown_service_is_found() -> None:
+    output = "Id=a.service\nLoadState=loaded\n\nId=b.service\nLoadState=not-found\n"
+    (message,) = validate.check_services(lambda _command: (0, output, ""), ["a", "b"])
+    assert message.startswith("keepalived_scripts: b.service is not installed")
+
+
+@pytest.mark.parametrize("loaded", ["Nice=1", "Nice=2"])
+def test_a_unit_that_an_interrupted_run_has_written_needs_a_restart(loaded: str) -> None:
+    old, new = systemd.add_revision(loaded), systemd.add_revision("Nice=2")
+    config: Any = {"conf": {"path": PATH}, "version": "", "drop_in": {"content": new}}
+    command, environment = ["/bin/sh", "-c", "echo; read line"], {systemd.REVISION: systemd.parse_revision(old)}
+    with subprocess.Popen(command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as daemon:
+        assert daemon.stdout is not None
+        daemon.stdout.readline()
+        reasons = validate.list_restart_reasons(lambda _command: (0, "", ""), config, daemon.pid, PATH)
+    assert reasons == ([] if old == new else ["the settings of its unit have changed"])

@@ -1,0 +1,149 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reading the daemon's dump, and judging a group by it."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+from keepalived_group import PATH, VIP, make_idle
+from module_utils.host.process import HostError
+from module_utils.systems.keepalived import dump, health, state
+
+#: two instances as keepalived 2.2.7 writes them, shortened
+RECORDED = [
+    {
+        "data": {
+            "iname": "web", "ifp_ifname": "eth0", "last_transition": 1795184994.9, "vrid": 51, "base_priority": 100,
+            "effective_priority": 100, "adver_int": 0.2, "state": 2, "version": 3,
+            "vips": ["192.0.2.100/24 dev eth0 scope global set"],
+        },
+        "stats": {"advert_rcvd": 0, "advert_sent": 14, "become_master": 1},
+    },
+    {"data": {"iname": "web_6", "state": 1, "vrid": 51, "vips": ["2001:db8::100/64 dev eth0 scope global"]}},
+]  # fmt: skip
+
+
+def make_state(role: str, addresses: tuple[str, ...] = (VIP,), **changes: Any) -> Any:
+    instances = {"web": {"state": role, "addresses": list(addresses), "virtual_router_id": 51}}
+    running = {"running": True, "problems": [], "shared_hash": "1", "held_here": ["web"] if role == "master" else []}
+    return {**make_idle("n1"), **running, "instances": instances, **changes}
+
+
+def test_a_dump_is_read() -> None:
+    instances = dump.parse_dump(json.dumps(RECORDED))
+    assert {name: instance["state"] for name, instance in instances.items()} == {"web": "master", "web_6": "backup"}
+    assert (instances["web"]["addresses"], instances["web"]["became_master"]) == ([VIP], 1)
+    assert dump.parse_dump(json.dumps({"vrrp": RECORDED})) == instances
+
+
+@pytest.mark.parametrize("text", ["", "[{", "{}", '"x"', '[{"data": {}}]'])
+def test_a_dump_that_cannot_be_read_is_an_error(text: str) -> None:
+    with pytest.raises(HostError):
+        dump.parse_dump(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "answer", "held", "is_running"),
+    [
+        ("# The daemon runs an earlier text.", RECORDED[:1], ["web"], True),
+        ("vrrp_instance web {\nvirtual_routes { default via 192.0.2.1 }\n}", RECORDED[:1], ["web"], True),
+        ("vrrp_instance web {\n}", None, [], False),
+        ("${_ENV ALL}", None, [], False),
+        ("virtual_server 192.0.2.1 80 {\n}", None, [], True),
+    ],
+)
+def test_the_daemon_is_asked_whatever_its_file_says(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, text: str, answer: Any, held: list[str], is_running: bool
+) -> None:
+    (tmp_path / "keepalived.conf").write_text(text)
+    monkeypatch.setattr(state, "request_dump", lambda *_arguments: answer and dump.parse_dump(json.dumps(answer)))
+    monkeypatch.setattr(state.network, "resolve_neighbours", lambda *_arguments: {})
+    unit = "Id=keepalived.service\nActiveState=active\nMainPID=4194304\n"
+    result = state.read_state(
+        lambda command: (0, unit if command[0] == "systemctl" else "", ""),
+        {"service_name": "keepalived", "config_dir": str(tmp_path)},
+    )
+    assert (result["held_here"], result["running"]) == (held, is_running)
+
+
+@pytest.mark.parametrize(
+    ("role", "is_drained", "present", "problem"),
+    [
+        ("fault", False, [], "state fault"),
+        ("master", False, [], "lacks 192.0.2.100"),
+        ("backup", False, [VIP], "still has"),
+        ("fault", True, [], ""),
+        ("master", False, [VIP], ""),
+    ],
+)
+def test_problems_of_one_node(role: str, is_drained: bool, present: list[str], problem: str) -> None:
+    interfaces = {"eth0": [{"address": address} for address in present]}
+    problems = health.find_node_problems(make_state(role, is_in_maintenance=is_drained, interfaces=interfaces))
+    assert [problem in message for message in problems] == ([True] if problem else [])
+
+
+def test_an_address_without_an_answer_and_an_instance_that_had_to_stay_are_problems() -> None:
+    backup = make_state("backup", neighbours={"192.0.2.1": "", "192.0.2.2": "aa"})
+    assert health.find_node_problems(backup, ["web"]) == [
+        "no node answers at 192.0.2.1",
+        "web has moved away from this node",
+    ]
+
+
+def test_a_healthy_group_ends_with_who_holds_what() -> None:
+    verdict = health.check_health(
+        {
+            "n1": make_state("master", macs=["aa"]),
+            "n2": make_state("backup", neighbours={VIP: "aa"}, shared_hash="unknown"),
+            "n3": make_state("fault", is_in_maintenance=True),
+        }
+    )
+    assert (verdict.problems, verdict.not_checked) == ([], [])
+    assert verdict.summary == "n1 holds web (192.0.2.100); n2 is ready to take over; n3 is drained."
+
+
+@pytest.mark.parametrize(
+    ("second", "problem"),
+    [
+        (make_state("master"), "2 masters: n1, n2"),
+        (make_state("backup", shared_hash="2"), "configurations differ"),
+        (make_state("backup", ("192.0.2.101",)), "different addresses"),
+        (make_state("backup", is_edited=True), "n2: keepalived.conf was changed by hand"),
+        (make_state("backup", neighbours={VIP: "bb"}), "not n1's"),
+        (make_state("backup", problems=["x"]), "n2: x"),
+        (make_state("backup", instances={}), "does not know web"),
+        (make_idle("n2"), "does not run"),
+    ],
+)
+def test_problems_of_a_group(second: Any, problem: str) -> None:
+    assert problem in "; ".join(health.check_health({"n1": make_state("master", macs=["aa"]), "n2": second}).problems)
+
+
+def test_a_group_without_a_master_is_not_healthy() -> None:
+    assert health.check_health({"n1": make_state("backup"), "n2": make_state("backup")}).problems == [
+        "web has 0 masters"
+    ]
+
+
+def test_a_group_without_instances_is_not_called_ready() -> None:
+    verdict = health.check_health({"n1": make_state("backup", instances={})})
+    assert "ready" not in verdict.summary
+    assert verdict.not_checked
+
+
+@pytest.mark.parametrize(
+    ("arguments", "path"),
+    [
+        (["/usr/sbin/keepalived", "--dont-fork"], PATH),
+        (["keepalived", "-f", "/a"], "/a"),
+        (["keepalived", "-f/a", "-D"], "/a"),
+        (["keepalived", "--use-file", "/a"], "/a"),
+        (["keepalived", "--use-file=/a", "--use-file=/b"], "/b"),
+    ],
+)
+def test_the_file_and_the_id_of_a_daemon_follow_from_its_arguments(arguments: list[str], path: str) -> None:
+    assert state.parse_options([*arguments, "-i", "left"], PATH) == state.Options(path, "left")

@@ -1,0 +1,170 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which node does what, in which order, and which changes are refused."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from keepalived_group import VIP, WEB, Group
+
+BY_HAND = "vrrp_instance VI_1 {\ninterface eth0\nvirtual_router_id 51\nvirtual_ipaddress {\n192.0.2.100/24\n}\n}\n"
+LONG_PASSWORD = BY_HAND.replace("interface", "authentication {\nauth_type PASS\nauth_pass aminglinux>com\n}\ninterface")
+
+
+def test_an_unchanged_group_needs_nothing() -> None:
+    plan = Group().start().plan()
+    assert (plan.steps, plan.tasks, plan.install_tasks) == ([], [], [])
+
+
+def test_new_nodes_start_together_and_are_tested_after_the_installation() -> None:
+    group = Group()
+    assert group.list_steps() == [("n1", "start"), ("n2", "start"), ("n3", "start")]
+    group.validations["n2"] = {"is_installed": False}
+    assert (group.plan().install_tasks, group.plan().tasks) == (["install", "replan"], ["load_together"])
+
+
+def test_a_reload_goes_through_the_nodes_and_the_master_comes_last() -> None:
+    group = Group().start()
+    group.set_variables(priority_step=5)
+    plan = group.plan()
+    assert [(step.node, step.action, step.clients) for step in plan.steps] == [
+        (node, "reload", "nothing") for node in ("n2", "n3", "n1")
+    ]
+    assert (plan.tasks, plan.turns[-1].hosts) == (["rolling"], {"n1": {"expected": {"holds": ["web"]}}})
+
+
+def test_a_restart_of_the_master_shows_what_clients_notice() -> None:
+    group = Group().start()
+    group.restart_reasons["n1"] = ["the settings of its unit have changed"]
+    (step,) = group.plan().steps
+    assert (step.node, step.action, step.clients) == ("n1", "restart", "web moves, up to 0.8 s")
+
+
+def test_an_address_that_ends_is_shown() -> None:
+    group = Group().start()
+    group.set_variables(instances=[{**WEB, "name": "other", "addresses": [{"ip": "192.0.2.101"}]}])
+    assert [step.clients for step in group.plan().steps] == ["nothing", "nothing", "web ends"]
+
+
+@pytest.mark.parametrize(("size", "reloads"), [(1, ["n1"]), (2, ["n2", "n1"])])
+def test_a_new_node_starts_when_all_others_know_it(size: int, reloads: list[str]) -> None:
+    group = Group(size).start()
+    group.members.append("n3")
+    assert group.list_steps() == [*((node, "reload") for node in reloads), ("n3", "start")]
+
+
+def test_a_former_member_is_stopped_before_the_others_forget_it() -> None:
+    group = Group().start()
+    group.members.remove("n3")
+    assert group.list_steps() == [("n3", "stop keepalived"), ("n2", "reload"), ("n1", "reload")]
+    assert group.plan().details["former_members"] == [{"name": "n3", "host": "n3", "state": "unknown"}]
+
+
+def test_a_change_of_the_adverts_is_loaded_by_all_at_once() -> None:
+    group = Group().start()
+    instances = [{**WEB, "addresses": [*WEB["addresses"], {"ip": "192.0.2.101"}]}]
+    group.set_variables(instances=instances)
+    assert group.plan().tasks == ["load_together"]
+    group.restart_reasons["n3"] = ["x"]
+    assert "Make them in two runs" in group.get_error()
+    group.set_variables(instances=instances, allow_unsafe_change="true")
+    assert (group.plan().tasks, group.plan().details["reloading"]) == (["load_together"], ["n2", "n1"])
+
+
+def test_nodes_that_would_not_hear_each_other_do_not_take_turns() -> None:
+    group = Group().start()
+    group.set_variables(instances=[{**WEB, "virtual_router_id": 52}])
+    assert "web changes virtual_router_id. To change all nodes at once" in group.get_error()
+
+
+def test_the_only_node_that_serves_is_not_restarted() -> None:
+    group = Group(2).start()
+    group.restart_reasons["n1"] = ["x"]
+    group.states["n2"]["is_in_maintenance"] = True
+    assert group.get_error().startswith("n1 holds web and has to restart (x), but no other node is ready to take over")
+
+
+def test_an_absent_member_stays_in_the_configuration() -> None:
+    group = Group().start()
+    group.inventory["n3"] = {"addresses": {"web": "192.0.2.13"}, "group_names": ["keepalived"]}
+    group.set_variables(absent_members=["n3"])
+    assert group.list_steps() == []
+    del group.inventory["n3"]
+    assert "the address of n3 is not known" in group.get_error()
+
+
+def test_variables_that_were_not_loaded_remove_no_address() -> None:
+    group = Group().start()
+    group.set_variables(instances=[])
+    assert "keepalived_instances is empty" in group.get_error()
+    group.set_variables(instances=[], allow_unsafe_change=True)
+    assert group.plan().steps[-1].clients == "web ends"
+
+
+def test_the_address_of_another_machine_is_noticed() -> None:
+    group = Group(2)
+    probe = {"address": "192.0.2.7", "is_local": True, "mac": "02:01", "is_gateway": False}
+    group.validations["n1"] = {"new_addresses": [probe, {**probe, "address": "192.0.2.12"}]}
+    (warning,) = group.plan().warnings
+    assert "another machine (02:01) answers at 192.0.2.7" in warning
+    group.validations["n1"] = {"new_addresses": [{**probe, "is_gateway": True}]}
+    assert "is the default gateway" in group.get_error()
+
+
+def build_by_hand(text: str, **instance: Any) -> Group:
+    """Return a pair that runs a file that the role did not write."""
+    group = Group(2, replace_config=True, instances=[{**WEB, "mode": "multicast", **instance}])
+    group.files["/etc/keepalived/conf.d/a.conf"] = BY_HAND
+    for name in group.members:
+        group.run_file(name, text)
+    group.states["n1"]["interfaces"]["eth0"].append({"address": VIP, "prefix": 24, "scope": "global"})
+    return group
+
+
+def test_a_file_that_the_role_did_not_write_is_not_replaced_without_consent() -> None:
+    group = build_by_hand(BY_HAND)
+    group.variables["replace_config"] = False
+    assert "It moves 192.0.2.100. To replace it, set keepalived_replace_config=true" in group.get_error()
+
+
+@pytest.mark.parametrize(
+    ("text", "instance"),
+    [
+        (BY_HAND, {}),
+        ("include conf.d/*.conf\n", {}),
+        ("$VIP=192.0.2.100/24\n" + BY_HAND.replace("\n192.0.2.100/24", "\n@^other ${VIP}"), {}),
+        (LONG_PASSWORD, {"auth": {"password": "aminglinux>com"}}),
+    ],
+    ids=["plain", "include", "parameter", "long password"],
+)
+def test_a_file_with_the_same_meaning_is_replaced_one_node_at_a_time(text: str, instance: dict[str, Any]) -> None:
+    group = build_by_hand(text, name="VI_1", **instance)
+    assert (group.list_steps(), group.plan().tasks) == ([("n2", "reload"), ("n1", "reload")], ["rolling"])
+
+
+@pytest.mark.parametrize(
+    ("text", "instance", "message"),
+    [
+        (BY_HAND, {"mode": "unicast"}, "VI_1 changes mode (unicast or multicast)"),
+        (BY_HAND, {"virtual_router_id": 52}, "VI_1 changes virtual_router_id"),
+        ("include conf.d/*.conf\n", {"virtual_router_id": 52}, "VI_1 changes virtual_router_id"),
+        (BY_HAND, {"auth": {"password": "x"}}, "VI_1 changes authentication"),
+        (BY_HAND + "global_defs {\nvrrp_version 3\n}\n", {}, "VI_1 changes version"),
+        (
+            BY_HAND + "${_ENV MORE}\n",
+            {},
+            "cannot be compared (keepalived.conf:8: the value of ${_ENV MORE} is not known)",
+        ),
+    ],
+)
+def test_a_new_name_does_not_hide_a_change_that_gives_two_masters(text: str, instance: Any, message: str) -> None:
+    error = build_by_hand(text, **instance).get_error()
+    assert message in error
+    assert "write its values into keepalived_instances" in error
+
+
+def test_a_renamed_instance_moves_and_does_not_end() -> None:
+    last = build_by_hand(BY_HAND).plan().steps[-1]
+    assert (last.reason, last.clients) == ("VI_1 is renamed", "VI_1 moves")
