@@ -61,19 +61,19 @@ _{0} = {0}
 def {0}(*given, **more):
     return [*_{0}(*given, **more), "new rule in {0}"]
 """
-#: Every secret begins with "hush".
+#: Every secret begins with "pw42".
 VARIABLES = {
     "heartbeat_vip_groups": [{"node": "n1", "addresses": [{"ip": VIP}]}],
     "heartbeat_links": [{"type": "bcast", "device": "eth0"}],
-    "heartbeat_extra_keys": [{"id": 2, "secret": "hush-extra-0123456789"}],
-    "heartbeat_notify_files": [{"name": "token", "content": "hush-token"}],
+    "heartbeat_extra_keys": [{"id": 2, "secret": "pw42-extra-0123456789"}],
+    "heartbeat_notify_files": [{"name": "token", "content": "pw42-token"}],
     "keepalived_instances": [
         {
             "name": "web",
             "virtual_router_id": 51,
             "version": 2,
             "addresses": [{"ip": VIP}],
-            "auth": {"password": "hush-new"},
+            "auth": {"password": "pw42-new"},
         }
     ],
     "keepalived_listen_seconds": 0,
@@ -158,8 +158,8 @@ def test_a_new_health_rule_shows_in_plan_verify_and_drills(tmp_path: Path, syste
 @pytest.mark.parametrize(
     ("system", "file", "before", "written"),
     [
-        ("heartbeat", "authkeys", "auth 1\n1 sha256 hush-old-0123456789\n", "hush-extra"),
-        ("keepalived", "keepalived.conf", "authentication {\n\tauth_pass\thush-old\n}\n", "hush-new"),
+        ("heartbeat", "authkeys", "auth 1\n1 sha256 pw42-old-0123456789\n", "pw42-extra"),
+        ("keepalived", "keepalived.conf", "authentication {\n\tauth_pass\tpw42-old\n}\n", "pw42-new"),
     ],
     ids=["heartbeat", "keepalived"],
 )
@@ -172,7 +172,7 @@ def test_a_verbose_run_with_diff_shows_no_secret(
     assert "rescued=0" in output, output.partition("fatal:")[2] or output
     assert written in (copy.etc / file).read_text()
     assert f"+++ {copy.etc}" in output
-    assert [line for line in output.splitlines() if "hush" in line] == []
+    assert [line for line in output.splitlines() if "pw42" in line] == []
 
 
 def test_a_name_that_is_there_twice_is_refused_before_a_file_is_written(tmp_path: Path) -> None:
@@ -195,12 +195,12 @@ def test_a_system_without_the_role_node_says_what_is_missing(tmp_path: Path) -> 
 def test_a_password_in_a_users_template_is_not_shown(tmp_path: Path) -> None:
     copy = Copy(tmp_path, "keepalived")
     text = "$PASSWORD={}\nvrrp_instance web {{\nvirtual_router_id 51\nauthentication {{\nauth_pass $PASSWORD\n}}\n}}\n"
-    (copy.etc / "keepalived.conf").write_text(text.format("hush-old"))
-    (tmp_path / "my.conf").write_text(text.format("hush-own"))
+    (copy.etc / "keepalived.conf").write_text(text.format("pw42-old"))
+    (tmp_path / "my.conf").write_text(text.format("pw42-own"))
     output = copy.run([{**copy.role("main"), "vars": {"keepalived_config_template": "my.conf"}}], "--diff", "-vvv")
-    assert "hush-own" in (copy.etc / "keepalived.conf").read_text(), output.partition("fatal:")[2] or output
+    assert "pw42-own" in (copy.etc / "keepalived.conf").read_text(), output.partition("fatal:")[2] or output
     assert "+$PASSWORD=***" in output
-    assert [line for line in output.splitlines() if "hush" in line] == []
+    assert [line for line in output.splitlines() if "pw42" in line] == []
 
 
 def test_a_play_that_would_give_a_wrong_plan_is_refused(tmp_path: Path) -> None:
