@@ -9,7 +9,7 @@ minor_changes:
   - keepalived - a configuration that the role did not write is not replaced where keepalived is in use, unless ``keepalived_replace_config`` allows
     it. A dated copy is kept.
   - keepalived - a node that leaves the group is stopped before the others forget it.
-  - cluster_request, cluster_plan - actions by which a role checks its variables and plans for a whole cluster.
+  - cluster_params, cluster_plan - actions by which a role checks its variables and plans for a whole cluster.
 bugfixes:
   - keepalived - the daemon reads the role's configuration, whatever ``DAEMON_ARGS`` names. A run had restarted it with another file.
   - keepalived - a new node starts after the others know it. With unicast it had taken the addresses beside the master.

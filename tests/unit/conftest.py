@@ -32,7 +32,8 @@ def recorded() -> Recorded:
 @pytest.fixture
 def pacemaker_programs(project: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The tools of corosync and Pacemaker are on the path. The first test downloads them."""
-    subprocess.run([project / "collection/tools/pacemaker-programs"], check=True)
+    packages = ["corosync", "pacemaker-cli-utils", "pacemaker-common"]
+    subprocess.run([project / "collection/tools/unpack-programs", "pacemaker", *packages], check=True)
     unpacked = project / "build/pacemaker/usr"
     monkeypatch.setenv("PATH", str(unpacked / "sbin"), prepend=os.pathsep)
     monkeypatch.setenv(

@@ -21,6 +21,7 @@ ReadFiles = Callable[[str], Sequence["tuple[str, str]"]]
 #: Includes, parameters and sequences can refer to themselves.
 _MAX_DEPTH = 20
 _MAX_LINES = 200_000
+_MAX_LINE_LENGTH = 100_000
 
 _COMMENT = re.compile(r'("[^"]*")|[#!].*')
 _CONDITION = re.compile(r"@(\^?)(\S*)\s*(.*)")
@@ -63,7 +64,7 @@ class Preprocessor:
     def _add_line(self, line: Line, depth: int) -> None:
         text = line.text.strip()
         self._count += 1
-        if depth > _MAX_DEPTH or self._count > _MAX_LINES:
+        if depth > _MAX_DEPTH or self._count > _MAX_LINES or len(text) > _MAX_LINE_LENGTH:
             if not any("without end" in entry.text for entry in self.unreadable):
                 self._reject(line, "an include, a parameter or a sequence repeats without end")
         elif condition := _CONDITION.match(text):
