@@ -10,6 +10,7 @@ plugin_routing:
   modules:
     heartbeat_validate: {action_plugin: steadfast.ha.hide_arguments}
     node_files: {action_plugin: steadfast.ha.hide_arguments}
+    redis_instance: {action_plugin: steadfast.ha.hide_arguments}
 
 action_groups:
   elasticsearch:
@@ -19,4 +20,4 @@ action_groups:
     - elasticsearch_objects
     - elasticsearch_snapshot
     - elasticsearch_trial
-  redis_cluster: [redis_cluster, redis_cluster_info, redis_instance, redis_restore]
+  redis_cluster: [redis_cluster, redis_cluster_info, redis_restore]

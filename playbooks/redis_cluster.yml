@@ -2,8 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Brings a Redis or Valkey cluster of the hosts in the inventory group "redis_cluster" to what is declared. Run it again
-# after every change of variables; a second run reports changed=0 and moves nothing, also after a failover.
+# Builds or changes the Redis or Valkey cluster of the inventory group "redis_cluster". It also adds, removes and replaces
+# instances. If slots have to move for that, it needs -e redis_cluster_allow_data_move=true.
+# A second run reports changed=0 and moves nothing, also after a failover.
 - name: Redis cluster
   hosts: "{{ __target_found }}"
   vars:

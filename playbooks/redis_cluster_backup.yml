@@ -2,9 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Takes a snapshot of every master home, with the map of slots:
+# Fetches a snapshot of every master to the controller, with the map of slots:
 #   ansible-playbook steadfast.ha.redis_cluster_backup -e redis_cluster_backup_dir=/srv/backup/redis
-# Each snapshot is what its master had at one moment; moments of different masters differ by seconds.
+# The snapshots of different masters may be some seconds apart.
 - name: Backup of the Redis cluster
   hosts: "{{ __target_found }}"
   vars:

@@ -2,10 +2,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Finishes moves of slots that were interrupted, joins what got lost, gives every master its replicas again. What would lose
-# data is refused with the reason, unless it is allowed:
+# Completes interrupted moves of slots, joins lost members, and gives every master its replicas again. A repair that can
+# lose data is refused, unless it is allowed:
 #   ansible-playbook steadfast.ha.redis_cluster_fix
-#   ansible-playbook steadfast.ha.redis_cluster_fix -e '{"redis_cluster_allow": ["takeover"]}'
+#   ansible-playbook steadfast.ha.redis_cluster_fix -e '{"redis_cluster_allowed_repairs": ["takeover"]}'
 - name: Repair the cluster
   hosts: "{{ __target_found }}"
   vars:
@@ -19,4 +19,4 @@
         name: steadfast.ha.redis_cluster
         tasks_from: reconcile
       vars:
-        redis_cluster_goal: present
+        redis_cluster_state: present

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Moves slots until every shard has its exact share by weight. How far it is: /run/steadfast-redis/progress.json on the
+# Moves slots until every shard has its exact share by weight. Progress: see /run/steadfast-redis/progress.json on the
 # first host.
 #   ansible-playbook steadfast.ha.redis_cluster_rebalance
 - name: Balance slots
@@ -18,4 +18,4 @@
         name: steadfast.ha.redis_cluster
         tasks_from: reconcile
       vars:
-        redis_cluster_goal: balanced
+        redis_cluster_state: balanced

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Copies a backup into a running cluster, new or not, of as many shards as it likes. Keys that are there are left alone
+# Copies a backup into a running cluster, with any number of shards. Existing keys are kept,
 # unless -e redis_cluster_restore_replaces=true:
 #   ansible-playbook steadfast.ha.redis_cluster_restore -e redis_cluster_backup_dir=/srv/backup/redis
 - name: Restore into the Redis cluster

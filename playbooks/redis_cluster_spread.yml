@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Hands masters over, one after the other, until no machine leads more shards than it has to.
+# Fails masters over, one after the other, until no machine has more than its share.
 #   ansible-playbook steadfast.ha.redis_cluster_spread
 - name: Spread masters over machines
   hosts: "{{ __target_found }}"
@@ -17,4 +17,4 @@
         name: steadfast.ha.redis_cluster
         tasks_from: reconcile
       vars:
-        redis_cluster_goal: spread
+        redis_cluster_state: spread

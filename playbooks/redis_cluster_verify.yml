@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Asks every instance and fails unless all slots are served, replicas are in step on other machines, and every master
+# Asks every instance and fails unless all slots are served, replicas are in sync on other machines, and every master
 # takes a write.
 - name: Hosts to check
   hosts: localhost

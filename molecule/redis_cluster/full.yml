@@ -11,7 +11,7 @@
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: failover}
 
-- name: Hand over what node1 leads
+- name: Fail over the masters of node1
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_failover
   vars: {instance: ["node1:7000", "node1:7001"], to: replica}
 
@@ -69,17 +69,31 @@
   vars: {watch_id: reshape}
 
 - name: Grow to four shards
-  ansible.builtin.import_playbook: steadfast.ha.redis_cluster_add_shard
-  vars: &grown
+  ansible.builtin.import_playbook: steadfast.ha.redis_cluster
+  vars:
     scenario_is_grown: true
+    redis_cluster_allow_data_move: true
     redis_cluster_config: {lfu-log-factor: 20}
     redis_cluster_unit_extra: Environment=STEADFAST_SCENARIO=changed
 
+- name: Shrink without consent
+  hosts: redis_cluster
+  gather_facts: false
+  tasks:
+    - name: Expect a refusal
+      ansible.builtin.include_tasks: tasks/expect_refusal.yml
+      vars:
+        asked: {words: "7002 is a member but is not declared.*redis_cluster_allow_data_move"}
+
+# One instance leaves by name. The other one is only missing from the inventory.
 - name: Shrink to three again
-  ansible.builtin.import_playbook: steadfast.ha.redis_cluster_remove_shard
+  ansible.builtin.import_playbook: steadfast.ha.redis_cluster
   vars:
-    <<: *grown
-    redis_cluster_leaving: ["node1:7002", "node2:7002"]
+    redis_cluster_instances: "{{ [{'port': 7000}, {'port': 7001}] + ([{'port': 7002}] if inventory_hostname == 'node1' else []) }}"
+    redis_cluster_leaving: ["node1:7002"]
+    redis_cluster_allow_data_move: true
+    redis_cluster_config: {lfu-log-factor: 20}
+    redis_cluster_unit_extra: Environment=STEADFAST_SCENARIO=changed
 
 - name: Judge it like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml

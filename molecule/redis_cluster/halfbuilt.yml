@@ -27,12 +27,12 @@
         cmd: >-
           export REDISCLI_AUTH=$(cat /etc/steadfast-redis/password);
           $(command -v valkey-cli || command -v redis-cli) -s /run/steadfast-redis/{{ scenario_giver.split(':')[1] }}/socket
-          cluster setslot {{ found.shards[0].ranges.split('-')[0] }} migrating {{ found.nodes[found.shards[1].master].id }}
+          cluster setslot {{ found.cluster.shards[0].ranges.split('-')[0] }} migrating {{ found.cluster.nodes[found.cluster.shards[1].master].id }}
       changed_when: true
       when: inventory_hostname == scenario_giver.split(':')[0]
   vars:
-    scenario_lost: "{{ found.shards[2].replicas[0] }}"
-    scenario_giver: "{{ found.shards[0].master }}"
+    scenario_lost: "{{ found.cluster.shards[2].replicas[0] }}"
+    scenario_giver: "{{ found.cluster.shards[0].master }}"
 
 - name: Repair it
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_fix

@@ -31,6 +31,7 @@
         - {words: accepts neither redis_cluster_password, password: "{{ 'a wrong one' | hash('sha256') }}"}
         - {words: redis_cluster_password has 6 characters, password: jijiji}
         - {words: port 7005 of .* is used by another program, instances: [{port: 7000}, {port: 7001}, {port: 7005}]}
+        - {words: "move [0-9]+ slots.*redis_cluster_allow_data_move", instances: [{port: 7000}, {port: 7001}, {port: 7003}]}
         - {words: a cluster needs at least 3, instances: [{port: 7000}]}
         - {words: "the instances may grow to .* MB together", maxmemory: 4000gb}
         - {words: the server refuses the configuration, config: {slowlog-max-len: many}}

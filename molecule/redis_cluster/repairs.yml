@@ -53,7 +53,7 @@
 
 - name: Take over without a majority
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_fix
-  vars: {target: "node1,node2", redis_cluster_absent_members: [node3], redis_cluster_allow: [takeover]}
+  vars: {target: "node1,node2", redis_cluster_absent_members: [node3], redis_cluster_allowed_repairs: [takeover]}
 
 - name: Find it again
   ansible.builtin.import_playbook: keys.yml

@@ -31,7 +31,10 @@
       loop: [/etc/steadfast-redis, /var/lib/steadfast-redis, /etc/systemd/system/steadfast-redis@7000.service, /etc/systemd/system/steadfast-redis@7001.service]
 
 - name: Put another one in its place
-  ansible.builtin.import_playbook: steadfast.ha.redis_cluster_replace
+  ansible.builtin.import_playbook: steadfast.ha.redis_cluster
+
+- name: Verify the cluster, and that the new machine has a master
+  ansible.builtin.import_playbook: steadfast.ha.redis_cluster_verify
 
 - name: Find it again
   ansible.builtin.import_playbook: keys.yml

@@ -37,8 +37,8 @@
 
     - name: Fail if anything moved
       ansible.builtin.assert:
-        that: after.shards == before.shards
-        fail_msg: "{{ before.shards }} became {{ after.shards }}"
+        that: after.cluster.shards == before.cluster.shards
+        fail_msg: "{{ before.cluster.shards }} became {{ after.cluster.shards }}"
         quiet: true
       run_once: true
 

@@ -53,7 +53,7 @@
   hosts: redis_cluster
   vars: &second
     redis_cluster_instances: "{{ scenario_second }}"
-    redis_cluster_is_tls_enabled: true
+    redis_cluster_tls_enabled: true
   tasks:
     - name: Bring the certificate
       ansible.builtin.copy:
@@ -132,12 +132,12 @@
     - name: Expect a refusal
       ansible.builtin.include_tasks: tasks/expect_refusal.yml
       vars:
-        redis_cluster_is_tls_enabled: true
+        redis_cluster_tls_enabled: true
         asked: {words: "would lock out the clients at {{ hostvars.client.lab_addresses.service }}[.]"}
 
 - name: Offer both
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
-  vars: {redis_cluster_is_tls_enabled: true, redis_cluster_tls_port_offset: 1000, redis_cluster_keep_clear_port: true}
+  vars: {redis_cluster_tls_enabled: true, redis_cluster_tls_port_offset: 1000, redis_cluster_keep_clear_port: true}
 
 - name: Judge it like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
@@ -149,7 +149,7 @@
 
 - name: Close the ports without TLS
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
-  vars: {redis_cluster_is_tls_enabled: true, redis_cluster_tls_port_offset: 1000}
+  vars: {redis_cluster_tls_enabled: true, redis_cluster_tls_port_offset: 1000}
 
 - name: Find everything by TLS
   ansible.builtin.import_playbook: keys.yml

@@ -60,12 +60,13 @@
 - name: Build the server for the instance that stands alone
   hosts: redis_cluster
   tasks:
-    - name: Build it, and start the instance anew with it
+    - name: Build it, and restart the instance with it
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster
         apply:
           environment: "{{ scenario_proxy }}"
       vars:
+        redis_cluster_config_template: my-redis.conf.j2
         redis_cluster_mode: standalone
         redis_cluster_instances: [{port: 7100}]
         redis_cluster_source: "{{ scenario_source }}"

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """What is declared, and how to get in."""
+    """The instances of a cluster, and the login."""
 
     DOCUMENTATION = r"""
 options:
@@ -29,10 +29,10 @@ options:
         description: Name in plans and reports. C(host:port) unless set.
         type: str
       machine:
-        description: Failure domain - what dies with it dies together. The host unless set.
+        description: Its failure domain. Instances of one machine fail together. The default is the host.
         type: str
       weight:
-        description: Share of slots. The heaviest instance of a shard counts, whoever leads it.
+        description: Share of slots. The heaviest instance of a shard counts, whichever is the master.
         type: float
         default: 1
       role:
@@ -41,7 +41,7 @@ options:
         choices: [any, replica]
         default: any
       is_down:
-        description: It is known to be away. It stays declared, but nobody waits for it and nothing is planned on it.
+        description: It is known to be down. It stays declared, but no step waits for it or uses it.
         type: bool
         default: false
   masters:

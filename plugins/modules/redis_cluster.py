@@ -11,29 +11,29 @@ module: redis_cluster
 short_description: Reconcile a Redis or Valkey cluster with what is declared
 version_added: 0.1.0
 description:
-  - Reads the cluster from every instance, plans the way to the declared state, and goes it step by step - creates the
+  - Reads the cluster from every instance, plans the steps to the declared state, and carries it out. It creates the
     cluster, joins instances, attaches replicas on other machines than their master's, moves slots by weight, drains and
     forgets members, replaces dead ones, and completes what an interrupted run has left half done.
   - With V(present) and V(balanced) it ends with a health check, also when there was nothing to do.
   - Which instance of a shard is the master is not part of the declared state. After a failover there is nothing to do.
   - Runs on one host that reaches all instances, and needs nothing there but Python.
-  - What could lose data, or take something out of the cluster, happens only when O(allow) names it.
+  - Slots move only with O(allow_data_move). A repair that can lose data is made only if O(allowed_repairs) names it.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
-    description: Plans, and touches nothing. Instances at whose address nothing listens count as about to be built.
+    description: Plans, and changes nothing. Instances that do not listen count as about to be started.
     support: full
   diff_mode:
-    description: Shows the plan, one sentence a line.
+    description: Shows the plan, one step per line.
     support: full
 extends_documentation_fragment: steadfast.ha.redis_cluster
 options:
   state:
     description:
-      - V(present) brings about everything that is declared.
-      - V(balanced) does the same, and balances slots to the last one instead of leaving O(threshold) percent alone.
-      - V(spread) hands masters over by planned failovers until no machine leads more shards than its share.
-      - V(failover) makes each of the O(targets) what O(target_role) says.
+      - V(present) makes the cluster match the declaration.
+      - V(balanced) does the same, and corrects any imbalance of slots. It needs no O(allow_data_move).
+      - V(spread) hands masters over by planned failovers until no machine has more masters than its share.
+      - V(failover) gives each of the O(targets) the role O(target_role).
       - V(declared) only checks the declaration and connects to nothing.
     type: str
     choices: [present, balanced, spread, failover, declared]
@@ -48,7 +48,13 @@ options:
     type: str
     choices: [replica, master]
     default: replica
-  allow:
+  allow_data_move:
+    description:
+      - Whether slots may move with their keys, and running members that are not declared may be removed.
+      - To complete an interrupted move needs no consent.
+    type: bool
+    default: false
+  allowed_repairs:
     description:
       - V(remove) - members that are not declared are drained, forgotten and reset.
       - V(lose_data) - slots whose every copy is gone are given out empty; keys on instances that do not belong to the
@@ -62,7 +68,7 @@ options:
     choices: [remove, lose_data, takeover, merge_keys, reset_copy]
     default: []
   leaving:
-    description: Addresses (C(host:port)) of members that are drained and forgotten without O(allow) in general.
+    description: Addresses (C(host:port)) of members that are drained and forgotten without the repair V(remove).
     type: list
     elements: str
     default: []
@@ -71,7 +77,7 @@ options:
     type: float
     default: 5
   batch_keys:
-    description: Keys that are moved at a time. A master answers nobody else meanwhile.
+    description: Keys that are moved at a time. The master serves no client meanwhile.
     type: int
     default: 100
   pause_ms:
@@ -83,7 +89,7 @@ options:
     type: int
     default: 0
   progress_file:
-    description: File on the host of the module that tells how far moving slots has come, as JSON.
+    description: File on the host of the module that shows the progress of moving slots, as JSON.
     type: path
 seealso:
   - module: steadfast.ha.redis_cluster_info
@@ -102,7 +108,7 @@ EXAMPLES = r"""
       - {name: node3-7001, host: 192.0.2.13, port: 7001, machine: node3}
   run_once: true
 
-- name: Hand over what node1 leads, before it is restarted
+- name: Fail over the masters of node1
   steadfast.ha.redis_cluster:
     password_file: /etc/redis/cluster.password
     nodes: "{{ instances }}"
@@ -113,6 +119,7 @@ EXAMPLES = r"""
 - name: Move slots a thousand at a time
   steadfast.ha.redis_cluster:
     nodes: "{{ instances }}"
+    allow_data_move: true
     max_slots: 1000
   register: moved
   until: moved.remaining_slots == 0
@@ -123,31 +130,31 @@ EXAMPLES = r"""
 
 RETURN = r"""
 plan:
-  description: What was to be done, one sentence each.
+  description: The planned steps.
   type: list
   elements: str
   returned: always
   sample: ["make node2-7001 a replica of node1-7000"]
 done:
-  description: What was done of it.
+  description: The steps that were carried out.
   type: list
   elements: str
   returned: always
   sample: ["make node2-7001 a replica of node1-7000"]
-concerns:
-  description: What is worth a warning.
+cluster_warnings:
+  description: Weaknesses of the cluster. They are also shown as warnings.
   type: list
   elements: str
-  returned: always
-  sample: ["4 masters are an even number: they survive no more losses than 3 would"]
+  returned: success
+  sample: ["4 masters tolerate no more failures than 3. Use an odd number"]
 unfinished:
   description: What an earlier change had left half done, one sentence each.
   type: list
   elements: str
   returned: success
   sample: ["the move of slot 5460 is half done"]
-reasons:
-  description: Why the module refused, one sentence each.
+errors:
+  description: Why the module has failed.
   type: list
   elements: str
   returned: on failure
@@ -168,7 +175,7 @@ remaining_slots:
   returned: success
   sample: 0
 progress:
-  description: How far moving has come, for people.
+  description: The progress of moving slots, as a sentence.
   type: str
   returned: success
   sample: "4096 of 4096 slots moved, 10240 keys: node1-7000 to node4-7000"
@@ -180,59 +187,68 @@ shards:
   sample:
     - {master: "node1-7000", replicas: ["node2-7001"], slots: 5461, ranges: "0-5460"}
 masters_by_machine:
-  description: Machine to the number of masters that it leads.
+  description: Machine to the number of masters that it has.
   type: dict
   returned: success
   sample: {node1: 1, node2: 1, node3: 1}
 """
 
-from typing import Any
+from dataclasses import asdict
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.arguments import (
-    access_of,
-    connection_arguments,
-    declaration_of,
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import select_keys
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.arguments import (
+    CONNECTION_OPTIONS,
+    build_credentials,
+    parse_desired_topology,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.declare import (
-    ALLOWED,
-    Declaration,
-    DeclarationError,
-    reservations,
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.desired import (
+    REPAIRS,
+    DesiredTopology,
+    find_design_warnings,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.execute import Executor, Stuck
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.migrate import Pace, Progress
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.model import Picture
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.operate import Outcome, operate
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.planner import (
-    Plan,
-    Refused,
-    plan_failover,
-    plan_present,
-    plan_spread,
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.execute import (
+    ExecutionError,
+    Executor,
 )
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.migrate import Pace, Progress
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.planner import plan_goal
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.reconcile import (
+    Outcome,
+    reconcile,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.types import Goal
 
 
-def planned(declared: Declaration, picture: Picture, params: dict[str, Any]) -> Plan:
-    state = params["state"]
-    if state == "failover":
-        return plan_failover(declared, picture, params["targets"], to_master=params["target_role"] == "master")
-    if state == "spread":
-        return plan_spread(declared, picture)
-    return plan_present(declared, picture, is_exact=state == "balanced")
-
-
-def result(outcome: Outcome, *, is_check: bool) -> dict[str, Any]:
-    changed = bool(outcome.plan) if is_check else bool(outcome.done or outcome.moved_slots)
-    shown = "".join(f"{sentence}\n" for sentence in outcome.plan)
-    return {"changed": changed, "diff": {"before": "", "after": shown}, **vars(outcome)}
+def change_cluster(module: AnsibleModule, desired: DesiredTopology, goal: Goal) -> Outcome:
+    """Carry out the goal, or fail the module with the steps that were done."""
+    params = module.params
+    pace = Pace(max(1, params["batch_keys"]), params["pause_ms"], params["max_slots"])
+    progress = Progress(params["progress_file"] or "")
+    executor = Executor(desired.instances, build_credentials(params), params["timeout"], pace, progress)
+    try:
+        return reconcile(
+            desired,
+            executor,
+            lambda topology: plan_goal(desired, topology, goal),
+            is_check=module.check_mode,
+            is_whole=goal["state"] in ("present", "balanced"),
+        )
+    except ValidationError as error:
+        errors, message = error.messages, "\n".join(error.messages)
+    except (ExecutionError, OSError, ValueError) as error:
+        errors, message = [str(error)], f"{error}. Done before: {'; '.join(executor.done) or 'nothing'}"
+        message += ". Run it again to go on." if executor.done or progress.moved else ""
+    touched = bool(executor.done or progress.moved)
+    return module.fail_json(msg=message, errors=errors, touched=touched, plan=[], done=executor.done)
 
 
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(
         argument_spec={
-            **connection_arguments(),
+            **CONNECTION_OPTIONS,
             "state": {
                 "type": "str",
                 "choices": ["present", "balanced", "spread", "failover", "declared"],
@@ -240,7 +256,8 @@ def main() -> None:
             },
             "targets": {"type": "list", "elements": "str", "default": []},
             "target_role": {"type": "str", "choices": ["replica", "master"], "default": "replica"},
-            "allow": {"type": "list", "elements": "str", "choices": list(ALLOWED), "default": []},
+            "allow_data_move": {"type": "bool", "default": False},
+            "allowed_repairs": {"type": "list", "elements": "str", "choices": list(REPAIRS), "default": []},
             "leaving": {"type": "list", "elements": "str", "default": []},
             "threshold": {"type": "float", "default": 5},
             "batch_keys": {"type": "int", "default": 100, "no_log": False},
@@ -251,43 +268,25 @@ def main() -> None:
         mutually_exclusive=[("password", "password_file")],
         supports_check_mode=True,
     )
-    params = module.params
-    outcome = Outcome()
-    executor = None
+    goal = select_keys(Goal, module.params)
     try:
-        declared = declaration_of(params)
-        if params["state"] == "declared":
-            outcome.concerns = reservations(declared)
+        desired = parse_desired_topology(module.params, goal, module.params["threshold"])
+        if goal["state"] == "declared":
+            outcome = Outcome(warnings=find_design_warnings(desired))
         else:
-            pace = Pace(max(1, params["batch_keys"]), params["pause_ms"], params["max_slots"])
-            progress = Progress(params["progress_file"] or "")
-            executor = Executor(declared.instances, access_of(params), params["timeout"], pace, progress)
-            outcome = operate(
-                declared,
-                executor,
-                lambda picture: planned(declared, picture, params),
-                is_check=module.check_mode,
-                is_whole=params["state"] in ("present", "balanced"),
-            )
-    except (DeclarationError, Refused) as error:
-        done = executor.done if executor else []
-        module.fail_json(msg="\n".join(error.reasons), reasons=error.reasons, touched=bool(done), plan=[], done=done)
-    except (Stuck, OSError, ValueError) as error:
-        done = executor.done if executor else []
-        moved = executor.progress.moved if executor else 0
-        text = f"{error}. Done before: {'; '.join(done) or 'nothing'}"
-        module.fail_json(
-            msg=f"{text}. Run it again to go on." if done or moved else text,
-            reasons=[str(error)],
-            touched=bool(done or moved),
-            plan=[],
-            done=done,
-        )
-    for text in outcome.unfinished:
-        module.warn(f"Found unfinished: {text}")
-    for concern in outcome.concerns:
-        module.warn(concern)
-    module.exit_json(**result(outcome, is_check=module.check_mode))
+            outcome = change_cluster(module, desired, goal)
+    except (ValidationError, OSError) as error:
+        errors = error.messages if isinstance(error, ValidationError) else [str(error)]
+        module.fail_json(msg="\n".join(errors), errors=errors, touched=False, plan=[], done=[])
+    for message in [*(f"Unfinished change: {text}" for text in outcome.unfinished), *outcome.warnings]:
+        module.warn(message)
+    result = asdict(outcome)
+    result["cluster_warnings"] = result.pop("warnings")
+    module.exit_json(
+        changed=bool(outcome.plan if module.check_mode else outcome.done or outcome.moved_slots),
+        diff={"before": "", "after": "".join(f"{step}\n" for step in outcome.plan)},
+        **result,
+    )
 
 
 if __name__ == "__main__":

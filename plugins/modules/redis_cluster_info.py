@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module redis_cluster_info: what a Redis or Valkey cluster is like, and what is wrong with it."""
+"""Module redis_cluster_info: read the state and the problems of a Redis or Valkey cluster."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ version_added: 0.1.0
 description:
   - Asks every declared instance, and every other member that they know of, and compares that with what is declared.
   - Without O(nodes) it needs no arguments. It finds the instances of this node, and expects the members that they know.
-  - Changes nothing, but for one key on every master with O(write_test), which is deleted again.
+  - Changes nothing. With O(write_test) it writes one key on every master, and deletes it again.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
-    description: Runs in check mode as it does without, but writes nothing.
+    description: In check mode it does not write the test key.
     support: full
   diff_mode:
-    description: There is nothing that could differ.
+    description: Not supported.
     support: none
 extends_documentation_fragment: steadfast.ha.redis_cluster
 options:
@@ -30,6 +30,18 @@ options:
     description: Instances of this node that have to run. Without it and O(nodes), all that the role has made here.
     type: list
     elements: int
+  service_name:
+    description: The units of the instances are C(SERVICE_NAME@PORT.service).
+    type: str
+    default: steadfast-redis
+  unit_dir:
+    description: Directory of these units.
+    type: path
+    default: /etc/systemd/system
+  runtime_dir:
+    description: Directory with the Unix socket of each instance, at C(PORT/socket).
+    type: path
+    default: /run/steadfast-redis
   absent:
     description: Hosts that are down on purpose. Without O(nodes), any name here excuses the members that have failed.
     type: list
@@ -40,13 +52,12 @@ options:
     type: bool
     default: false
   wait:
-    description: Seconds to wait until there are no problems. What there is then is returned.
+    description: Seconds to wait until there are no problems. After that, the last state is returned.
     type: float
     default: 0
-  minds_majority:
+  check_majority:
     description:
-      - Whether a machine that leads the majority of shards is one of the problems. Where it is not, it is one of the
-        concerns - in the middle of a rolling change it comes and goes.
+      - Whether a machine with the majority of masters is a problem. Otherwise it is a warning.
     type: bool
     default: true
   fail_on_problems:
@@ -58,7 +69,7 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: See whether all is well, a write on every master included
+- name: Check the cluster, with a write on every master
   steadfast.ha.redis_cluster_info:
     password_file: /etc/redis/cluster.password
     nodes: "{{ instances }}"
@@ -78,86 +89,105 @@ instances:
   type: dict
   returned: always
   sample: {"7000": {running: true, server: redis 7.0.15, is_master: true, slots: 5461, replicas: 1}}
-created:
-  description: Whether there is a cluster, that is somebody who serves slots.
-  type: bool
-  returned: for a cluster
-  sample: true
-state:
-  description: V(ok) when every instance that answers says so, V(fail) otherwise.
-  type: str
-  returned: for a cluster
-  sample: ok
-slots_covered:
-  description: Number of slots that have a master; 16384 are all.
-  type: int
-  returned: for a cluster
-  sample: 16384
+other_instances:
+  description: With O(ports), the other instances that have a unit on this node.
+  type: dict
+  returned: always
+  sample: {}
 problems:
-  description: What is wrong, one sentence each.
+  description: What is wrong with the instances of this node, and with the cluster.
   type: list
   elements: str
   returned: always
-  sample: ["node1 holds 2 of 3 masters: its loss would stop the cluster (state: spread hands some over)"]
-concerns:
-  description: What is worth knowing though nothing is wrong.
-  type: list
-  elements: str
+  sample: ["steadfast-redis@7000.service does not run. The playbook redis_cluster starts it"]
+memory:
+  description: The bytes that the processes of this node may use, and the file that has this limit.
+  type: dict
   returned: always
-  sample: []
-majority_machine:
-  description:
-    - Machine whose loss would stop the cluster, since it leads half of the masters or more, and others could take some.
-    - Empty when there is none.
+  sample: {bytes: 2147483648, source: /proc/meminfo}
+os_family:
+  description: V(Debian) or V(RedHat).
   type: str
-  returned: for a cluster
-  sample: ""
-masters_by_machine:
-  description: Machine to the number of masters that it leads.
+  returned: always
+  sample: Debian
+cluster:
+  description: The whole cluster, as this node sees it. It is null if there is none.
   type: dict
-  returned: for a cluster
-  sample: {node1: 1, node2: 1, node3: 1}
-shards:
-  description: Masters with their replicas and slots.
-  type: list
-  elements: dict
-  returned: for a cluster
-  sample:
-    - {master: "node1-7000", replicas: ["node2-7001"], slots: 5461, ranges: "0-5460"}
-restart_order:
-  description: Names of the instances in the order in which they may be restarted one by one, replicas first.
-  type: list
-  elements: str
-  returned: for a cluster
-  sample: [node2-7001, node1-7000]
-nodes:
-  description: Every instance by name.
-  type: dict
-  returned: for a cluster
-  sample:
-    node1-7000:
-      host: 192.0.2.11
-      port: 7000
-      machine: node1
-      reachable: true
-      id: 07c37dfeb235213a872192d90877d0cd55635b91
-      role: master
-      master: ""
-      slots: 5461
-      link: ""
-      lag_bytes: 0
-      flags: [master]
-      software: redis
-      version: 7.0.15
-      used_memory: 2621440
-      maxmemory: 67108864
+  returned: always
+  contains:
+    created:
+      description: Whether there is a cluster, in which a master serves slots.
+      type: bool
+      sample: true
+    state:
+      description: V(ok) when every instance that answers reports this, V(fail) otherwise.
+      type: str
+      sample: ok
+    slots_covered:
+      description: Number of slots that have a master; 16384 are all.
+      type: int
+      sample: 16384
+    problems:
+      description: What is wrong with the cluster.
+      type: list
+      elements: str
+      sample: []
+    warnings:
+      description: Weaknesses of the cluster that are not problems.
+      type: list
+      elements: str
+      sample: []
+    majority_machine:
+      description:
+        - Machine whose loss would stop the cluster, because it has half of the masters or more, above its share.
+        - Empty when there is none.
+      type: str
+      sample: ""
+    masters_by_machine:
+      description: Machine to the number of masters that it has.
+      type: dict
+      sample: {node1: 1, node2: 1, node3: 1}
+    shards:
+      description: Masters with their replicas and slots.
+      type: list
+      elements: dict
+      sample:
+        - {master: "node1-7000", replicas: ["node2-7001"], slots: 5461, ranges: "0-5460"}
+    restart_order:
+      description: Names of the instances in the order in which they may be restarted one by one, replicas first.
+      type: list
+      elements: str
+      sample: [node2-7001, node1-7000]
+    nodes:
+      description: Every instance by name.
+      type: dict
+      sample:
+        node1-7000:
+          host: 192.0.2.11
+          port: 7000
+          machine: node1
+          reachable: true
+          id: 07c37dfeb235213a872192d90877d0cd55635b91
+          role: master
+          master: ""
+          slots: 5461
+          link: ""
+          lag_bytes: 0
+          flags: [master]
+          software: redis
+          version: 7.0.15
+          used_memory: 2621440
+          maxmemory: 67108864
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import NEEDS_ROOT
-from ansible_collections.steadfast.ha.plugins.module_utils.common.waiting import until_healthy
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.arguments import connection_arguments
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.state import state
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import poll
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.arguments import (
+    CONNECTION_OPTIONS,
+    NODES_OPTION,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.state import read_state
 
 POLL_SECONDS = 0.5
 
@@ -166,13 +196,16 @@ def main() -> None:
     """Run the module."""
     module = AnsibleModule(
         argument_spec={
-            **connection_arguments(),
-            "nodes": {**connection_arguments()["nodes"], "required": False},
+            **CONNECTION_OPTIONS,
+            "nodes": NODES_OPTION,
+            "service_name": {"type": "str", "default": "steadfast-redis"},
+            "unit_dir": {"type": "path", "default": "/etc/systemd/system"},
+            "runtime_dir": {"type": "path", "default": "/run/steadfast-redis"},
             "ports": {"type": "list", "elements": "int"},
             "absent": {"type": "list", "elements": "str", "default": []},
             "write_test": {"type": "bool", "default": False},
             "wait": {"type": "float", "default": 0},
-            "minds_majority": {"type": "bool", "default": True},
+            "check_majority": {"type": "bool", "default": True},
             "fail_on_problems": {"type": "bool", "default": False},
         },
         mutually_exclusive=[("password", "password_file")],
@@ -180,14 +213,14 @@ def main() -> None:
     )
     params = {**module.params, "write_test": module.params["write_test"] and not module.check_mode}
     try:
-        found = until_healthy(lambda: state(params), params["wait"], POLL_SECONDS)
+        state = poll(lambda: read_state(params), lambda state: not state["problems"], params["wait"], POLL_SECONDS)
     except PermissionError as error:
         module.fail_json(msg=f"{error}. {NEEDS_ROOT}")
-    except ValueError as error:
+    except (ValidationError, ValueError) as error:
         module.fail_json(msg=str(error), problems=[str(error)])
-    if found["problems"] and params["fail_on_problems"]:
-        module.fail_json(msg="\n".join(found["problems"]), problems=found["problems"])
-    module.exit_json(changed=False, **found)
+    if state["problems"] and params["fail_on_problems"]:
+        module.fail_json(msg="\n".join(state["problems"]), problems=state["problems"])
+    module.exit_json(changed=False, **state)
 
 
 if __name__ == "__main__":

@@ -2,43 +2,36 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module redis_instance: compares the Redis or Valkey instances of a node with their draft, and changes them."""
+"""Module redis_instance: change the Redis or Valkey instances of a node."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: redis_instance
-short_description: Compare the Redis or Valkey instances of a node with their draft, and change them
+short_description: Change the Redis or Valkey instances of a node
 version_added: 0.1.0
 description:
-  - For the role C(redis_cluster), whose draft and plan give the arguments.
+  - Internal module of the role C(redis_cluster). Its plan provides the arguments.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
-    description: With O(state=compared) reports C(changed) if the node would change. Other states do nothing.
-    support: partial
-    details: The role ends after its plan in check mode.
+    description: In check mode the role ends after its plan.
+    support: none
   diff_mode:
-    description: With O(state=compared) shows the files, without passwords.
-    support: full
-extends_documentation_fragment: steadfast.ha.redis_cluster
+    description: The plan shows the diffs.
+    support: none
 options:
   state:
     description:
-      - V(compared) starts the real server for a moment with each wanted configuration, and compares. Changes nothing.
-      - V(applied) carries out O(actions), except restarts.
-      - V(switched) changes TLS in all instances of O(switch) at once.
-      - V(restarted) and V(retired) restart the instances of O(ports), or stop them for good.
-      - V(saved) lets them write a snapshot. V(kept) also makes of it a folder that they can start from.
+      - V(applied) carries out O(actions). For V(restart) it only sets what the running instance accepts.
+      - V(restarted) restarts the instances of O(ports). V(retired) stops them for good.
+      - V(saved) lets them write a snapshot.
+      - V(switched) changes TLS in all instances of O(tls_switches) at once, with the login of the one in O(ports).
     type: str
-    choices: [compared, applied, switched, restarted, retired, saved, kept]
-    default: compared
-  draft:
-    description: The server, the unit and the other files without secrets.
-    type: dict
+    choices: [applied, restarted, retired, saved, switched]
     required: true
-  secrets:
-    description: The configurations, the ACL file and the passwords.
+  config:
+    description: The result of the step render.
     type: dict
     required: true
   ports:
@@ -50,11 +43,13 @@ options:
     description: For each port V(start), V(reset), V(reload) or V(restart).
     type: dict
     default: {}
-  switch:
-    description: Instances of all nodes, with their TLS settings now and as they are wanted.
-    type: list
-    elements: dict
-    default: []
+  rollback_dir:
+    description: With O(state=saved), a directory for copies from which the instances can start.
+    type: path
+  tls_switches:
+    description: The instances of all nodes by name, with their current and their wanted TLS settings.
+    type: dict
+    default: {}
 """
 
 EXAMPLES = r"""
@@ -62,102 +57,64 @@ EXAMPLES = r"""
   steadfast.ha.redis_instance:
     state: restarted
     ports: [7000]
-    nodes: []
-    draft: "{{ drafted.instances.draft }}"
-    secrets: "{{ drafted.instances.secrets }}"
+    config: "{{ __redis_cluster_render.config }}"
 """
 
 RETURN = r"""
-instances:
-  description: For each port the C(action) that it needs, the C(reasons), and C(refusals).
-  type: dict
-  returned: when O(state=compared)
-  sample: {"7000": {"action": "reload", "reasons": ["maxmemory changes"], "refusals": []}}
-preview:
-  description: On the first node the C(steps) that the cluster needs, its C(problems), and C(refusals).
-  type: dict
-  returned: when O(state=compared)
 snapshots:
   description: For each port the file of its snapshot.
   type: dict
-  returned: when O(state=saved)
+  returned: success
   sample: {"7000": /var/lib/steadfast-redis/7000/dump.rdb}
 """
 
-from dataclasses import replace
-from typing import Any
-
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import Refused
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.arguments import (
-    access_of,
-    connection_arguments,
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.apply import (
+    apply_action,
+    switch_cluster_tls,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.instance import change, tls
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.instance.local import Local
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.resp import CommandError
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.state import access_like
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.trial import Node
-
-STATES = ["compared", "applied", "switched", "restarted", "retired", "saved", "kept"]
-
-
-def compared(node: Node, given: dict[str, Any], is_check: bool) -> dict[str, Any]:
-    found = {**node.trial(), "preview": node.preview(given, writes=not is_check)}
-    actions = {one["action"] for one in found["instances"].values()} - {"none"}
-    return {**found, "changed": is_check and bool(actions or found["prepare"] or found["preview"]["steps"])}
-
-
-def switched(node: Node, given: dict[str, Any]) -> None:
-    with Local(given["ports"][0], node.passwords).connect() as redis:
-        now = access_like(redis, "")
-    wanted = replace(access_of(given), password=now.password, renamed=now.renamed)
-    tls.switch(given["switch"], wanted if wanted.uses_tls else now)
-
-
-def changed(node: Node, local: Local, action: str) -> str:
-    """Change one instance. Return the file of its snapshot, if it took one."""
-    if action in ("saved", "kept"):
-        return change.save(local, node.draft["way_back"] if action == "kept" else "")
-    if action == "retired":
-        change.retire(node.run, local)
-        return ""
-    one = change.Change(node.run, local, node.wanted(local.port), node.draft)
-    if action in ("reload", "restart"):
-        one.reload(node.tested(local.port))
-    else:
-        {"start": one.start, "reset": one.reset, "restarted": one.restart}[action]()
-    return ""
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.change import (
+    retire_instance,
+    save_snapshot,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.local import LocalInstance
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.sandbox import Rejected
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.resp import CommandError
 
 
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(
         argument_spec={
-            **connection_arguments(),
-            "state": {"type": "str", "choices": STATES, "default": "compared"},
-            "draft": {"type": "dict", "required": True},
-            "secrets": {"type": "dict", "required": True, "no_log": True},
+            "state": {
+                "type": "str",
+                "choices": ["applied", "restarted", "retired", "saved", "switched"],
+                "required": True,
+            },
+            "config": {"type": "dict", "required": True},
             "ports": {"type": "list", "elements": "int", "default": []},
             "actions": {"type": "dict", "default": {}},
-            "switch": {"type": "list", "elements": "dict", "default": []},
+            "rollback_dir": {"type": "path"},
+            "tls_switches": {"type": "dict", "default": {}},
         },
-        supports_check_mode=True,
     )
-    given, state, where, snapshots = module.params, module.params["state"], "", {}
-    node = Node(module.run_command, given["draft"], given["secrets"])
-    try:
-        if state == "compared" or module.check_mode:
-            module.exit_json(**compared(node, given, module.check_mode))
-        if state == "switched":
-            switched(node, given)
-            module.exit_json(changed=True)
-        for port, action in (given["actions"] or dict.fromkeys(given["ports"], state)).items():
-            where = f"steadfast-redis@{port}: "
-            snapshots[str(port)] = changed(node, Local(int(port), node.passwords), action)
-    except (Refused, CommandError, OSError) as error:
-        module.fail_json(msg=f"{where}{error}")
-    module.exit_json(changed=bool(snapshots), snapshots=snapshots)
+    params, config, snapshots = module.params, module.params["config"], {}
+    actions = params["actions"] or dict.fromkeys(params["ports"], params["state"])
+    for port, action in actions.items():
+        local = LocalInstance(config["layout"], int(port))
+        try:
+            if action == "saved":
+                snapshots[str(port)] = save_snapshot(local, params["rollback_dir"] or "")
+            elif action == "retired":
+                retire_instance(module.run_command, local)
+            elif action == "switched":
+                switch_cluster_tls(config, local, params["tls_switches"])
+            else:
+                apply_action(module.run_command, config, local.port, action)
+        except (HostError, Rejected, CommandError, OSError) as error:
+            module.fail_json(msg=f"{local.unit}: {error}")
+    module.exit_json(changed=bool(actions), snapshots=snapshots)
 
 
 if __name__ == "__main__":

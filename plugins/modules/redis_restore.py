@@ -11,7 +11,7 @@ module: redis_restore
 short_description: Copy the keys and functions of a snapshot into a Redis or Valkey cluster
 version_added: 0.1.0
 description:
-  - Starts a server for the snapshot in a folder of its own, without a port, and copies every key to the master of its
+  - Starts a server for the snapshot in a temporary directory, without a port, and copies every key to the master of its
     slot, with its time to live. So a backup of three shards fits into a cluster of five.
   - Loads the function libraries of the snapshot on every master.
   - Keys and libraries that exist are kept unless O(replace) is set. It can be interrupted and run again.
@@ -80,20 +80,23 @@ present:
 import contextlib
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.arguments import (
-    access_of,
-    connection_arguments,
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.arguments import (
+    CONNECTION_OPTIONS,
+    build_credentials,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.instance import snapshot
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.resp import CommandError, Unreachable
-from ansible_collections.steadfast.ha.plugins.module_utils.redis_cluster.transfer import Failed, Target
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.snapshot import serve_snapshot
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.resp import CommandError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.topology.transfer import (
+    Target,
+    TransferError,
+)
 
 
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(
         argument_spec={
-            **connection_arguments(),
+            **CONNECTION_OPTIONS,
             "file": {"type": "path", "required": True},
             "binary": {"type": "path", "default": "/usr/bin/redis-server"},
             "user": {"type": "str", "default": "redis"},
@@ -101,17 +104,17 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    seeds = [f"{node['host']}:{node['port']}" for node in given["nodes"]]
+    params = module.params
+    seeds = [f"{node['host']}:{node['port']}" for node in params["nodes"]]
     try:
         with (
-            contextlib.closing(Target(seeds, access_of(given), replaces=given["replace"])) as target,
-            snapshot.served(given["binary"], given["user"], given["file"]) as source,
+            contextlib.closing(Target(seeds, build_credentials(params), replaces=params["replace"])) as target,
+            serve_snapshot(params["binary"], params["user"], params["file"]) as source,
         ):
-            found = target.copy(source, is_check=module.check_mode)
-    except (Failed, CommandError, Unreachable, OSError) as error:
+            result = target.copy(source, is_check=module.check_mode)
+    except (TransferError, CommandError, OSError) as error:
         module.fail_json(msg=str(error))
-    module.exit_json(changed=bool(found.copied or found.libraries), **vars(found))
+    module.exit_json(changed=bool(result.copied or result.libraries), **vars(result))
 
 
 if __name__ == "__main__":

@@ -8,12 +8,14 @@ from typing import Any
 
 from ..module_utils.pipeline.system import System
 from ..module_utils.systems.heartbeat.system import HEARTBEAT
+from ..module_utils.systems.redis_cluster.system import REDIS_CLUSTER
 
 #: A system of any type. The actions pass the data between its steps without looking at the system's own keys.
 AnySystem = System[Any, Any, Any, Any, Any]
 
 _ALL: list[AnySystem] = [
     HEARTBEAT,
+    REDIS_CLUSTER,
 ]
 
 SYSTEMS = {system.name: system for system in _ALL}

@@ -11,7 +11,7 @@ redis_cluster_instances:
   - {port: 7005}
 redis_cluster_address: "{{ ansible_host }}"
 redis_cluster_node_timeout: 5000
-redis_cluster_is_append_only: true
+redis_cluster_appendonly: true
 # there is one machine only
 redis_cluster_anti_affinity: preferred
 # The tutorial's source archive instead of the distribution's package would be:

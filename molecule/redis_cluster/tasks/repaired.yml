@@ -12,4 +12,4 @@
     name: steadfast.ha.redis_cluster
   vars:
     redis_cluster_address: "{{ scenario_other if fault.is_moved is defined else lab_addresses.service }}"
-    redis_cluster_allow: "{{ fault.allow | default([]) }}"
+    redis_cluster_allowed_repairs: "{{ fault.allow | default([]) }}"

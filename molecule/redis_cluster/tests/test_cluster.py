@@ -25,7 +25,7 @@ def cli(host: Host, port: int, words: str) -> str:
     return answer
 
 
-def told(text: str) -> dict[str, str]:
+def parse_fields(text: str) -> dict[str, str]:
     return dict(row.split(":", 1) for row in text.splitlines() if ":" in row)
 
 
@@ -45,11 +45,11 @@ def test_the_distributions_own_instance_does_not(node: Host) -> None:
 
 @pytest.mark.parametrize("port", PORTS)
 def test_every_instance_sees_all_slots_served(node: Host, port: int) -> None:
-    found = told(cli(node, port, "cluster info"))
-    assert found["cluster_state"] == "ok"
-    assert found["cluster_slots_ok"] == "16384"
-    assert found["cluster_known_nodes"] == "6"
-    assert found["cluster_size"] == "3"
+    fields = parse_fields(cli(node, port, "cluster info"))
+    assert fields["cluster_state"] == "ok"
+    assert fields["cluster_slots_ok"] == "16384"
+    assert fields["cluster_known_nodes"] == "6"
+    assert fields["cluster_size"] == "3"
 
 
 def test_the_projects_own_check_agrees(hosts: dict[str, Host], lab: Lab) -> None:
@@ -74,11 +74,11 @@ def test_no_machine_has_a_master_and_its_replica_or_most_masters(hosts: dict[str
 
 @pytest.mark.parametrize("port", PORTS)
 def test_replicas_are_in_step(node: Host, port: int) -> None:
-    found = told(cli(node, port, "info replication"))
-    if found["role"] == "slave":
-        assert found["master_link_status"] == "up"
+    fields = parse_fields(cli(node, port, "info replication"))
+    if fields["role"] == "slave":
+        assert fields["master_link_status"] == "up"
     else:
-        assert found["connected_slaves"] == "1"
+        assert fields["connected_slaves"] == "1"
 
 
 def test_secrets_are_roots_and_the_daemons(node: Host) -> None:

@@ -4,14 +4,27 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 import pytest
 from steadfast_runs import Runs
+
+if TYPE_CHECKING:
+    from testinfra.host import Host
 
 PLAY = "Redis cluster"
 
 
 def test_a_run_after_failovers_changes_nothing(runs: Runs) -> None:
     assert runs.side_effects(PLAY)[0].changed == ()
+
+
+@pytest.mark.full_list
+def test_instances_that_have_left_are_stopped_and_keep_their_data(hosts: dict[str, Host]) -> None:
+    for host in (hosts["node1"], hosts["node2"]):
+        assert not host.service("steadfast-redis@7002").is_running
+        assert not host.file("/etc/systemd/system/steadfast-redis@7002.service").exists
+        assert host.file("/var/lib/steadfast-redis/7002/nodes.conf").exists
 
 
 @pytest.mark.full_list

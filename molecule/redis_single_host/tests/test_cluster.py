@@ -38,7 +38,7 @@ def test_the_tutorials_password_opens_nothing(node: Host) -> None:
     assert "PONG" not in answer.stdout
 
 
-def test_check_mode_on_a_bare_machine_foretells_the_first_run(runs: Runs) -> None:
+def test_check_mode_on_a_bare_machine_predicts_the_first_run(runs: Runs) -> None:
     done = runs.first("converge")
     assert any(play.changed for play in done)
     assert differences(runs.first("converge-check"), done, {}) == []

@@ -26,6 +26,16 @@ def test_an_instance_that_stands_alone_knows_of_no_cluster(node: Host) -> None:
     assert "role:master" in text
 
 
+def test_a_wrong_template_changes_nothing(runs: Runs) -> None:
+    assert runs.side_effects("Refuse a wrong template")[0].changed == ()
+
+
+def test_the_server_runs_with_the_template_of_the_user(node: Host) -> None:
+    command = f"{CLI} -s /run/steadfast-redis/7100/socket config get"
+    assert node.check_output(f"{command} hz").split() == ["hz", "17"]
+    assert node.check_output(f"{command} slowlog-max-len").split() == ["slowlog-max-len", "77"]
+
+
 @pytest.mark.full_list
 @pytest.mark.parametrize("port", [*PORTS, 7100])
 def test_all_came_to_the_server_that_was_built(node: Host, port: int) -> None:

@@ -8,7 +8,7 @@ argument_specs:
     description:
       - Installs the server, writes a configuration, an ACL file and a systemd instance per port, and reconciles masters, replicas and slots with
         what is declared.
-      - Everything is checked on every machine, with a trial start of the real server, before anything is changed. A running cluster is changed
+      - Everything is checked on every machine, with a test start of the real server, before anything is changed. A running cluster is changed
         one instance at a time, replicas first.
       - Needs all members in the play, because where masters and replicas belong depends on all of them.
     options:
@@ -70,14 +70,15 @@ argument_specs:
         default: []
         elements: str
         description:
-          - Instances that are to leave, as C(HOST:PORT) with inventory names. Their slots are moved away, the others forget them, then they are
-            stopped. Their folders stay.
-          - Take them out of O(redis_cluster_instances) after that.
-      redis_cluster_dead:
+          - Instances that are to leave, as C(HOST:PORT) with inventory names. Their slots are moved away, which needs
+            O(redis_cluster_allow_data_move). Then the others forget them, and they are stopped. Their data directories stay.
+          - Use it to empty a host before you take it out of the group. A single instance can simply be removed from O(redis_cluster_instances).
+      redis_cluster_failed_nodes:
         type: list
         default: []
         elements: str
-        description: Addresses, as C(ADDRESS:PORT), of instances that will never come back and that nobody declares any more. All others forget them.
+        description: Addresses, as C(ADDRESS:PORT), of instances that will never come back and that are no longer in the inventory.
+          The members forget them.
       redis_cluster_replicas:
         type: int
         default: 1
@@ -97,7 +98,7 @@ argument_specs:
         type: str
         default: "{{ inventory_hostname }}"
         description: What fails together with this host. Set it to the hypervisor or the rack where several hosts share one.
-      redis_cluster_allow:
+      redis_cluster_allowed_repairs:
         type: list
         default: []
         elements: str
@@ -108,7 +109,7 @@ argument_specs:
           - reset_copy
           - merge_keys
         description:
-          - Risky steps that this run may take. V(remove) drains and removes members that are not in the inventory. V(lose_data) gives up the keys
+          - Repairs that can lose data, and that this run may make. V(remove) drains and removes members that are not in the inventory. V(lose_data) gives up the keys
             of a lost master and assigns its slots to other masters. V(takeover) promotes a replica when most masters are down.
             V(reset_copy) empties an instance that has a copy of the C(nodes.conf) of another one. V(merge_keys) copies keys into the
             cluster from an instance that has lost its C(nodes.conf).
@@ -127,7 +128,7 @@ argument_specs:
         default: "{{ [redis_cluster_address, '127.0.0.1'] }}"
         elements: str
         description: Addresses that instances listen on. The order has no effect. The routes of the node decide where they connect from.
-      redis_cluster_is_protected:
+      redis_cluster_protected_mode:
         type: bool
         default: true
         description: Refuse commands from other machines while no password is set?
@@ -142,7 +143,7 @@ argument_specs:
         choices:
           - redis
           - valkey
-        description: Which server.
+        description: The server to run.
       redis_cluster_packages:
         type: list
         default: []
@@ -165,21 +166,27 @@ argument_specs:
             description: Its checksum with the algorithm in front, e.g. C(sha256:…).
           version:
             type: str
-            description: Names the folder that it is installed in.
+            description: Names the directory that it is installed in.
         description: Build the server from a source archive instead of a package. Another version is built beside the present one, and instances
           are restarted in turn.
       redis_cluster_source_prefix:
         type: path
         default: /opt
-        description: Folder below which built servers are installed.
+        description: Directory below which built servers are installed.
+      redis_cluster_binary:
+        type: path
+        default: >-
+          {{ (redis_cluster_source_prefix ~ '/' ~ redis_cluster_flavour ~ '-' ~ redis_cluster_source.version | default(''))
+          if redis_cluster_source else '/usr' }}/bin/{{ redis_cluster_flavour }}-server
+        description: The server program. By default that of the package, or the one that is built from O(redis_cluster_source).
       redis_cluster_node_timeout:
         type: int
         default: 5000
         description: C(cluster-node-timeout) in milliseconds. A dead master costs at most one and a half of it and two seconds.
-      redis_cluster_is_append_only:
+      redis_cluster_appendonly:
         type: bool
         default: true
-        description: Log every write, so that a restarted instance has everything again?
+        description: Write every change to the append-only file (AOF), so that a restarted instance has its keys?
       redis_cluster_append_fsync:
         type: str
         default: everysec
@@ -187,7 +194,7 @@ argument_specs:
           - always
           - everysec
           - "no"
-        description: When the log is brought to disk.
+        description: C(appendfsync), that is when the AOF is flushed to disk.
       redis_cluster_save_points:
         type: list
         default:
@@ -209,7 +216,7 @@ argument_specs:
         type: float
         default: 60
         description: How much of the machine's memory all instances together may have. More is refused. Copies for snapshots need the rest.
-      redis_cluster_requires_full_coverage:
+      redis_cluster_require_full_coverage:
         type: bool
         default: true
         description: Stop answering everywhere while a slot has no master?
@@ -219,11 +226,11 @@ argument_specs:
         description: More directives of redis.conf. A list writes one line each, true and false become yes and no. Directives that have their own
           variable (such as the port) are refused here.
       redis_cluster_password:
-        type: str
+        type: raw
         default: ''
         description:
-          - Password of the user C(default), which replicas, this role and people use. Taken from the members if they have one, else made. It
-            lies in C(password) in O(redis_cluster_config_dir), for root only.
+          - Password of the user C(default), which replicas, this role and operators use. If it is empty, the role keeps the password
+            of the members, or generates one. It is in C(password) in O(redis_cluster_config_dir), for root only.
           - At least 16 characters, at least 8 of them different.
       redis_cluster_former_passwords:
         type: list
@@ -241,9 +248,9 @@ argument_specs:
             description: Name.
           passwords:
             type: list
-            elements: str
+            elements: raw
             default: []
-            description: Passwords. With two, one can be changed while both are good.
+            description: Passwords. With two, one can be changed while both are accepted.
           password_hashes:
             type: list
             elements: str
@@ -251,20 +258,16 @@ argument_specs:
             description: SHA-256 of passwords, as 64 hexadecimal digits.
           rules:
             type: str
-            description: What the user may do, in the words of the ACL file, e.g. C(~app:* &* +@read +@write).
-          is_enabled:
+            description: What the user may do, in the syntax of the ACL file, e.g. C(~app:* &* +@read +@write).
+          enabled:
             type: bool
             default: true
             description: May the user log in?
         description: More users. Only hashes of passwords are written.
-      redis_cluster_no_log:
-        type: bool
-        default: "{{ steadfast_no_log | default(true) }}"
-        description: Hides the checked variables in the output. Errors are always shown.
-      redis_cluster_is_tls_enabled:
+      redis_cluster_tls_enabled:
         type: bool
         default: false
-        description: Speak TLS with clients, between instances and on the bus?
+        description: Use TLS with clients, between instances and on the bus?
       redis_cluster_tls_cert_file:
         type: str
         default: ''
@@ -310,7 +313,7 @@ argument_specs:
       redis_cluster_manage_selinux:
         type: bool
         default: true
-        description: Label ports, and the folders of configurations and data, where SELinux is enabled?
+        description: Label ports, and the directories of configurations and data, where SELinux is enabled?
       redis_cluster_limit_nofile:
         type: int
         default: 65536
@@ -321,7 +324,7 @@ argument_specs:
         description:
           - C(MemoryMax) of each unit, above which the kernel kills the instance, e.g. C(4G). Empty for none. An explicit maxmemory has to be
             below it; one that is worked out takes O(redis_cluster_memory_percent) of it at most.
-      redis_cluster_is_enabled:
+      redis_cluster_enabled:
         type: bool
         default: true
         description: Do instances start at boot?
@@ -332,11 +335,53 @@ argument_specs:
       redis_cluster_config_dir:
         type: path
         default: /etc/steadfast-redis
-        description: Folder of configurations, ACL files and the password.
+        description: Directory of configurations, ACL files and the password.
       redis_cluster_data_dir:
         type: path
         default: /var/lib/steadfast-redis
-        description: Folder with a folder per instance.
+        description: Directory with a directory per instance.
+      redis_cluster_runtime_dir:
+        type: path
+        default: /run/steadfast-redis
+        description: Directory below C(/run) with the Unix socket of each instance.
+      redis_cluster_unit_dir:
+        type: path
+        default: /etc/systemd/system
+        description: Directory of the units.
+      redis_cluster_tmpfiles_path:
+        type: path
+        default: /etc/tmpfiles.d/steadfast-redis.conf
+        description: The file that sets O(redis_cluster_transparent_hugepages) at boot.
+      redis_cluster_service_name:
+        type: str
+        default: steadfast-redis
+        description: The unit of an instance is C(SERVICE_NAME@PORT.service).
+      redis_cluster_service_user:
+        type: str
+        default: "{{ redis_cluster_flavour }}"
+        description: The user and group that the instances run as. The package or the build from source creates the default one.
+      redis_cluster_config_template:
+        type: str
+        default: redis.conf.j2
+        description: Template of C(PORT.conf). It is rendered once for each instance.
+      redis_cluster_acl_template:
+        type: str
+        default: users.acl.j2
+        description: Template of the ACL file C(PORT.acl). It is rendered once for each instance.
+      redis_cluster_unit_template:
+        type: str
+        default: steadfast-redis@.service.j2
+        description: Template of the unit. It is rendered once for each instance.
+      redis_cluster_tmpfiles_template:
+        type: str
+        default: tmpfiles.conf.j2
+        description: Template of O(redis_cluster_tmpfiles_path).
+      redis_cluster_allow_data_move:
+        type: bool
+        default: false
+        description:
+          - Consent to move slots with their keys, and to remove running members that are no longer in the inventory.
+          - Without it, such a run is refused. Give it with C(-e) for one run.
       redis_cluster_move_batch:
         type: int
         default: 100
@@ -352,7 +397,7 @@ argument_specs:
       redis_cluster_settle_timeout:
         type: int
         default: 60
-        description: 'Seconds to wait for each condition: instances that know each other, replicas in step, a failover.'
+        description: 'Seconds to wait for each condition: instances that know each other, replicas in sync, a failover.'
       redis_cluster_firewall_openings:
         type: raw
         default: >-
@@ -370,15 +415,16 @@ argument_specs:
       redis_cluster_absent_members: *absent
   reconcile:
     short_description: One operation on a running cluster
-    description: What the playbooks of day two use. Takes the variables of the role besides, to know what is declared.
+    description: The playbooks for a running cluster use this. It also takes the variables of the role.
     options:
-      redis_cluster_goal:
+      redis_cluster_state:
         type: str
         required: true
-        choices: [present, spread, balanced, failover]
+        choices: [present, spread, balanced, failover, backup, restore]
         description:
-          - V(present) repairs and completes, V(spread) hands masters over until no machine leads more than it has to, V(balanced) moves slots until
+          - V(present) repairs and completes, V(spread) hands masters over until no machine has more than its share, V(balanced) moves slots until
             each shard has its exact share, V(failover) gives O(redis_cluster_targets) the role O(redis_cluster_target_role).
+          - The entry points C(backup) and C(restore) set the other two values.
       redis_cluster_targets:
         type: list
         elements: str
@@ -388,7 +434,7 @@ argument_specs:
         type: str
         choices: [master, replica]
         default: master
-        description: What they are to become.
+        description: The role that they get.
   backup:
     short_description: Take a snapshot of every master to the controller
     description: Writes C(HOST-PORT.rdb) for each master and C(shards.json), the map of slots.
@@ -396,7 +442,7 @@ argument_specs:
       redis_cluster_backup_dir:
         type: path
         required: true
-        description: Folder on the controller.
+        description: Directory on the controller.
   restore:
     short_description: Copy a backup into a running cluster
     description:
@@ -406,7 +452,7 @@ argument_specs:
       redis_cluster_backup_dir:
         type: path
         required: true
-        description: Folder on the controller with the snapshots.
+        description: Directory on the controller with the snapshots.
       redis_cluster_restore_replaces:
         type: bool
         default: false

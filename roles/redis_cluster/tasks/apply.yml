@@ -5,4 +5,5 @@
 - name: Start instances, and set what needs no restart
   steadfast.ha.redis_instance:
     state: applied
-    actions: "{{ __redis_cluster_plan.actions[inventory_hostname] }}"
+    config: "{{ __redis_cluster_config }}"
+    actions: "{{ __redis_cluster_plan.details.actions[inventory_hostname] }}"

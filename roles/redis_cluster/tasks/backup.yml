@@ -5,4 +5,4 @@
 - name: Take a backup
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/main.yml"
   vars:
-    redis_cluster_goal: backup
+    redis_cluster_state: backup

@@ -2,14 +2,41 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Compare the node with its draft
-  steadfast.ha.redis_instance:
-    state: compared
-  register: __redis_cluster_trial
-  when: __redis_cluster_draft.tasks | length == 0
+# No task of this file changes a node. Each step returns its errors, and the last task shows all of them.
+- name: Check the variables
+  steadfast.ha.cluster_params:
+    system: redis_cluster
+  register: __redis_cluster_params
 
-- name: Plan the change of the cluster
+- name: Read the state of the node
+  steadfast.ha.cluster_state:
+    system: redis_cluster
+  register: __redis_cluster_state
+
+- name: Compute the values that depend on several hosts
+  steadfast.ha.cluster_values:
+    system: redis_cluster
+  register: __redis_cluster_values
+  run_once: true
+
+- name: Render the templates
+  steadfast.ha.cluster_render:
+    system: redis_cluster
+  register: __redis_cluster_render
+
+- name: Validate the rendered files on the node
+  steadfast.ha.cluster_validate:
+    system: redis_cluster
+  register: __redis_cluster_validation
+
+- name: Plan the change
   steadfast.ha.cluster_plan:
     system: redis_cluster
   register: __redis_cluster_plan
   run_once: true
+
+# Every host fails, so that a rescue goes on with all of them. The first host prints the reason.
+- name: Stop if the change is refused
+  ansible.builtin.fail:
+    msg: "{{ (inventory_hostname == ansible_play_hosts[0]) | ternary(__redis_cluster_plan.error, 'See ' ~ ansible_play_hosts[0] ~ '.') }}"
+  when: __redis_cluster_plan.error | length > 0

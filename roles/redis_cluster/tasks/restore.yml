@@ -5,4 +5,4 @@
 - name: Restore a backup
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/main.yml"
   vars:
-    redis_cluster_goal: restore
+    redis_cluster_state: restore

@@ -2,8 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The cluster has forgotten them by now.
+# The cluster has forgotten them by now. The module refuses an instance that is still a member.
 - name: Stop the instances that have left, and keep their data
   steadfast.ha.redis_instance:
     state: retired
-    ports: "{{ __redis_cluster_plan.retired[inventory_hostname] }}"
+    config: "{{ __redis_cluster_config }}"
+    ports: "{{ __redis_cluster_plan.details.retired[inventory_hostname] }}"

@@ -2,7 +2,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Take snapshots for the way back
+- name: Take snapshots for a rollback
   steadfast.ha.redis_instance:
-    state: kept
-    ports: "{{ __redis_cluster_state.instances | dict2items | selectattr('value.running') | map(attribute='key') | list }}"
+    state: saved
+    config: "{{ __redis_cluster_config }}"
+    ports: "{{ __redis_cluster_plan.details.snapshots[inventory_hostname] }}"
+    rollback_dir: "{{ __redis_cluster_values.by_host[inventory_hostname].rollback_dir }}"
+
+- name: Show how to roll back
+  ansible.builtin.debug:
+    msg: "{{ __redis_cluster_plan.details.rollback }}"
+  run_once: true

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The archive comes first: with a wrong checksum no compiler is installed.
-- name: Create the folder of the build
+- name: Create the build directory
   ansible.builtin.file:
     path: "{{ __redis_cluster_build }}"
     state: directory
@@ -18,30 +18,30 @@
     checksum: "{{ redis_cluster_source.checksum }}"
     mode: "0644"
 
-- name: Install what the build needs
+- name: Install the build dependencies
   ansible.builtin.package:
     name: "{{ __redis_cluster_build_packages[__redis_cluster_state.os_family] }}"
     state: present
 
-- name: Unpack it
+- name: Unpack the source
   ansible.builtin.unarchive:
     src: "{{ __redis_cluster_build }}/source.tar.gz"
     dest: "{{ __redis_cluster_build }}"
     remote_src: true
     extra_opts: [--strip-components=1]
 
-# Into a folder named after the version, so that a new one never overwrites what runs.
-- name: Build and install it
+# The directory is named after the version, so that a new build never overwrites a running program.
+- name: Build and install the server
   ansible.builtin.command:
     cmd: >-
       make --jobs={{ ansible_facts['processor_vcpus'] | default(1) }} BUILD_TLS=yes USE_SYSTEMD=yes
       PREFIX={{ __redis_cluster_prefix }} install
     chdir: "{{ __redis_cluster_build }}"
-    creates: "{{ __redis_cluster_own.instances.draft.binary }}"
+    creates: "{{ redis_cluster_binary }}"
 
-# A user that a package has brought stays as it is.
+# A user that a package has created stays as it is.
 - name: Create the user that instances run as
   ansible.builtin.command:
-    argv: [systemd-sysusers, --inline, "u {{ redis_cluster_flavour }} -"]
+    argv: [systemd-sysusers, --inline, "u {{ redis_cluster_service_user }} -"]
   register: __redis_cluster_user
   changed_when: __redis_cluster_user.stderr | length > 0

@@ -2,9 +2,38 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Check the health of the cluster
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/main.yml"
+- name: Check the variables
+  steadfast.ha.cluster_params:
+    system: redis_cluster
+    # The name of the group may be known only to the play that built the cluster.
+    members: "{{ ansible_play_hosts_all }}"
+  register: __redis_cluster_params
+
+# The cluster is compared with the instances of the inventory. The next two tasks list them.
+- name: Read the state of the node
+  steadfast.ha.cluster_state:
+    system: redis_cluster
+    expected: {write_test: false}
+  register: __redis_cluster_state
+
+- name: Compute the values that depend on several hosts
+  steadfast.ha.cluster_values:
+    system: redis_cluster
+  register: __redis_cluster_values
+  run_once: true
+
+- name: Stop if the variables have errors
+  ansible.builtin.fail:
+    msg: "{{ __redis_cluster_values.errors | join('\n') }}"
+  when: __redis_cluster_values.errors | length > 0
+
+- name: Verify the cluster
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    tasks_from: verify
+    # The test write is part of the verdict, and its key is deleted at once.
+    apply: {check_mode: false}
   vars:
-    redis_cluster_goal: verify
-  # it changes nothing, and has to fail in check mode, too
-  check_mode: false
+    cluster_system: redis_cluster
+    cluster_expected: "{{ __redis_cluster_values.by_host[inventory_hostname].connection }}"
+    cluster_wait: "{{ redis_cluster_settle_timeout }}"

@@ -15,16 +15,15 @@ from pathlib import Path
 from typing import Any, Optional
 
 import pytest
-from redis_cluster.declare import Declaration, declare
-from redis_cluster.execute import Executor
-from redis_cluster.gather import gather
-from redis_cluster.migrate import Pace, Progress
-from redis_cluster.model import Picture
-from redis_cluster.observe import observe
-from redis_cluster.operate import Outcome, operate
-from redis_cluster.planner import Plan, plan_present
-from redis_cluster.resp import Access, Client, CommandError, Unreachable
-from redis_cluster.survey import survey
+from module_utils.systems.redis_cluster.resp import Client, CommandError, Credentials, Unreachable
+from module_utils.systems.redis_cluster.topology.desired import DesiredTopology, build_desired_topology
+from module_utils.systems.redis_cluster.topology.discovery import build_topology, read_views
+from module_utils.systems.redis_cluster.topology.execute import Executor
+from module_utils.systems.redis_cluster.topology.migrate import Pace, Progress
+from module_utils.systems.redis_cluster.topology.model import Topology
+from module_utils.systems.redis_cluster.topology.planner import Plan, plan_present
+from module_utils.systems.redis_cluster.topology.reconcile import Outcome, reconcile
+from module_utils.systems.redis_cluster.topology.report import build_report
 
 # One program under several names: Debian's redis-tools brings it along without the service.
 PROGRAM = os.environ.get("REDIS_SERVER", "/usr/bin/redis-check-rdb")
@@ -55,7 +54,7 @@ class Servers:
         self.directory = directory
         self.first = free_port()
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
-        self.access = Access(password=PASSWORD, timeout=10)
+        self.credentials = Credentials(password=PASSWORD, timeout=10)
         self.is_durable = False
 
     def rows(self, letters: str) -> list[dict[str, Any]]:
@@ -67,8 +66,8 @@ class Servers:
             found.append({"name": f"{letter}{count}", "host": host, "port": self.first + count, "machine": letter})
         return found
 
-    def declare(self, letters: str, **more: Any) -> Declaration:
-        return declare(self.rows(letters), **more)
+    def declare(self, letters: str, **more: Any) -> DesiredTopology:
+        return build_desired_topology(self.rows(letters), **{"allow_data_move": True, **more})
 
     def start(self, *addresses: str, password: str = PASSWORD, more: Sequence[str] = ()) -> None:
         for address in addresses:
@@ -98,7 +97,7 @@ class Servers:
 
     def client(self, address: str) -> Client:
         host, _colon, port = address.partition(":")
-        return Client(host, int(port), self.access)
+        return Client(host, int(port), self.credentials)
 
     def folder(self, address: str) -> Path:
         return self.directory / address.replace(":", "-")
@@ -120,18 +119,18 @@ class Servers:
             address, asking = answer.text.split()[2], [["ASKING"]] * (answer.code == "ASK")
         raise answer
 
-    def picture(self, declared: Declaration) -> Picture:
-        return observe(gather(declared.instances, self.access))
+    def topology(self, desired: DesiredTopology) -> Topology:
+        return build_topology(read_views(desired.instances, self.credentials))
 
-    def replicated(self, declared: Declaration) -> None:
+    def replicated(self, desired: DesiredTopology) -> None:
         """Wait until every connected replica has all writes of its master, also on its disk."""
 
         def is_done() -> bool:
-            now = self.picture(declared)
+            now = self.topology(desired)
             writing = ("aof_rewrite_in_progress", "aof_rewrite_scheduled", "master_sync_in_progress")
-            return not any(one.view.info.get(key) == "1" for one in now.living() for key in writing) and all(
+            return not any(one.view.info.get(key) == "1" for one in now.running() for key in writing) and all(
                 one.offset == master.offset
-                for master in now.living()
+                for master in now.running()
                 for one in now.replicas_of(master.id)
                 if one.link_up
             )
@@ -151,20 +150,20 @@ class Servers:
             process.kill()
             process.wait()
 
-    def executor(self, declared: Declaration, max_slots: int = 0, timeout: float = 30) -> Executor:
-        return Executor(declared.instances, self.access, timeout, Pace(max_slots=max_slots), Progress())
+    def executor(self, desired: DesiredTopology, max_slots: int = 0, timeout: float = 30) -> Executor:
+        return Executor(desired.instances, self.credentials, timeout, Pace(max_slots=max_slots), Progress())
 
     def operate(
         self,
-        declared: Declaration,
-        planner: Optional[Callable[[Declaration, Picture], Plan]] = None,
+        desired: DesiredTopology,
+        planner: Optional[Callable[[DesiredTopology, Topology], Plan]] = None,
         max_slots: int = 0,
         timeout: float = 30,
     ) -> Outcome:
         chosen = planner or plan_present
-        executor = self.executor(declared, max_slots, timeout)
-        return operate(
-            declared, executor, lambda picture: chosen(declared, picture), is_check=False, is_whole=not planner
+        executor = self.executor(desired, max_slots, timeout)
+        return reconcile(
+            desired, executor, lambda topology: chosen(desired, topology), is_check=False, is_whole=not planner
         )
 
     def until(self, holds: Callable[[], bool], seconds: float = 20) -> None:
@@ -173,12 +172,12 @@ class Servers:
             assert time.monotonic() < deadline, "it does not come true"
             time.sleep(0.2)
 
-    def problems(self, declared: Declaration, seconds: float = 0) -> list[str]:
+    def problems(self, desired: DesiredTopology, seconds: float = 0) -> list[str]:
         """What is wrong; waits until nothing is, for so long."""
         deadline = time.monotonic() + seconds
         while True:
             try:
-                found: list[str] = survey(declared, self.access)[0]["problems"]
+                found: list[str] = build_report(desired, self.credentials)[0]["problems"]
             except Unreachable as error:
                 found = [str(error)]
             if not found or time.monotonic() > deadline:
@@ -205,8 +204,8 @@ def servers(tmp_path: Path) -> Iterator[Servers]:
 
 
 @pytest.fixture
-def six(servers: Servers) -> tuple[Servers, Declaration]:
+def six(servers: Servers) -> tuple[Servers, DesiredTopology]:
     """Six instances on three machines that know nothing of each other yet."""
-    declared = servers.declare("aabbcc")
-    servers.start(*(instance.address for instance in declared.instances))
-    return servers, declared
+    desired = servers.declare("aabbcc")
+    servers.start(*(instance.address for instance in desired.instances))
+    return servers, desired

@@ -10,138 +10,149 @@ from __future__ import annotations
 
 import pwd
 import re
-import runpy
 import shutil
 import subprocess
+import sys
 import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.common.refusal import Refused
-from module_utils.common.waiting import until_healthy
-from module_utils.redis_cluster import draft
-from module_utils.redis_cluster.instance import change, config, local, tls
-from module_utils.redis_cluster.request import request
-from module_utils.redis_cluster.resp import Access, Client
-from module_utils.redis_cluster.trial import Node
+import role_docs
+from module_utils.host.files import write_atomically
+from module_utils.host.process import HostError, poll
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.redis_cluster.apply import apply_action
+from module_utils.systems.redis_cluster.instance.change import retire_instance, save_snapshot
+from module_utils.systems.redis_cluster.instance.local import LocalInstance
+from module_utils.systems.redis_cluster.instance.tls import switch_tls
+from module_utils.systems.redis_cluster.resp import Client, Credentials
+from module_utils.systems.redis_cluster.types import Layout
+from module_utils.systems.redis_cluster.unit import parse_service
+from module_utils.systems.redis_cluster.validate import validate_node
+
+sys.path.insert(0, str(Path(__file__).parents[2] / "unit"))
+
+from redis_world import PASSWORD, TEMPLATES, make_run
 
 pytestmark = pytest.mark.needs_root
-ROLE = runpy.run_path(str(Path(__file__).parents[2] / "unit" / "redis_instance" / "conftest.py"))
-PASSWORD = "correct horse battery"
-USERS = {"redis": "nobody", "valkey": "daemon"}
 
 
 def certificate(path: Path, usage: str = "serverAuth,clientAuth") -> dict[str, Any]:
     """Write one that is its own CA, and return the variables for it."""
     words = f"openssl req -x509 -newkey ed25519 -noenc -subj /CN=test -keyout - -addext extendedKeyUsage={usage}"
-    change.place(str(path), subprocess.check_output(words.split(), text=True), 0o644)
-    return {"is_tls_enabled": True, **{f"tls_{kind}_file": str(path) for kind in ("cert", "key", "ca")}}
+    write_atomically(str(path), subprocess.check_output(words.split()))
+    return {"tls_enabled": True, **{f"tls_{kind}_file": str(path) for kind in ("cert", "key", "ca")}}
 
 
 class Machine:
     """One instance that has all slots and a key."""
 
-    def __init__(self, root: Path, port: int) -> None:
+    def __init__(self, root: Path, runtime_dir: str, port: int) -> None:
         self.root, self.port = root, port
         self.process: subprocess.Popen[bytes] | None = None
+        self.layout = Layout(service_name="steadfast-redis", unit_dir=str(root), runtime_dir=runtime_dir)
         self.variables: dict[str, Any] = {
-            "prefix": str(root), "config_dir": f"{root}/etc", "data_dir": f"{root}/data", "password": PASSWORD,
+            **self.layout, "binary": f"{root}/bin/redis-server", "service_user": "nobody", "password": PASSWORD,
+            "config_dir": f"{root}/etc", "data_dir": f"{root}/data", "replicas": 0,
             "instances": [{"port": port}], "address": "127.0.0.1", "bind": ["127.0.0.1"],
             "tls_cert_file": f"{root}/one.pem", "tls_key_file": f"{root}/one.pem", "tls_ca_file": f"{root}/one.pem",
         }  # fmt: skip
 
+    @property
+    def local(self) -> LocalInstance:
+        return LocalInstance(self.layout, self.port)
+
     def run(self, words: Sequence[str]) -> tuple[int, str, str]:
-        one = local.Local(self.port)
+        local = self.local
         if words[1] == "stop" and self.process:
             self.process.terminate()
             self.process.wait(60)
-            shutil.rmtree(one.runtime)
+            shutil.rmtree(local.runtime_dir)
             self.process = None
         elif words[1] == "start":
-            unit = dict(re.findall(r"(?m)^(\w+)=(.*)", one.written.unit.replace("%i", str(self.port))))
-            user, group = pwd.getpwnam(USERS[unit["User"]])[2:4]
-            Path(one.runtime).mkdir()
-            shutil.chown(one.runtime, user, group)
-            for kind, text in zip(("conf", "acl", "service"), vars(one.written).values()):
-                Path(one.runtime, f"known.{kind}").write_text(text)
-            self.process = subprocess.Popen(unit["ExecStart"].split()[:4], user=user, group=group, cwd="/")
-            assert not until_healthy(self.loaded, 60, 0.01)["problems"]
+            files = local.written
+            service = parse_service(files.unit_text, self.port)
+            user, group = pwd.getpwnam(service.find("User").value)[2:4]
+            Path(local.runtime_dir).mkdir()
+            shutil.chown(local.runtime_dir, user, group)
+            for kind, text in {"conf": files.config_text, "acl": files.acl_text, "service": files.unit_text}.items():
+                Path(local.runtime_dir, f"known.{kind}").write_text(text)
+            self.process = subprocess.Popen(service.find("ExecStart").words[:4], user=user, group=group, cwd="/")
+            assert poll(self.is_loaded, bool, 60, 0.01)
         elif words[1] in ("enable", "disable"):
-            link = self.root / "multi-user.target.wants" / one.unit
+            link = self.root / "multi-user.target.wants" / local.unit
             (link.touch if words[1] == "enable" else link.unlink)()
-        return 0, "", ""
+        return int(words[1] == "is-active"), "", ""
 
-    def loaded(self) -> dict[str, Any]:
+    def is_loaded(self) -> bool:
         assert self.process
         assert self.process.poll() is None
-        found = local.Local(self.port).ask()
-        return {"problems": not found or found.info["loading"] == "1"}
+        running = self.local.read_if_running()
+        return running is not None and running.settings.info["loading"] == "0"
 
     def call(self, *words: Any) -> Any:
-        with local.Local(self.port).connect() as redis:
-            return redis.pipeline([words])[0]
+        with self.local.connect() as client:
+            return client.pipeline([words])[0]
+
+    def render(self, **changes: Any) -> Any:
+        """Return the config of this machine. Two more members exist only in the inventory."""
+        run = make_run(**{**self.variables, **changes}, absent_members=["n2", "n3"])
+        run.hosts, run.states = {"n1": run.hosts["n1"]}, {"n1": run.states["n1"]}
+        run.inventory = {"n2": {"address": "192.0.2.2"}, "n3": {"address": "192.0.2.3"}}
+        return {**run.check().configs["n1"], "is_coordinator": False}
 
     def change(self, **changes: Any) -> str:
         """Do what the role does. Return the action, or 'refused: why'."""
         try:
-            wanted = request(ROLE["variables_of"](**{**self.variables, **changes}))
-        except Refused as error:
+            config = self.render(**changes)
+        except ValidationError as error:
             return f"refused: {error}"
-        beside = {**draft._beside(wanted, {"os_family": "Debian"}), "compares": True, "user": USERS[wanted["flavour"]]}
-        node = Node(self.run, beside, draft.files(wanted, wanted["password"], 2**30))
-        found = node.trial()["instances"][str(self.port)]
-        if found["refusals"] or found["unsafe"]:
-            return f"refused: {found['refusals'] + found['unsafe']}"
-
-        def one() -> change.Change:
-            return change.Change(self.run, local.Local(self.port, node.passwords), node.wanted(self.port), beside)
-
-        if found["action"] == "start":
-            one().start()
-        elif found["action"] != "none":
+        validation = validate_node(self.run, config)
+        instance = validation["instances"][str(self.port)]
+        if errors := [*validation["errors"], *validation["unmet"], *instance["unsafe"]]:
+            return f"refused: {errors}"
+        if instance["action"] == "start":
+            apply_action(self.run, config, self.port, "start")
+        elif instance["action"] != "none":
             identity = self.call("CLUSTER", "MYID")
-            if "switch" in found:
-                tls.switch(
-                    [{"name": "it", **found["switch"]}], Access(password=PASSWORD, ca_file=f"{self.root}/one.pem")
+            if instance["tls_switch"]:
+                switch_tls(
+                    {"it": instance["tls_switch"]}, Credentials(password=PASSWORD, ca_file=f"{self.root}/one.pem")
                 )
-            one().reload(node.tested(self.port))
-            if found["action"] == "restart":
+            apply_action(self.run, config, self.port, instance["action"])
+            if instance["action"] == "restart":
                 self.run(["systemctl", "stop"])
                 self.run(["systemctl", "start"])
-                one().restart()
+                apply_action(self.run, config, self.port, "restarted")
             assert (self.call("DBSIZE"), self.call("CLUSTER", "MYID")) == (1, identity), changes
-            assert node.trial()["instances"][str(self.port)]["reasons"] == [], changes
+            assert validate_node(self.run, config)["instances"][str(self.port)]["reasons"] == [], changes
         self.variables.update(changes)
-        return str(found["action"])
+        return instance["action"]
 
 
 @pytest.fixture
-def machine(servers: Any, monkeypatch: pytest.MonkeyPatch) -> Iterator[Machine]:
+def machine(servers: Any) -> Iterator[Machine]:
     # not tmp_path: other users have to get in
-    with tempfile.TemporaryDirectory() as folder:
-        root = Path(folder)
-        for name in (".", "bin", "etc", "data", "run", "multi-user.target.wants"):
-            (root / name).mkdir(exist_ok=True)
-            (root / name).chmod(0o755)
-        for flavour in USERS:
+    with tempfile.TemporaryDirectory() as directory, tempfile.TemporaryDirectory(dir="/run") as runtime_dir:
+        root = Path(directory)
+        for path in (root / name for name in (".", "bin", "etc", "data", runtime_dir, "multi-user.target.wants")):
+            path.mkdir(exist_ok=True)
+            path.chmod(0o755)
+        for flavour in ("redis", "valkey"):
             (root / "bin" / f"{flavour}-server").symlink_to("/usr/bin/redis-check-rdb")
         certificate(root / "one.pem")
-        for module in (local, change):
-            monkeypatch.setattr(module, "UNITS", folder)
-        for module in (local, config):
-            monkeypatch.setattr(module, "RUNTIME", f"{folder}/run")
-        found = Machine(root, servers.first)
+        result = Machine(root, runtime_dir, servers.first)
         try:
-            assert found.change() == "start"
-            found.call("CLUSTER", "ADDSLOTSRANGE", 0, 16383)
-            servers.until(lambda: found.call("SET", "key", "value") == "OK")
-            yield found
+            assert result.change() == "start"
+            result.call("CLUSTER", "ADDSLOTSRANGE", 0, 16383)
+            servers.until(lambda: result.call("SET", "key", "value") == "OK")
+            yield result
         finally:
-            if found.process:
-                found.process.kill()
-                found.process.wait()
+            if result.process:
+                result.process.kill()
+                result.process.wait()
 
 
 #: one after the other: variable, its new value, what that takes
@@ -157,53 +168,60 @@ VARIABLES = [
     ("config", {"rename-command": "INFO x"}, "refused.*INFO needs one name"),
     ("bind", ["127.0.0.1", "127.0.0.2"], "restart"),
     ("address", "127.0.0.2", "reload"),
-    ("flavour", "valkey", "restart"),
-    ("is_append_only", False, "restart"),
-    ("is_append_only", True, "restart"),
-    ("is_protected", False, "reload"),
+    ("service_user", "daemon", "restart"),
+    ("binary", "{root}/bin/valkey-server", "restart"),
+    ("appendonly", False, "restart"),
+    ("appendonly", True, "restart"),
+    ("protected_mode", False, "reload"),
     ("node_timeout", 3000, "reload"),
     ("append_fsync", "no", "reload"),
     ("save_points", [], "reload"),
     ("maxmemory_policy", "allkeys-lru", "reload"),
     ("memory_percent", 50, "reload"),
-    ("requires_full_coverage", False, "reload"),
-    ("is_enabled", False, "reload"),
-    ("is_tls_enabled", True, "restart"),
+    ("require_full_coverage", False, "reload"),
+    ("enabled", False, "reload"),
+    ("tls_enabled", True, "restart"),
     ("tls_cert_file", "/nonexistent", "refused.*server refuses"),
     ("tls_key_file", "/nonexistent", "refused.*server refuses"),
     ("tls_ca_file", "/nonexistent", "refused.*server refuses"),
     ("tls_client_auth", "optional", "reload"),
     ("tls_port_offset", 1, "restart"),
     ("keep_clear_port", True, "restart"),
-    ("is_tls_enabled", False, "restart"),
+    ("tls_enabled", False, "restart"),
     ("config", {"rename-command": ["CONFIG other", "ACL hidden"]}, "restart"),
     ("former_passwords", [1234567890123456], "reload"),
     ("maxmemory", "64mb", "reload"),
     ("config", {"rename-command": ['CONFIG ""', 'ACL ""']}, "restart"),
     ("users", [{"name": "app", "passwords": [PASSWORD]}], "restart"),
-    ("is_tls_enabled", True, "refused.*needs CONFIG"),
-    ("is_append_only", False, "refused.*is_append_only"),
+    ("tls_enabled", True, "refused.*needs CONFIG"),
+    ("appendonly", False, "refused.*appendonly"),
     ("limit_nofile", 2000, "restart"),
     ("memory_max", "1G", "restart"),
     ("unit_extra", "Nice=1", "restart"),
 ]
 #: about the cluster (the tests beside this file), the program (test_plan.py), the machine, or the run itself
-ELSEWHERE = """group members absent_members instances leaving dead replicas masters anti_affinity machine allow
+ELSEWHERE = """group members absent_members instances leaving failed_nodes replicas masters anti_affinity machine
+    allowed_repairs allow_data_move service_name unit_dir runtime_dir tmpfiles_path flavour
+    config_template acl_template unit_template tmpfiles_template
     packages version source source_prefix client_sources sysctl transparent_hugepages manage_selinux firewall_openings
-    use_cluster_network no_log move_batch move_pause allow_unsafe_change settle_timeout"""
+    use_cluster_network move_batch move_pause allow_unsafe_change settle_timeout"""
 
 
 def test_every_variable_is_changed_without_a_loss_or_refused(machine: Machine) -> None:
-    assert set(ROLE["DEFAULTS"]) - set(ELSEWHERE.split()) == {row[0] for row in VARIABLES}
+    options = role_docs.entry_points(role_docs.ROOT / "roles" / "redis_cluster")["main"]["options"]
+    assert {name.removeprefix("redis_cluster_") for name in options} - set(ELSEWHERE.split()) == {
+        row[0] for row in VARIABLES
+    }
     for name, value, expected in VARIABLES:
         machine.call("CONFIG", "REWRITE")
-        assert re.match(expected, machine.change(**{name: value})), name
+        result = machine.change(**{name: value.format(root=machine.root) if isinstance(value, str) else value})
+        assert re.match(expected, result), (name, result)
 
 
 @pytest.mark.slow
 def test_every_directive_is_changed_and_removed_without_a_loss_or_refused(machine: Machine) -> None:
-    told = machine.call("CONFIG", "GET", "*")
-    for key, value in sorted(zip(told[::2], told[1::2])):
+    reply = machine.call("CONFIG", "GET", "*")
+    for key, value in sorted(zip(reply[::2], reply[1::2])):
         other = {"yes": "no", "no": "yes"}.get(value) or (str(int(value) + 1) if value.isdigit() else f"{value}x")
         if not machine.change(config={key: other}).startswith("refused"):
             assert machine.change(config={}) in ("reload", "restart"), key
@@ -214,19 +232,42 @@ def test_a_certificate_is_checked_before_it_is_used_and_loaded_when_it_is_renewe
     one, other = machine.root / "one.pem", machine.root / "other.pem"
     assert "is not accepted" in machine.change(**certificate(other, "serverAuth"))
     # good by itself, but the node that switches has another CA
-    with pytest.raises(Refused, match=r"was undone.*certificate verify failed"):
+    with pytest.raises(HostError, match=r"was undone.*certificate verify failed"):
         machine.change(**certificate(other))
     assert machine.change() == "none"
-    assert machine.change(is_tls_enabled=True) == "restart"
+    assert machine.change(tls_enabled=True) == "restart"
     assert machine.change(**certificate(one)) == "reload"
-    Client("127.0.0.1", machine.port, Access(password=PASSWORD, uses_tls=True, ca_file=str(one))).close()
+    Client("127.0.0.1", machine.port, Credentials(password=PASSWORD, uses_tls=True, ca_file=str(one))).close()
 
 
-def test_an_instance_starts_from_the_snapshot_of_the_way_back(machine: Machine) -> None:
-    identity, folder = machine.call("CLUSTER", "MYID"), f"{machine.root}/data/before"
-    change.save(local.Local(machine.port), folder)
+def test_an_instance_starts_from_the_snapshot_for_a_rollback(machine: Machine) -> None:
+    identity, directory = machine.call("CLUSTER", "MYID"), f"{machine.root}/data/before"
+    save_snapshot(machine.local, directory)
     machine.call("FLUSHALL")
     machine.run(["systemctl", "stop"])
-    assert "without its files" in machine.change(data_dir=f"{folder}-misspelt")
-    assert machine.change(data_dir=folder) == "start"
+    assert "without its files" in machine.change(data_dir=f"{directory}-misspelt")
+    assert machine.change(data_dir=directory) == "start"
     assert (machine.call("DBSIZE"), machine.call("CLUSTER", "MYID")) == (1, identity)
+
+
+def test_a_template_of_the_user_with_an_include(machine: Machine) -> None:
+    template, included = machine.root / "my.conf.j2", machine.root / "site.conf"
+    template.write_text(f"include {included}\n{(TEMPLATES / 'redis.conf.j2').read_text()}\nHZ '17'\n")
+    assert f".conf:1 (rendered from {template}): cannot read" in machine.change(config_template=str(template))
+    write_atomically(str(included), b"port 6379\nslowlog-max-len many\n")
+    assert f"{included}:2 (included by {template}): the server refuses" in machine.change(config_template=str(template))
+    write_atomically(str(included), b"port 6379\ntcp-backlog 77\n")
+    assert machine.change(config_template=str(template)) == "restart"
+    assert machine.call("CONFIG", "GET", "hz") + machine.call("CONFIG", "GET", "tcp-backlog") == [
+        "hz", "17", "tcp-backlog", "77",
+    ]  # fmt: skip
+    assert machine.change() == "none"
+    # The directive is gone from the file, so only the age of the file shows the change.
+    write_atomically(str(included), b"port 6379\n")
+    assert machine.change() == "restart"
+
+
+def test_an_instance_with_slots_is_not_retired(machine: Machine) -> None:
+    with pytest.raises(HostError, match="still a member"):
+        retire_instance(machine.run, machine.local)
+    assert machine.call("GET", "key") == "value"

@@ -12,13 +12,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from redis_cluster.execute import Stuck
-from redis_cluster.gather import FEW_KEYS
-from redis_cluster.instance import snapshot
-from redis_cluster.operate import preview
-from redis_cluster.planner import Refused
-from redis_cluster.survey import key_in
-from redis_cluster.transfer import Failed, Target
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.redis_cluster.instance import snapshot
+from module_utils.systems.redis_cluster.topology.discovery import FEW_KEYS
+from module_utils.systems.redis_cluster.topology.execute import ExecutionError
+from module_utils.systems.redis_cluster.topology.reconcile import preview_changes
+from module_utils.systems.redis_cluster.topology.report import find_key_in
+from module_utils.systems.redis_cluster.topology.transfer import Target, TransferError
 
 LIBRARY = "#!lua name=greetings\nredis.register_function('hello', function() return 'hi' end)"
 KEYS = [f"key:{number}" for number in range(300)] + ["bin:\udcff{x}\r\n"]
@@ -30,29 +30,29 @@ class Cluster:
 
     def __init__(self, servers: Any) -> None:
         servers.is_durable = True
-        self.servers, self.declared = servers, servers.declare("aabbcc")
-        self.addresses = [one.address for one in self.declared.instances]
+        self.servers, self.desired = servers, servers.declare("aabbcc")
+        self.addresses = [one.address for one in self.desired.instances]
         servers.start(*self.addresses)
-        servers.operate(self.declared)
-        now = servers.picture(self.declared)
-        self.masters = now.leaders()
+        servers.operate(self.desired)
+        now = servers.topology(self.desired)
+        self.masters = now.serving_masters()
         self.replicas = [now.replicas_of(one.id)[0] for one in self.masters]
         for one in self.masters:
             servers.ask(one.address, "FUNCTION", "LOAD", LIBRARY)
         for key in KEYS:
             self.send("SET", key, key)
-        servers.replicated(self.declared)
+        servers.replicated(self.desired)
 
     def send(self, *words: Any) -> Any:
         return self.servers.route(next(iter(self.servers.processes)), *words)
 
-    def run(self, *allow: str, timeout: float = 40) -> Any:
+    def run(self, *allowed_repairs: str, timeout: float = 40) -> Any:
         """Instances that do not run are declared as down."""
         instances = tuple(
-            replace(one, is_down=one.address not in self.servers.processes) for one in self.declared.instances
+            replace(one, is_down=one.address not in self.servers.processes) for one in self.desired.instances
         )
         return self.servers.operate(
-            replace(self.declared, instances=instances, allow=frozenset(allow)), timeout=timeout
+            replace(self.desired, instances=instances, allowed_repairs=frozenset(allowed_repairs)), timeout=timeout
         )
 
     def has_everything(self) -> None:
@@ -76,14 +76,14 @@ def cluster(servers: Any) -> Cluster:
 @pytest.mark.parametrize("word", ["merge_keys", pytest.param("lose_data", marks=slow)])
 def test_all_instances_have_lost_nodes_conf(servers: Any, cluster: Cluster, word: str) -> None:
     # Each of the two disks of a shard has a key that the other lacks.
-    old, new = (key_in(cluster.masters[0].slots, prefix) for prefix in ("old", "new"))
+    old, new = (find_key_in(cluster.masters[0].slots, prefix) for prefix in ("old", "new"))
     cluster.send("SET", old, "1", "EX", 9000)
-    servers.replicated(cluster.declared)
+    servers.replicated(cluster.desired)
     servers.kill(cluster.replicas[0].address)
     cluster.send("DEL", old)
     cluster.send("SET", new, "1", "EX", 9000)
     cluster.lose_nodes_conf(*cluster.addresses)
-    with pytest.raises(Refused, match=r"nodes.conf was lost. redis_cluster_allow: \[merge_keys\]"):
+    with pytest.raises(ValidationError, match=r"nodes.conf was lost. redis_cluster_allowed_repairs: \[merge_keys\]"):
         cluster.run()
     cluster.run(word)
     cluster.has_everything()
@@ -97,7 +97,7 @@ def test_all_instances_have_lost_nodes_conf(servers: Any, cluster: Cluster, word
 @pytest.mark.parametrize(("count", "word"), [(1, "lose_data"), (2, "merge_keys")])
 def test_a_replica_or_a_shard_has_lost_nodes_conf(cluster: Cluster, count: int, word: str) -> None:
     cluster.lose_nodes_conf(*[cluster.replicas[0].address, cluster.masters[0].address][:count])
-    with pytest.raises(Refused, match=word):
+    with pytest.raises(ValidationError, match=word):
         cluster.run()
     cluster.run(word)
     cluster.has_everything()
@@ -106,11 +106,13 @@ def test_a_replica_or_a_shard_has_lost_nodes_conf(cluster: Cluster, count: int, 
 def test_two_of_three_masters_are_dead(servers: Any, cluster: Cluster) -> None:
     for one in cluster.masters[:2]:
         servers.kill(one.address)
-    assert set(preview(cluster.declared, servers.access, 0)["awaited"]) == {one.name for one in cluster.masters[:2]}
-    with pytest.raises(Refused, match=r"allow: \[takeover\]"):
+    assert set(preview_changes(cluster.desired, servers.credentials, 0)["awaited_masters"]) == {
+        one.name for one in cluster.masters[:2]
+    }
+    with pytest.raises(ValidationError, match=r"allowed_repairs: \[takeover\]"):
         cluster.run()
     cluster.run("takeover")
-    assert preview(cluster.declared, servers.access, 0)["awaited"] == []
+    assert preview_changes(cluster.desired, servers.credentials, 0)["awaited_masters"] == []
     cluster.has_everything()
     servers.start(*(one.address for one in cluster.masters[:2]))
     cluster.run()
@@ -123,10 +125,10 @@ def test_a_whole_shard_is_dead(servers: Any, cluster: Cluster, is_merged: bool) 
     dead = [cluster.replicas[0].address, cluster.masters[0].address]
     for address in dead:
         servers.kill(address)
-    with pytest.raises(Refused, match="no replica has a copy"):
+    with pytest.raises(ValidationError, match="no replica has a copy"):
         cluster.run("takeover")
     cluster.run("lose_data")
-    key = key_in(cluster.masters[0].slots, "k")
+    key = find_key_in(cluster.masters[0].slots, "k")
     cluster.send("SET", key, "later")
     # It comes back after all, and must not take its slots back: that would delete the later writes.
     (cluster.lose_nodes_conf if is_merged else servers.start)(*dead)
@@ -140,14 +142,14 @@ def test_a_whole_shard_is_dead(servers: Any, cluster: Cluster, is_merged: bool) 
 def test_one_end_of_a_half_done_move_fails_over(servers: Any, cluster: Cluster, victim: int) -> None:
     source, target = cluster.masters[:2]
     slot = min(source.slots)
-    stays, moved = key_in({slot}, "a"), key_in({slot}, "b")
+    stays, moved = find_key_in({slot}, "a"), find_key_in({slot}, "b")
     cluster.send("SET", stays, "1")
-    tag = key_in(target.slots, "many")
+    tag = find_key_in(target.slots, "many")
     cluster.send("MSET", *(f"{{{tag}}}{number}" for number in range(2 * FEW_KEYS)))
     servers.ask(target.address, "CLUSTER", "SETSLOT", slot, "IMPORTING", source.id)
     servers.ask(source.address, "CLUSTER", "SETSLOT", slot, "MIGRATING", target.id)
     cluster.send("SET", moved, "2")
-    servers.replicated(cluster.declared)
+    servers.replicated(cluster.desired)
     servers.kill(cluster.masters[victim].address)
     servers.until(lambda: servers.ask(cluster.replicas[victim].address, "ROLE")[0] == "master")
     servers.start(cluster.masters[victim].address)
@@ -158,11 +160,11 @@ def test_one_end_of_a_half_done_move_fails_over(servers: Any, cluster: Cluster, 
 @slow
 def test_the_target_of_a_move_has_too_little_memory(servers: Any, cluster: Cluster) -> None:
     source, target = cluster.masters[:2]
-    key = key_in({min(source.slots)}, "big")
+    key = find_key_in({min(source.slots)}, "big")
     cluster.send("SET", key, "x" * 27_000_000)
     servers.ask(source.address, "CLUSTER", "SETSLOT", min(source.slots), "MIGRATING", target.id)
     servers.ask(target.address, "CONFIG", "SET", "maxmemory", 1)
-    with pytest.raises(Stuck, match="OOM"):
+    with pytest.raises(ExecutionError, match="OOM"):
         cluster.run()
     servers.ask(target.address, "CONFIG", "SET", "maxmemory", 0)
     cluster.run()
@@ -172,11 +174,11 @@ def test_the_target_of_a_move_has_too_little_memory(servers: Any, cluster: Clust
 @slow
 @pytest.mark.parametrize("closed", "ac")
 def test_a_closed_bus_port_is_named(servers: Any, closed: str) -> None:
-    declared = servers.declare("aabbcc")
-    for one in declared.instances:
+    desired = servers.declare("aabbcc")
+    for one in desired.instances:
         servers.start(one.address, more=["--cluster-announce-bus-port", "9"] * (one.machine == closed))
-    with pytest.raises(Stuck, match=f"cannot reach {closed}0 on port 9 .*bus.*firewall of {closed}") as caught:
-        servers.operate(declared, timeout=8)
+    with pytest.raises(ExecutionError, match=f"cannot reach {closed}0 on port 9 .*bus.*firewall of {closed}") as caught:
+        servers.operate(desired, timeout=8)
     assert "cannot reach b" not in str(caught.value)
 
 
@@ -195,10 +197,10 @@ def test_a_replica_cannot_log_in_or_was_reset(servers: Any, cluster: Cluster) ->
     address = cluster.replicas[0].address
     servers.ask(address, "CONFIG", "SET", "masterauth", "another-password")
     servers.ask(address, "CLIENT", "KILL", "TYPE", "master")
-    with pytest.raises(Stuck, match="does not accept its login") as caught:
+    with pytest.raises(ExecutionError, match="does not accept its login") as caught:
         cluster.run(timeout=1)
     assert "another-password" not in str(caught.value)
-    servers.ask(address, "CONFIG", "SET", "masterauth", servers.access.password)
+    servers.ask(address, "CONFIG", "SET", "masterauth", servers.credentials.password)
     servers.ask(address, "CLUSTER", "RESET", "SOFT")
     servers.ask(cluster.replicas[1].address, "CLUSTER", "RESET", "HARD")
     cluster.run()
@@ -209,23 +211,26 @@ def test_a_replica_cannot_log_in_or_was_reset(servers: Any, cluster: Cluster) ->
 @pytest.mark.parametrize("of_master", [False, True])
 def test_a_machine_is_a_copy_of_another(servers: Any, cluster: Cluster, of_master: bool) -> None:
     original = (cluster.masters if of_master else cluster.replicas)[0]
-    cluster.declared = servers.declare("aabbccd")
-    copy = cluster.declared.instances[6].address
+    cluster.desired = servers.declare("aabbccd")
+    copy = cluster.desired.instances[6].address
     shutil.copytree(servers.folder(original.address), servers.folder(copy))
     servers.start(copy)
-    assert f"d0 has the same id as {original.name}" in preview(cluster.declared, servers.access, 10)["refusals"][0]
-    assert "d0 has the same id" in servers.problems(cluster.declared)[0]
+    assert (
+        f"d0 has the same id as {original.name}"
+        in preview_changes(cluster.desired, servers.credentials, 10)["errors"][0]
+    )
+    assert "d0 has the same id" in servers.problems(cluster.desired)[0]
     cluster.run("reset_copy", *["lose_data"] * of_master)
     assert servers.ask(original.address, "CLUSTER", "MYID") == original.id != servers.ask(copy, "CLUSTER", "MYID")
     cluster.has_everything()
 
 
 def test_a_snapshot_is_restored_with_its_functions(six: Any, tmp_path: Path) -> None:
-    servers, declared = six
-    seeds = [one.address for one in declared.instances]
-    with pytest.raises(Failed, match="0 of 16384 slots"):
-        Target(seeds, servers.access)
-    servers.operate(declared)
+    servers, desired = six
+    seeds = [one.address for one in desired.instances]
+    with pytest.raises(TransferError, match="0 of 16384 slots"):
+        Target(seeds, servers.credentials)
+    servers.operate(desired)
     binary, file = tmp_path / "redis-server", tmp_path / "taken.rdb"
     binary.symlink_to("/usr/bin/redis-check-rdb")
     file.write_bytes(b"REDIS0009\xff" + bytes(8))
@@ -234,7 +239,7 @@ def test_a_snapshot_is_restored_with_its_functions(six: Any, tmp_path: Path) -> 
         alone.pipeline([["FUNCTION", "LOAD", LIBRARY], ["SAVE"]])
         shutil.copy(Path(alone.call("CONFIG", "GET", "dir")[1]) / "dump.rdb", file)
     with (
-        contextlib.closing(Target(seeds, servers.access)) as target,
+        contextlib.closing(Target(seeds, servers.credentials)) as target,
         snapshot.served(str(binary), getpass.getuser(), str(file)) as source,
     ):
         for expected in ((302, 0, ["greetings"]), (0, 302, [])):
@@ -242,7 +247,7 @@ def test_a_snapshot_is_restored_with_its_functions(six: Any, tmp_path: Path) -> 
                 found = target.copy(source, is_check=is_check)
                 assert (found.copied, found.present, found.libraries) == expected
         source.call("MOVE", "hash", 3)
-        with pytest.raises(Failed, match="keys in db3"):
+        with pytest.raises(TransferError, match="keys in db3"):
             target.copy(source)
     assert [servers.route(seeds[0], "GET", key) for key in KEYS] == KEYS
     assert {servers.route(seeds[0], "FCALL", "hello", 1, key) for key in KEYS[:30]} == {"hi"}

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Trial runs and snapshots with the real server."""
+"""Test starts and snapshots with the real server."""
 
 from __future__ import annotations
 
@@ -11,9 +11,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.common.refusal import Refused
-from module_utils.redis_cluster.instance import acl, compare, config, server
-from redis_cluster.instance import snapshot
+from module_utils.systems.redis_cluster.acl import hash_password
+from module_utils.systems.redis_cluster.instance import sandbox
+from module_utils.systems.redis_cluster.instance.compare import InstanceFiles
+from module_utils.systems.redis_cluster.instance.sandbox import Rejected, run_test_server
+from module_utils.systems.redis_cluster.instance.snapshot import serve_snapshot
+from module_utils.systems.redis_cluster.parser import parse_config
+from module_utils.systems.redis_cluster.topology.transfer import TransferError
 
 PROGRAM = "/usr/bin/redis-check-rdb"
 SECRET = "correct horse battery"
@@ -28,24 +32,26 @@ def binary(tmp_path: Path) -> str:
     return str(path)
 
 
-def files(**settings: Any) -> compare.Files:
+def files(more_users: str = "", **settings: Any) -> InstanceFiles:
     wanted = {
         # where the real instance would be, and this machine is not
         "port": 7000, "bind": "192.0.2.1", "dir": "/nonexistent/7000", "aclfile": "/nonexistent/7000.acl",
-        "unixsocket": "/nonexistent/socket", "cluster-enabled": True, "cluster-port": 17000,
-        "masterauth": config.quoted(SECRET), **settings,
+        "unixsocket": "/nonexistent/socket", "cluster-enabled": "yes", "cluster-port": 17000,
+        "masterauth": f'"{SECRET}"', **settings,
     }  # fmt: skip
-    return compare.Files(config.rendered(wanted), acl.rendered(SECRET, ["former"], []))
+    text = "".join(f"{name} {value}\n" for name, value in wanted.items())
+    acl = f"user default on #{hash_password(SECRET)} #{hash_password('former')} ~* +@all\n{more_users}"
+    return InstanceFiles(parse_config(text, "/7000.conf"), text, acl)
 
 
-def test_a_trial_tells_what_the_server_made_of_it(binary: str) -> None:
-    found = server.run(binary, ME, files(maxmemory="64mb", save=["", "900 1"]))
+def test_a_test_start_tells_what_the_server_made_of_it(binary: str) -> None:
+    found = run_test_server(binary, ME, files(maxmemory="64mb", save="900 1"))
     assert found.values["maxmemory"] == str(64 * 1024**2)
     assert found.values["save"] == "900 1"
     assert "cluster-enabled" in found.immutable
     assert "maxmemory" not in found.immutable
-    (line,) = found.acl
-    assert acl.digest("former") in line
+    (line,) = found.users
+    assert hash_password("former") in line
 
 
 @pytest.mark.parametrize(
@@ -58,33 +64,49 @@ def test_a_trial_tells_what_the_server_made_of_it(binary: str) -> None:
     ],
 )
 def test_what_the_server_refuses_is_found(binary: str, settings: dict[str, Any]) -> None:
-    with pytest.raises(Refused):
-        server.run(binary, ME, files(**settings))
+    with pytest.raises(Rejected):
+        run_test_server(binary, ME, files(**settings))
 
 
 def test_a_directive_that_is_misspelt_is_told_with_the_right_one(binary: str) -> None:
-    with pytest.raises(Refused, match=r"maxmemory-polcy.*did you mean maxmemory-policy\?"):
-        server.run(binary, ME, files(**{"maxmemory-polcy": "noeviction"}))
+    with pytest.raises(Rejected, match=r"maxmemory-polcy.*did you mean maxmemory-policy\?"):
+        run_test_server(binary, ME, files(**{"maxmemory-polcy": "noeviction"}))
     # known, but with a word too much: there is nothing to guess
-    with pytest.raises(Refused) as found:
-        server.run(binary, ME, files(hz="10 20"))
+    with pytest.raises(Rejected) as found:
+        run_test_server(binary, ME, files(hz="10 20"))
     assert "did you mean" not in str(found.value)
 
 
-def test_a_trial_chooses_other_ports_when_somebody_was_quicker(binary: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_test_start_chooses_other_ports_if_they_were_taken(binary: str, monkeypatch: pytest.MonkeyPatch) -> None:
     with socket.socket() as taken, socket.socket() as free:
         for probe in (taken, free):
             probe.bind(("127.0.0.1", 0))
         taken.listen()
         first, second = (int(probe.getsockname()[1]) for probe in (taken, free))
     ports = iter([(first, first), (first, second)])
-    monkeypatch.setattr(server, "_free_ports", lambda: next(ports))
-    assert server.run(binary, ME, files()).values["cluster-enabled"] == "yes"
+    monkeypatch.setattr(sandbox, "_find_free_ports", lambda: next(ports))
+    assert run_test_server(binary, ME, files()).values["cluster-enabled"] == "yes"
 
 
-def test_a_trial_leaves_nothing_behind(binary: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_test_start_leaves_nothing_behind(binary: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
-    server.run(binary, ME, files())
+    run_test_server(binary, ME, files())
+    assert [path.name for path in tmp_path.iterdir()] == ["redis-server"]
+
+
+def test_an_error_of_the_server_has_file_and_line_and_no_value(binary: str) -> None:
+    with pytest.raises(Rejected) as caught:
+        run_test_server(binary, ME, files(masterauht="hidden"))
+    assert (caught.value.error.path, caught.value.error.line) == ("/7000.conf", 9)
+    assert "hidden" not in str(caught.value)
+    with pytest.raises(Rejected) as caught:
+        run_test_server(binary, ME, files("user app on >hidden +nonsense"))
+    assert (caught.value.error.path, caught.value.error.line) == ("/nonexistent/7000.acl", 2)
+    assert "hidden" not in str(caught.value)
+
+
+def test_a_test_start_writes_no_file_of_the_real_instance(binary: str, tmp_path: Path) -> None:
+    run_test_server(binary, ME, files(logfile=tmp_path / "log", pidfile=tmp_path / "pid", daemonize="yes"))
     assert [path.name for path in tmp_path.iterdir()] == ["redis-server"]
 
 
@@ -98,5 +120,5 @@ def empty(folder: Path) -> str:
 def test_half_a_snapshot_is_refused(binary: str, tmp_path: Path) -> None:
     broken = tmp_path / "broken.rdb"
     broken.write_bytes(b"REDIS0009\xfe\x00\x00\x03abc")
-    with pytest.raises(snapshot.Failed), snapshot.served(binary, ME, str(broken)):
+    with pytest.raises(TransferError), serve_snapshot(binary, ME, str(broken)):
         pass

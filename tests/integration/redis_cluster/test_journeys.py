@@ -19,16 +19,22 @@ from typing import Any
 from unittest import mock
 
 import pytest
-from redis_cluster.checks import bus_problems, disagreements, not_in_sync, not_serving
-from redis_cluster.declare import Declaration, declare
-from redis_cluster.execute import Stuck
-from redis_cluster.migrate import Pace
-from redis_cluster.model import Member, Picture
-from redis_cluster.operate import operate
-from redis_cluster.planner import Refused, plan_present
-from redis_cluster.resp import Client, CommandError, Unreachable
-from redis_cluster.slots import from_ranges, slot_of
-from redis_cluster.steps import Move
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.redis_cluster.resp import Client, CommandError, Unreachable
+from module_utils.systems.redis_cluster.topology.checks import (
+    find_bus_problems,
+    find_disagreements,
+    find_down_members,
+    find_unsynced_replicas,
+)
+from module_utils.systems.redis_cluster.topology.desired import DesiredTopology, build_desired_topology
+from module_utils.systems.redis_cluster.topology.execute import ExecutionError
+from module_utils.systems.redis_cluster.topology.migrate import Pace
+from module_utils.systems.redis_cluster.topology.model import Member, Topology
+from module_utils.systems.redis_cluster.topology.planner import plan_present
+from module_utils.systems.redis_cluster.topology.reconcile import reconcile
+from module_utils.systems.redis_cluster.topology.slots import compute_slot, parse_ranges
+from module_utils.systems.redis_cluster.topology.steps import Move
 
 LIBRARY = "#!lua name=greetings\nredis.register_function('hello', function() return 'hi' end)"
 CHANGING = {"MIGRATE", "RESTORE", "FLUSHALL", "LOAD", "MEET", "ADDSLOTS", "DELSLOTS", "SETSLOT", "REPLICATE"}
@@ -44,7 +50,7 @@ class Interrupted(BaseException):
 @functools.cache
 def tags() -> dict[int, int]:
     """A hash tag for each slot."""
-    return {slot_of(str(number)): number for number in range(110_000)}
+    return {compute_slot(str(number)): number for number in range(110_000)}
 
 
 class Journey:
@@ -56,22 +62,22 @@ class Journey:
         self.hot = [0]
         self.serial = 10
         self.involved: list[str] = []
-        servers.start(*(one.address for one in self.declared.instances))
+        servers.start(*(one.address for one in self.desired.instances))
         self.run(self.chance.randrange(25, 45))
         self.run()
-        for leader in self.now().leaders():
+        for leader in self.now().serving_masters():
             servers.ask(leader.address, "FUNCTION", "LOAD", LIBRARY)
         self.write(self.chance.sample(range(16384), 30))
 
     @property
-    def declared(self) -> Declaration:
-        return declare(self.rows, allow=["remove", "takeover", "merge_keys"], threshold=0)
+    def desired(self) -> DesiredTopology:
+        return build_desired_topology(self.rows, allowed_repairs=["remove", "takeover", "merge_keys"], threshold=0)
 
-    def now(self) -> Picture:
-        return self.servers.picture(self.declared)
+    def now(self) -> Topology:
+        return self.servers.topology(self.desired)
 
     def send(self, *words: Any) -> Any:
-        return self.servers.route(self.declared.instances[0].address, *words)
+        return self.servers.route(self.desired.instances[0].address, *words)
 
     def write(self, slots: Sequence[int]) -> None:
         for slot in slots:
@@ -99,24 +105,24 @@ class Journey:
                 is_ours = False
             return pipeline(client, commands)
 
-        declared = self.declared
-        executor = self.servers.executor(declared, timeout=5 if fault else 40)
+        desired = self.desired
+        executor = self.servers.executor(desired, timeout=5 if fault else 40)
         executor.pace = Pace(batch_keys=1)
-        expected = (Stuck, Refused) if fault else (Interrupted,)
+        expected = (ExecutionError, ValidationError) if fault else (Interrupted,)
         try:
             with mock.patch.object(Client, "pipeline", watched), contextlib.suppress(*expected):
-                return operate(declared, executor, lambda picture: plan_present(declared, picture), is_check=False)
+                return reconcile(desired, executor, lambda topology: plan_present(desired, topology), is_check=False)
         finally:
             print("  done:", executor.done)
         return None
 
     def arrive(self) -> Any:
-        """One run has to mend everything."""
+        """One run has to repair everything."""
         outcome = self.run()
-        for address in set(self.servers.processes) - {one.address for one in self.declared.instances}:
+        for address in set(self.servers.processes) - {one.address for one in self.desired.instances}:
             self.servers.kill(address)
         assert {key: self.read("GET", key) for key in self.values} == self.values
-        leaders = self.now().leaders()
+        leaders = self.now().serving_masters()
         assert sum(one.view.keys for one in leaders) == sum(value is not None for value in self.values.values())
         assert {self.read("FCALL", "hello", 1, tags()[min(one.slots)]) for one in leaders} == {"hi"}
         self.servers.until(lambda: self.servers.check(leaders[0].address).returncode == 0)
@@ -158,7 +164,7 @@ class Journey:
         self.rows[at] = self.new_row(self.rows[at].get("weight", 1))
 
     def fill_moving_slots(self) -> None:
-        moves = [step for step in plan_present(self.declared, self.now()).steps if isinstance(step, Move)]
+        moves = [step for step in plan_present(self.desired, self.now()).steps if isinstance(step, Move)]
         self.hot = [slot for step in moves for slot in sorted(step.slots)[:3]] or [0]
         self.write(self.hot * 6)
 
@@ -167,7 +173,7 @@ class Journey:
     def pair(self) -> tuple[Member, Member] | None:
         """A master and a replica that has all its data; most often a master that the run has just talked to."""
         now = self.now()
-        pairs = [(one, other) for one in now.living() for other in now.replicas_of(one.id) if other.link_up]
+        pairs = [(one, other) for one in now.running() for other in now.replicas_of(one.id) if other.link_up]
         pairs = [pair for pair in pairs if not pair[0].master]
         pairs += [pair for pair in pairs if pair[0].address in self.involved] * 3
         found = self.chance.choice(pairs) if pairs else None
@@ -204,7 +210,7 @@ class Journey:
         places = [(f"127.0.{self.serial}.{at + 1}", row["port"]) for at, row in enumerate(rows)]
         if not count and self.chance.random() < 0.3:
             # Only replicas: a replica takes the data of whichever master answers at its master's address.
-            replicas = {one.name for one in self.now().living() if one.master}
+            replicas = {one.name for one in self.now().running() if one.master}
             rows = [row for row in rows if row["name"] in replicas]
             places = [(row["host"], row["port"]) for row in rows[1:] + rows[:1]]
         for row in rows:
@@ -237,10 +243,15 @@ class Journey:
     def suffer(self, *faults: Callable[[], None]) -> None:
         def is_calm() -> bool:
             now = self.now()
-            return not (bus_problems(now) or disagreements(now) or not_serving(now) or not_in_sync(now, now.members))
+            return not (
+                find_bus_problems(now)
+                or find_disagreements(now)
+                or find_down_members(now)
+                or find_unsynced_replicas(now, now.members)
+            )
 
         self.allow_time(is_calm)
-        self.servers.replicated(self.declared)
+        self.servers.replicated(self.desired)
         fault = self.chance.choice(faults)
         print("  fault:", getattr(fault, "__name__", ""))
         fault()
@@ -273,16 +284,16 @@ def test_a_short_journey(servers: Any) -> None:
     journey.fill_moving_slots()
     journey.run(2, counted={"MIGRATE"})
     now = journey.now()
-    source = next(one for one in now.living() if one.address == journey.involved[-1])
+    source = next(one for one in now.running() if one.address == journey.involved[-1])
     journey.suffer(lambda: journey.fail_over((source, now.replicas_of(source.id)[0])))
     journey.write(journey.hot)
-    servers.replicated(journey.declared)
+    servers.replicated(journey.desired)
     journey.renumber(8)
     assert f"the move of slot {journey.hot[0]} is half done" in journey.arrive().unfinished
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", sorted(from_ranges(os.environ.get("REDIS_JOURNEYS", "1-8"))))
+@pytest.mark.parametrize("seed", sorted(parse_ranges(os.environ.get("REDIS_JOURNEYS", "1-8"))))
 def test_a_random_journey(servers: Any, seed: int) -> None:
     journey = Journey(servers, seed)
     for _leg in range(5):

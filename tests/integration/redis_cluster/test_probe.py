@@ -13,9 +13,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from redis_cluster.declare import declare
-from redis_cluster.operate import look
-from redis_cluster.planner import plan_failover
+from module_utils.systems.redis_cluster.topology.desired import build_desired_topology
+from module_utils.systems.redis_cluster.topology.planner import plan_failover
+from module_utils.systems.redis_cluster.topology.reconcile import read_settled_topology
 
 from drill.model import Outcome
 from drill.probe.rundir import RunDirectory
@@ -30,15 +30,15 @@ Run = Callable[..., RunDirectory]
 @pytest.fixture
 def start(six: Any, tmp_path: Path) -> Iterator[Run]:
     """A cluster, and a run of probes on it: ``keys`` everywhere and one probe for a slot of each shard."""
-    servers, declared = six
-    servers.operate(declared)
-    assert servers.problems(declared, 60) == []
+    servers, desired = six
+    servers.operate(desired)
+    assert servers.problems(desired, 60) == []
     secret = tmp_path / "password"
-    secret.write_text(servers.access.password + "\n")
+    secret.write_text(servers.credentials.password + "\n")
     runs = []
 
     def begin(**more: Any) -> RunDirectory:
-        first, *others = declared.instances
+        first, *others = desired.instances
         common = {
             "kind": "redis",
             "target": first.host,
@@ -91,16 +91,18 @@ def await_writes(servers: Any, run: RunDirectory, count: int = 10) -> None:
 
 
 def test_planned_changes_under_load_lose_nothing(six: Any, start: Run) -> None:
-    servers, declared = six
+    servers, desired = six
     run = start()
     await_writes(servers, run)
-    leading = look(declared.instances, servers.access, 10)[1].leaders()[0]
-    servers.operate(declared, lambda wanted, picture: plan_failover(wanted, picture, [leading.name], to_master=False))
+    leading = read_settled_topology(desired.instances, servers.credentials, 10)[1].serving_masters()[0]
+    servers.operate(desired, lambda wanted, topology: plan_failover(wanted, topology, [leading.name], to_master=False))
     # A light shard gets 500 slots. Every moved slot costs each member a write of nodes.conf.
-    more = declare([{**row, "weight": 0.1 if row["name"][1] == "2" else 1} for row in servers.rows("aaabbbcc")])
+    more = build_desired_topology(
+        [{**row, "weight": 0.1 if row["name"][1] == "2" else 1} for row in servers.rows("aaabbbcc")]
+    )
     servers.start(*(i.address for i in more.instances if i.address not in servers.processes))
     servers.operate(more)
-    less = servers.declare("aabbcc", leaving=[i.address for i in more.instances if i not in declared.instances])
+    less = servers.declare("aabbcc", leaving=[i.address for i in more.instances if i not in desired.instances])
     servers.operate(less)
     await_writes(servers, run)
     recording, accounts = collected(run)
@@ -115,13 +117,15 @@ def test_planned_changes_under_load_lose_nothing(six: Any, start: Run) -> None:
     "number", [signal.SIGKILL, pytest.param(signal.SIGSTOP, marks=pytest.mark.slow)], ids=["killed", "frozen"]
 )
 def test_a_dead_master_costs_an_outage_and_no_protected_write(six: Any, start: Run, number: signal.Signals) -> None:
-    servers, declared = six
+    servers, desired = six
     run = start()
     await_writes(servers, run)
-    picture = look(declared.instances, servers.access, 10)[1]
-    owner = {slot: next(m.address for m in picture.leaders() if slot in m.slots) for slot in (0, 8192, 16383)}
+    topology = read_settled_topology(desired.instances, servers.credentials, 10)[1]
+    owner = {slot: next(m.address for m in topology.serving_masters() if slot in m.slots) for slot in (0, 8192, 16383)}
     servers.send(owner[8192], number)
-    look([i for i in declared.instances if i.address != owner[8192]], replace(servers.access, timeout=0.5), 20)
+    read_settled_topology(
+        [i for i in desired.instances if i.address != owner[8192]], replace(servers.credentials, timeout=0.5), 20
+    )
     await_writes(servers, run)
     if number is signal.SIGSTOP:
         # It wakes up as a master that was voted out meanwhile.
@@ -143,11 +147,11 @@ def test_a_dead_master_costs_an_outage_and_no_protected_write(six: Any, start: R
 
 
 def test_what_is_gone_is_missed(six: Any, start: Run) -> None:
-    servers, declared = six
+    servers, desired = six
     run = start()
     await_writes(servers, run)
     run.stop()
-    for leader in look(declared.instances, servers.access, 10)[1].leaders():
+    for leader in read_settled_topology(desired.instances, servers.credentials, 10)[1].serving_masters():
         with servers.client(leader.address) as client:
             for number in (7, 11, 13):
                 client.pipeline([["DEL", f"steadfast:r1:keys:{number}"]])

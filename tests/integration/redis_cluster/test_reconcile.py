@@ -9,96 +9,97 @@ import signal
 from typing import Any
 
 import pytest
-from redis_cluster.migrate import Pace
-from redis_cluster.operate import look, operate
-from redis_cluster.planner import Refused, plan_failover, plan_present, plan_spread
-from redis_cluster.resp import Access, CommandError
-from redis_cluster.survey import survey, write_and_read
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.redis_cluster.resp import CommandError, Credentials
+from module_utils.systems.redis_cluster.topology.migrate import Pace
+from module_utils.systems.redis_cluster.topology.planner import plan_failover, plan_present, plan_spread
+from module_utils.systems.redis_cluster.topology.reconcile import read_settled_topology, reconcile
+from module_utils.systems.redis_cluster.topology.report import build_report, check_writes
 
 Six = Any
 
 
-def leader_on(servers: Any, declared: Any, machine: str) -> str:
-    _views, picture = look(declared.instances, servers.access, 20)
-    return next(leader.address for leader in picture.leaders() if leader.machine == machine)
+def leader_on(servers: Any, desired: Any, machine: str) -> str:
+    _views, topology = read_settled_topology(desired.instances, servers.credentials, 20)
+    return next(leader.address for leader in topology.serving_masters() if leader.machine == machine)
 
 
 def test_six_strangers_become_a_cluster_and_stay_one(six: Six) -> None:
-    servers, declared = six
-    outcome = servers.operate(declared)
+    servers, desired = six
+    outcome = servers.operate(desired)
     assert sum("replica of" in sentence for sentence in outcome.done) == 3
     assert outcome.masters_by_machine == {"a": 1, "b": 1, "c": 1}
     assert [shard["slots"] for shard in outcome.shards] == [5462, 5461, 5461]
-    found, picture = survey(declared, servers.access)
+    found, topology = build_report(desired, servers.credentials)
     assert found["problems"] == []
     assert found["restart_order"][3:] == sorted(shard["master"] for shard in outcome.shards)
-    assert write_and_read(picture, servers.access) == []
-    checked = servers.check(declared.instances[0].address)
+    assert check_writes(topology, servers.credentials) == []
+    checked = servers.check(desired.instances[0].address)
     assert checked.returncode == 0, checked.stdout
     assert "All 16384 slots covered" in checked.stdout
-    again = servers.operate(declared)
+    again = servers.operate(desired)
     assert (again.plan, again.done) == ([], [])
 
 
 def test_after_a_failover_nothing_is_moved_back_but_by_spread(six: Six) -> None:
-    servers, declared = six
-    servers.operate(declared)
-    victim = leader_on(servers, declared, "a")
+    servers, desired = six
+    servers.operate(desired)
+    victim = leader_on(servers, desired, "a")
     servers.kill(victim)
-    others = [instance for instance in declared.instances if instance.address != victim]
-    look(others, servers.access, 20)
+    others = [instance for instance in desired.instances if instance.address != victim]
+    read_settled_topology(others, servers.credentials, 20)
     servers.start(victim)
-    servers.until(lambda: [p for p in servers.problems(declared) if "holds 2 of 3" not in p] == [])
-    assert servers.operate(declared).plan == []
-    found, _picture = survey(declared, servers.access)
+    servers.until(lambda: [p for p in servers.problems(desired) if "holds 2 of 3" not in p] == [])
+    assert servers.operate(desired).plan == []
+    found, _topology = build_report(desired, servers.credentials)
     assert found["majority_machine"] in ("b", "c")
     assert any("its loss would stop the cluster" in problem for problem in found["problems"])
-    spread = servers.operate(declared, plan_spread)
+    spread = servers.operate(desired, plan_spread)
     assert spread.masters_by_machine == {"a": 1, "b": 1, "c": 1}
-    assert servers.problems(declared, 10) == []
+    assert servers.problems(desired, 10) == []
 
 
 def test_a_machine_hands_over_and_takes_back(six: Six) -> None:
-    servers, declared = six
-    servers.operate(declared)
+    servers, desired = six
+    servers.operate(desired)
     outcome = servers.operate(
-        declared, lambda wanted, picture: plan_failover(wanted, picture, ["a0", "a1"], to_master=False)
+        desired, lambda wanted, topology: plan_failover(wanted, topology, ["a0", "a1"], to_master=False)
     )
     assert "a" not in outcome.masters_by_machine
-    outcome = servers.operate(declared, lambda wanted, picture: plan_failover(wanted, picture, ["a0"], to_master=True))
+    outcome = servers.operate(desired, lambda wanted, topology: plan_failover(wanted, topology, ["a0"], to_master=True))
     assert outcome.masters_by_machine["a"] == 1
 
 
 @pytest.mark.parametrize("stop_after", [2, *(pytest.param(n, marks=pytest.mark.slow) for n in (1, 4, 5))])
 def test_a_half_built_cluster_is_completed(six: Six, stop_after: int) -> None:
-    servers, declared = six
-    _views, picture = look(declared.instances, servers.access, 20)
-    plan = plan_present(declared, picture)
-    executor = servers.executor(declared)
-    executor.run(type(plan)(plan.steps[:stop_after], plan.names), picture)
-    servers.operate(declared)
-    assert servers.problems(declared, 10) == []
+    servers, desired = six
+    _views, topology = read_settled_topology(desired.instances, servers.credentials, 20)
+    plan = plan_present(desired, topology)
+    executor = servers.executor(desired)
+    executor.run(type(plan)(plan.steps[:stop_after], plan.names), topology)
+    servers.operate(desired)
+    assert servers.problems(desired, 10) == []
 
 
 @pytest.mark.slow
 def test_growing_in_portions_and_shrinking_again(six: Six) -> None:
-    servers, declared = six
-    servers.operate(declared)
+    servers, desired = six
+    servers.operate(desired)
     more = servers.declare("aaabbbcc")
     servers.start(*(i.address for i in more.instances if i.address not in servers.processes))
     for number in range(400):
-        servers.route(declared.instances[0].address, "SET", f"key:{number}", str(number))
+        servers.route(desired.instances[0].address, "SET", f"key:{number}", str(number))
     outcome = servers.operate(more, max_slots=1500)
     assert (outcome.moved_slots, outcome.remaining_slots) == (1500, 2596)
     outcome = servers.operate(more, max_slots=5000)
     assert (outcome.moved_slots, outcome.remaining_slots) == (2596, 0)
     assert servers.problems(more, 10) == []
     assert [shard["slots"] for shard in outcome.shards if shard["slots"] != 4096] == []
-    less = servers.declare("aabbcc", leaving=[i.address for i in more.instances if i not in declared.instances])
+    less = servers.declare("aabbcc", leaving=[i.address for i in more.instances if i not in desired.instances])
     outcome = servers.operate(less)
     assert outcome.moved_slots == 4096
     assert servers.problems(less, 10) == []
-    assert [servers.route(declared.instances[0].address, "GET", f"key:{number}") for number in range(400)] == [
+    assert [servers.route(desired.instances[0].address, "GET", f"key:{number}") for number in range(400)] == [
         str(n) for n in range(400)
     ]
     for address in less.leaving:
@@ -109,44 +110,44 @@ def test_growing_in_portions_and_shrinking_again(six: Six) -> None:
 
 @pytest.mark.slow
 def test_a_run_that_is_killed_while_it_moves_slots_is_taken_up_again(six: Six) -> None:
-    servers, declared = six
-    servers.operate(declared)
+    servers, desired = six
+    servers.operate(desired)
     more = servers.declare("aaabbbcc")
     servers.start(*(i.address for i in more.instances if i.address not in servers.processes))
     for number in range(2000):
-        servers.route(declared.instances[0].address, "SET", f"key:{number}", str(number))
+        servers.route(desired.instances[0].address, "SET", f"key:{number}", str(number))
     child = os.fork()
     if not child:
         try:
             executor = servers.executor(more)
             executor.pace = Pace(batch_keys=1, pause_ms=20)
-            operate(more, executor, lambda picture: plan_present(more, picture), is_check=False)
+            reconcile(more, executor, lambda topology: plan_present(more, topology), is_check=False)
         finally:
             os._exit(1)
-    _views, picture = look(declared.instances, servers.access, 20)
-    old = {leader.id: len(leader.slots) for leader in picture.leaders()}
+    _views, topology = read_settled_topology(desired.instances, servers.credentials, 20)
+    old = {leader.id: len(leader.slots) for leader in topology.serving_masters()}
     servers.until(lambda: _moved(servers, more, old) > 40)
     os.kill(child, signal.SIGKILL)
     os.waitpid(child, 0)
     assert 40 < _moved(servers, more, old) < 4096
     servers.operate(more)
     assert servers.problems(more, 10) == []
-    assert [servers.route(declared.instances[0].address, "GET", f"key:{number}") for number in range(0, 2000, 9)] == [
+    assert [servers.route(desired.instances[0].address, "GET", f"key:{number}") for number in range(0, 2000, 9)] == [
         str(number) for number in range(0, 2000, 9)
     ]
 
 
-def _moved(servers: Any, declared: Any, before: dict[str, int]) -> int:
+def _moved(servers: Any, desired: Any, before: dict[str, int]) -> int:
     """How many slots have left those who had them."""
-    _views, picture = look(declared.instances, servers.access, 0)
-    return sum(count - len(picture.members[node].slots) for node, count in before.items())
+    _views, topology = read_settled_topology(desired.instances, servers.credentials, 0)
+    return sum(count - len(topology.members[node].slots) for node, count in before.items())
 
 
 def test_a_slot_in_the_middle_of_its_move_is_moved_on(six: Six) -> None:
-    servers, declared = six
-    servers.operate(declared)
-    _views, picture = look(declared.instances, servers.access, 20)
-    source, target = picture.leaders()[:2]
+    servers, desired = six
+    servers.operate(desired)
+    _views, topology = read_settled_topology(desired.instances, servers.credentials, 20)
+    source, target = topology.serving_masters()[:2]
     slot = min(source.slots)
     with servers.client(source.address) as one, servers.client(target.address) as two:
         key = next(f"k{n}" for n in range(10**6) if one.call("CLUSTER", "KEYSLOT", f"k{n}") == slot)
@@ -156,55 +157,58 @@ def test_a_slot_in_the_middle_of_its_move_is_moved_on(six: Six) -> None:
         # The copy that a move left behind when it was interrupted; the owner's own is the later one.
         two.call("ASKING")
         two.call("SET", key, "old")
-    assert any("is half done" in problem for problem in servers.problems(declared))
-    outcome = servers.operate(declared)
+    assert any("is half done" in problem for problem in servers.problems(desired))
+    outcome = servers.operate(desired)
     assert any("complete the move" in sentence for sentence in outcome.done)
     with servers.client(target.address) as two:
         assert two.call("GET", key) == "new"
-    assert servers.problems(declared, 10) == []
+    assert servers.problems(desired, 10) == []
 
 
 def test_a_dead_instance_is_replaced_by_an_empty_one(six: Six, tmp_path: Any) -> None:
-    servers, declared = six
-    servers.operate(declared)
-    victim = next(i.address for i in declared.instances if i.address != leader_on(servers, declared, i.machine))
+    servers, desired = six
+    servers.operate(desired)
+    victim = next(i.address for i in desired.instances if i.address != leader_on(servers, desired, i.machine))
     servers.kill(victim)
     (servers.directory / victim.replace(":", "-") / "nodes.conf").unlink()
-    with pytest.raises(Refused, match="connection refused"):
-        servers.operate(declared)
+    with pytest.raises(ValidationError, match="connection refused"):
+        servers.operate(desired)
     servers.start(victim)
     # Until the others take the old one for dead, nobody is told to forget it.
     servers.until(
-        lambda: any(member.is_failed for member in look(declared.instances, servers.access, 5)[1].members.values())
+        lambda: any(
+            member.is_failed
+            for member in read_settled_topology(desired.instances, servers.credentials, 5)[1].members.values()
+        )
     )
-    servers.operate(declared)
-    assert servers.problems(declared, 10) == []
+    servers.operate(desired)
+    assert servers.problems(desired, 10) == []
 
 
 @pytest.mark.slow
 def test_slots_without_a_master_and_without_keys_are_given_out_again(six: Six) -> None:
-    servers, declared = six
-    servers.operate(declared)
-    _views, picture = look(declared.instances, servers.access, 20)
-    leaders = picture.leaders()
+    servers, desired = six
+    servers.operate(desired)
+    _views, topology = read_settled_topology(desired.instances, servers.credentials, 20)
+    leaders = topology.serving_masters()
     slot = min(leaders[0].slots)
     for leader in leaders:
         with servers.client(leader.address) as client:
             client.call("CLUSTER", "DELSLOTS", slot)
-    assert any("no master serves slot" in problem for problem in servers.problems(declared))
-    servers.operate(declared)
-    assert servers.problems(declared, 10) == []
+    assert any("no master serves slot" in problem for problem in servers.problems(desired))
+    servers.operate(desired)
+    assert servers.problems(desired, 10) == []
 
 
 def test_what_is_refused_before_anything_is_touched(six: Six) -> None:
-    servers, declared = six
-    wrong = Access(password="wrong", timeout=3)
-    with pytest.raises(Refused, match="the password is not accepted") as caught:
-        look(declared.instances, wrong, 5)
-    assert len(caught.value.reasons) == 6
-    with pytest.raises(Refused, match="a password is asked for, and none was given"):
-        look(declared.instances, Access(timeout=3), 5)
-    with servers.client(declared.instances[0].address) as client:
+    servers, desired = six
+    wrong = Credentials(password="wrong", timeout=3)
+    with pytest.raises(ValidationError, match="the password is not accepted") as caught:
+        read_settled_topology(desired.instances, wrong, 5)
+    assert len(caught.value.messages) == 6
+    with pytest.raises(ValidationError, match="it requires a password, and none was given"):
+        read_settled_topology(desired.instances, Credentials(timeout=3), 5)
+    with servers.client(desired.instances[0].address) as client:
         client.call("CLUSTER", "ADDSLOTS", 0)
         key = next(f"k{n}" for n in range(10**6) if client.call("CLUSTER", "KEYSLOT", f"k{n}") == 0)
         with pytest.raises(CommandError):

@@ -15,7 +15,6 @@ import pytest
 import role_docs
 from module_utils.elasticsearch.settings import _tls
 from module_utils.pacemaker import compose, corosync_conf
-from module_utils.redis_cluster import draft as redis
 from node import openings
 from tomcat_cluster import config_of, drafted
 
@@ -39,10 +38,6 @@ ENTRIES: dict[str, Entries] = {
         "orders": [{"first": "r3", "then": "g"}],
         "alerts": [{"name": "mail", "path": "/x", "recipients": [{"value": "me"}]}],
         "acl_roles": [{"name": "reader"}],
-    },
-    "redis_cluster": {
-        "instances": [{"port": 7000}],
-        "users": [{"name": "app", "rules": "+get", "passwords": ["x" * 20]}],
     },
     "tomcat": {
         "instances": [{"name": "main"}],
@@ -73,11 +68,6 @@ def of_pacemaker(entries: Entries) -> Any:
     return xml, corosync_conf._device(entries["qdevice"])
 
 
-def of_redis(entries: Entries) -> Any:
-    request = of_role("redis_cluster", entries) | {"address": "192.0.2.1", "bind": [], "password": "x" * 20}
-    return redis.files(request, request["password"], 2**30)
-
-
 def of_tomcat(entries: Entries) -> Any:
     return drafted(**entries).drafts["app1"]["instances"]
 
@@ -91,7 +81,6 @@ READERS: dict[str, Callable[[Entries], Any]] = {
     "mod_jk": of_mod_jk,
     "node": lambda entries: openings.resolved(entries["firewall_openings"], {}),
     "pacemaker": of_pacemaker,
-    "redis_cluster": of_redis,
     "tomcat": of_tomcat,
 }
 
@@ -123,7 +112,7 @@ def variables() -> Iterator[str]:
     """Those of all roles that have entries with documented defaults."""
     for role in role_docs.roles():
         # its request is composed and tested as a whole
-        if role.name not in ("keepalived", "heartbeat"):
+        if role.name not in ("keepalived", "heartbeat", "redis_cluster"):
             yield from (name for name, option in options_of(role.name).items() if has_defaults(option))
 
 

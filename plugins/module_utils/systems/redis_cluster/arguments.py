@@ -1,85 +1,87 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Module arguments as what the rest of this package takes."""
+"""The options that the public modules share, and their conversion."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
-from typing import Any
+from typing import Optional
 
-from .declare import Declaration, declare
-from .resp import Access
+from ...pipeline.types import Arguments
+from .resp import Credentials
+from .topology.desired import DEFAULT_THRESHOLD, DesiredTopology, build_desired_topology
+from .types import Connection, Goal, TlsArgument
 
-__all__ = ["access_of", "connection_arguments", "declaration_of"]
-
-
-def connection_arguments() -> dict[str, Any]:
-    """The argument specification that the modules share; documented in the fragment ``redis_cluster``."""
-    return {
-        "nodes": {
-            "type": "list",
-            "elements": "dict",
-            "required": True,
-            "options": {
-                "host": {"type": "str", "required": True},
-                "port": {"type": "int", "default": 6379},
-                "name": {"type": "str"},
-                "machine": {"type": "str"},
-                "weight": {"type": "float", "default": 1},
-                "role": {"type": "str", "choices": ["any", "replica"], "default": "any"},
-                "is_down": {"type": "bool", "default": False},
-            },
+#: Documented in the fragment ``redis_cluster``.
+NODES_OPTION: Arguments = {
+    "type": "list",
+    "elements": "dict",
+    "options": {
+        "host": {"type": "str", "required": True},
+        "port": {"type": "int", "default": 6379},
+        "name": {"type": "str"},
+        "machine": {"type": "str"},
+        "weight": {"type": "float", "default": 1},
+        "role": {"type": "str", "choices": ["any", "replica"], "default": "any"},
+        "is_down": {"type": "bool", "default": False},
+    },
+}
+CONNECTION_OPTIONS: Arguments = {
+    "nodes": {**NODES_OPTION, "required": True},
+    "masters": {"type": "int"},
+    "replicas": {"type": "int", "default": 1},
+    "anti_affinity": {"type": "str", "choices": ["required", "preferred"], "default": "required"},
+    "username": {"type": "str", "default": "default"},
+    "password": {"type": "str", "no_log": True},
+    "password_file": {"type": "path", "no_log": False},
+    "tls": {
+        "type": "dict",
+        "options": {
+            "ca_file": {"type": "path"},
+            "cert_file": {"type": "path"},
+            "key_file": {"type": "path", "no_log": False},
+            "verify": {"type": "bool", "default": True},
         },
-        "masters": {"type": "int"},
-        "replicas": {"type": "int", "default": 1},
-        "anti_affinity": {"type": "str", "choices": ["required", "preferred"], "default": "required"},
-        "username": {"type": "str", "default": "default"},
-        "password": {"type": "str", "no_log": True},
-        "password_file": {"type": "path", "no_log": False},
-        "tls": {
-            "type": "dict",
-            "options": {
-                "ca_file": {"type": "path"},
-                "cert_file": {"type": "path"},
-                "key_file": {"type": "path", "no_log": False},
-                "verify": {"type": "bool", "default": True},
-            },
-        },
-        "renamed": {"type": "dict", "default": {}},
-        "connect_timeout": {"type": "float", "default": 5},
-        "timeout": {"type": "float", "default": 60},
-    }
+    },
+    "renamed": {"type": "dict", "default": {}},
+    "connect_timeout": {"type": "float", "default": 5},
+    "timeout": {"type": "float", "default": 60},
+}
 
 
-def access_of(params: Mapping[str, Any]) -> Access:
-    """How to get in. Raises OSError for a password file that cannot be read."""
-    password = params["password"] or os.environ.get("REDISCLI_AUTH", "")
-    if params["password_file"]:
-        with open(params["password_file"], encoding="utf-8") as stream:
-            password = stream.readline().rstrip("\n")
-    tls = params["tls"] or {}
-    return Access(
-        username=params["username"],
-        password=password,
-        uses_tls=params["tls"] is not None,
+def build_credentials(connection: Connection, password: str = "") -> Credentials:
+    """Return the credentials of a connection. ``password`` overrides its options.
+
+    Raises OSError if the password file cannot be read.
+    """
+    if not password and (path := connection.get("password_file")):
+        with open(path, encoding="utf-8") as file:
+            password = file.readline().rstrip("\n")
+    tls = connection.get("tls") or TlsArgument()
+    return Credentials(
+        username=connection.get("username", "default"),
+        password=password or connection.get("password") or os.environ.get("REDISCLI_AUTH", ""),
+        uses_tls=connection.get("tls") is not None,
         ca_file=tls.get("ca_file") or "",
         cert_file=tls.get("cert_file") or "",
         key_file=tls.get("key_file") or "",
-        verifies=tls.get("verify", True),
-        renamed=params.get("renamed") or {},
-        timeout=params["connect_timeout"],
+        verifies_certificate=tls.get("verify", True),
+        renamed=connection.get("renamed") or {},
+        timeout=connection.get("connect_timeout", Credentials.timeout),
     )
 
 
-def declaration_of(params: Mapping[str, Any]) -> Declaration:
-    """What is declared. Raises DeclarationError."""
-    return declare(
-        params["nodes"],
-        masters=params["masters"],
-        replicas=params["replicas"],
-        needs_anti_affinity=params["anti_affinity"] == "required",
-        threshold=params.get("threshold") or 0.0,
-        allow=params.get("allow") or (),
-        leaving=params.get("leaving") or (),
+def parse_desired_topology(
+    connection: Connection, goal: Optional[Goal] = None, threshold: float = DEFAULT_THRESHOLD
+) -> DesiredTopology:
+    """Return the topology that the options declare. Raises ValidationError."""
+    return build_desired_topology(
+        connection["nodes"],
+        masters=connection["masters"],
+        replicas=connection["replicas"],
+        needs_anti_affinity=connection["anti_affinity"] == "required",
+        threshold=threshold,
+        allowed_repairs=goal["allowed_repairs"] if goal else (),
+        leaving=goal["leaving"] if goal else (),
+        allow_data_move=goal["allow_data_move"] if goal else False,
     )

@@ -1,38 +1,44 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The health of a Redis cluster, from the states of its nodes. The rules for one view of it are in checks.py."""
+"""Judges the states of all nodes. The rules for the cluster as one node sees it are in ``topology.checks``."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 
-from ..common.cluster import Told
-
-LOGS = "\"journalctl -u 'steadfast-redis@*'\""
-#: redis_cluster_info is told which members are down on purpose
-WATCHES_PEERS = True
+from ...pipeline.types import Health
+from .types import State
 
 
-def addresses_held(state: Told) -> list[str]:
-    """Return what makes a node the holder in a drill: the port of the master of slot 0."""
-    return [port for port, one in state["instances"].items() if one.get("has_slot_0")]
-
-
-def complaints(states: Mapping[str, Told], members: Sequence[str]) -> list[str]:
-    """Return what is wrong, one sentence each. What several nodes see is said once."""
-    own = [
-        f"{node}: {sentence}"
-        for node in members
-        for sentence in states[node]["problems"]
-        if sentence not in states[node]["cluster_problems"]
+def check_health(states: Mapping[str, State]) -> Health:
+    """Return the verdict. A problem of the cluster that several nodes see is listed once."""
+    cluster_problems = [problem for state in states.values() for problem in get_cluster_problems(state)]
+    node_problems = [
+        f"{node}: {problem}"
+        for node, state in states.items()
+        for problem in state["problems"]
+        if problem not in cluster_problems
     ]
-    return own + list(dict.fromkeys(sentence for node in members for sentence in states[node]["cluster_problems"]))
+    return Health([*node_problems, *dict.fromkeys(cluster_problems)], _summarise(states))
 
 
-def summary(states: Mapping[str, Told]) -> str:
-    """Return one sentence that says who serves."""
-    every = {f"{node}:{port}": one for node, state in states.items() for port, one in state["instances"].items()}
-    masters = {name: one["slots"] for name, one in every.items() if one["slots"]}
+def get_cluster_problems(state: State) -> list[str]:
+    """Return what is wrong with the cluster, as one node sees it."""
+    return state["cluster"]["problems"] if state["cluster"] else []
+
+
+def list_served(state: State) -> list[str]:
+    """Return what makes a node the holder in a drill: the port of the master of slot 0."""
+    return [port for port, instance in state["instances"].items() if instance["has_slot_0"]]
+
+
+def _summarise(states: Mapping[str, State]) -> str:
+    slots = {
+        f"{node}:{port}": instance["slots"]
+        for node, state in states.items()
+        for port, instance in state["instances"].items()
+    }
+    masters = [name for name, count in slots.items() if count]
     if not masters:
-        return f"Running: {', '.join(every)}."
-    return f"{sum(masters.values())} slots on the masters {', '.join(masters)}; {len(every) - len(masters)} replicas."
+        return f"Running: {', '.join(slots)}."
+    return f"{sum(slots.values())} slots on the masters {', '.join(masters)}; {len(slots) - len(masters)} replicas."

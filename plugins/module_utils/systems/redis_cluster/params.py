@@ -1,176 +1,238 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks the variables of one host: what can be found wrong with them without knowing any other host."""
+"""Checks the variables of one host. What can be seen in the rendered files is checked by ``rules``."""
 
 from __future__ import annotations
 
 import ipaddress
+import posixpath
 import re
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
+from typing import TypedDict
 
-from ..common.cluster import Told, membership
-from ..common.refusal import Refused, twice
-from .instance import acl, config, memory
-from .instance.compare import SHARED_COMMANDS
+from ...pipeline.errors import check_single_line, check_unique, raise_errors
+from ...pipeline.members import check_members
+from ...pipeline.types import HostInput, select_keys
+from . import memory
+from .topology.desired import BUS_OFFSET, MAX_PORT
+from .types import Layout, Params, Source
 
-#: variable without ``redis_cluster_`` -> the directives that it sets; the empty name has those without a variable
-RESERVED = {
+#: variable without ``redis_cluster_`` -> the directives that it sets. The empty name has those without a variable.
+MANAGED_DIRECTIVES = {
     "instances": "port cluster-port",
-    "is_tls_enabled": "tls-port tls-cluster tls-replication",
+    "tls_enabled": "tls-port tls-cluster tls-replication",
     "tls_cert_file": "tls-cert-file",
     "tls_key_file": "tls-key-file",
     "tls_ca_file": "tls-ca-cert-file",
     "tls_client_auth": "tls-auth-clients",
-    "requires_full_coverage": "cluster-require-full-coverage",
+    "require_full_coverage": "cluster-require-full-coverage",
     "bind": "bind",
-    "is_protected": "protected-mode",
+    "protected_mode": "protected-mode",
     "data_dir": "dir cluster-config-file",
     "users": "aclfile user",
     "password": "requirepass masterauth masteruser primaryauth primaryuser",
     "mode": "cluster-enabled",
     "node_timeout": "cluster-node-timeout",
     "address": "cluster-announce-ip",
-    "is_append_only": "appendonly",
+    "appendonly": "appendonly",
     "append_fsync": "appendfsync",
     "save_points": "save",
     "maxmemory": "maxmemory",
     "maxmemory_policy": "maxmemory-policy",
     "": "unixsocket daemonize supervised pidfile logfile include",
 }
-#: instances send these to each other, or every client library does
-PROTOCOL = "AUTH PING SELECT MULTI EXEC SET GET DEL CLUSTER ASKING PSYNC REPLCONF RESTORE-ASKING"
-#: The command line makes text of a list, which Ansible's own check accepts.
-LISTS = ("members", "absent_members", "leaving", "dead", "allow", "bind", "packages", "save_points", "targets")
-LAST_PORT = 65535
+#: The server does not slow down guessing, and answers about a hundred thousand attempts a second.
+MIN_PASSWORD_LENGTH = 16
+MIN_DISTINCT_CHARACTERS = 8
+
+_LISTS = "members absent_members leaving failed_nodes allowed_repairs packages targets former_passwords".split()
+_DIRECTORIES = ("config_dir", "data_dir", "runtime_dir", "unit_dir")
+#: The templates write these into one line.
+_SINGLE_LINE = (
+    "instances config users password bind save_points maxmemory maxmemory_policy tls_cert_file tls_key_file "
+    "tls_ca_file config_dir data_dir runtime_dir binary service_user memory_max"
+).split()
 
 
-def request(variables: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the request of one host: the role's variables without ``redis_cluster_``. Raises Refused.
+class _Instance(TypedDict, total=False):
+    port: int
+    maxmemory: str
+    config: dict[str, object]
 
-    ``instances`` and ``ports`` have the instances that stay, ``retired`` the ports of those that leave.
-    """
-    wanted = {"goal": "", "targets": [], "target_role": "master", **variables}
-    for name in LISTS:
-        entries = wanted[name] if isinstance(wanted[name], list) else str(wanted[name] or "").split(",")
-        wanted[name] = [str(entry) for entry in entries if entry]
-    wanted.update({name: str(wanted[name]).rstrip("/") for name in ("config_dir", "data_dir")})
-    wanted["password"], wanted["former_passwords"] = wanted["password"] or "", _listed(wanted["former_passwords"])
-    wanted["users"] = [{**user, "passwords": _listed(user.get("passwords"))} for user in wanted["users"]]
-    wanted["instances"] = [{**one, "port": int(one["port"])} for one in wanted["instances"]]
-    wanted["open_offset"] = int(wanted["tls_port_offset"])
-    wanted["tls_port_offset"] = wanted["open_offset"] if wanted["is_tls_enabled"] else 0
-    refusals = membership("redis_cluster", wanted)
-    refusals += [sentence for check in (_network, _directives, _memory, _secrets, _parts) for sentence in check(wanted)]
-    if refusals:
-        raise Refused(*dict.fromkeys(refusals))
-    kept = [one for one in wanted["instances"] if f"{wanted['host']}:{one['port']}" not in wanted["leaving"]]
-    return {
-        **wanted,
-        "instances": kept,
-        "ports": [one["port"] for one in kept],
-        "retired": [one["port"] for one in wanted["instances"] if one not in kept],
+
+class _User(TypedDict, total=False):
+    name: str
+    #: as YAML has read them, so possibly numbers
+    passwords: list[object]
+    password_hashes: list[str]
+    rules: str
+    enabled: bool
+
+
+class _Variables(TypedDict):
+    """The variables that this module checks."""
+
+    state: str
+    targets: list[str]
+    members: list[str]
+    mode: str
+    instances: list[_Instance]
+    leaving: list[str]
+    failed_nodes: list[str]
+    address: str
+    source: Source
+    config: dict[str, object]
+    maxmemory: str
+    memory_max: str
+    password: object
+    users: list[_User]
+    tls_enabled: bool
+    tls_cert_file: str
+    tls_key_file: str
+    tls_ca_file: str
+    tls_port_offset: int
+    keep_clear_port: bool
+    runtime_dir: str
+    service_name: str
+
+
+def parse_params(host_input: HostInput) -> Params:
+    """Return the checked variables of one host. Raises ValidationError with all errors."""
+    variables = {"state": "", "targets": [], "target_role": "master", "backup_dir": "", **host_input.variables}
+    variables.update({name: [entry for entry in variables[name] or () if entry] for name in _LISTS})
+    variables.update({name: posixpath.normpath(variables[name]) for name in _DIRECTORIES})
+
+    errors = check_members("redis_cluster", host_input)
+    errors += [error for name in _SINGLE_LINE for error in check_single_line(f"redis_cluster_{name}", variables[name])]
+    checked = select_keys(_Variables, variables)
+    for check in (_check_network, _check_directives, _check_sizes, _check_passwords, _check_users, _check_dependencies):
+        errors += check(checked)
+    raise_errors(errors)
+
+    ports = [instance["port"] for instance in variables["instances"]]
+    leaving_ports = [port for port in ports if f"{variables['host']}:{port}" in variables["leaving"]]
+    derived = {
+        "instances": [instance for instance in variables["instances"] if instance["port"] not in leaving_ports],
+        "leaving_ports": leaving_ports,
+        "layout": select_keys(Layout, variables),
+        "password": str(variables["password"] or ""),
+        "user_passwords": [str(password) for user in variables["users"] for password in user.get("passwords", ())],
+        "stored_password": host_input.read_node_file(f"{variables['config_dir']}/password").decode().rstrip("\n"),
         "warnings": [
-            f"{where} is a number, and its digits are used. Put it in quotes: YAML changes a number that begins with 0"
-            for where, password in _passwords(wanted)
+            f"{where} is a number, and its digits are used. Put it in quotes: YAML changes a number that starts with 0"
+            for where, password in _list_passwords(checked)
             if isinstance(password, int)
         ],
     }
+    return select_keys(Params, {**variables, **derived})
 
 
-def _listed(value: Any) -> list[Any]:
-    return value if isinstance(value, list) else [value] if value else []
+def get_client_port(params: Params, port: int) -> int:
+    """Return the port on which the role and the other members reach an instance."""
+    return port + params["tls_port_offset"] if params["tls_enabled"] else port
 
 
-def _network(wanted: Told) -> Iterator[str]:
-    offsets = {0, wanted["tls_port_offset"]}
-    bus = [config.BUS_OFFSET] if wanted["mode"] == "cluster" else []
-    ports = [one["port"] + offset for one in wanted["instances"] for offset in (*offsets, *bus)]
-    where = f"redis_cluster_instances, with TLS ports and bus ports (port + {config.BUS_OFFSET})"
-    yield from twice(where, ports)
-    yield from (f"{where}: {port} is not a port" for port in ports if not 0 < port <= LAST_PORT)
+def check_password_strength(where: str, password: str) -> list[str]:
+    """Return an error if a password is easy to guess. The message does not show the password."""
+    if len(password) < MIN_PASSWORD_LENGTH:
+        return [f"{where} has {len(password)} characters, it needs {MIN_PASSWORD_LENGTH}"]
+    if len(set(password)) < MIN_DISTINCT_CHARACTERS:
+        return [f"{where} has only {len(set(password))} different characters, it needs {MIN_DISTINCT_CHARACTERS}"]
+    if re.search(r"[\x00-\x1f\x7f]", password):
+        return [f"{where} has a line break or a control character. Remove it"]
+    return []
+
+
+def _check_network(variables: _Variables) -> Iterator[str]:
+    offsets = [*{0, variables["tls_port_offset"] if variables["tls_enabled"] else 0}]
+    offsets += [BUS_OFFSET] if variables["mode"] == "cluster" else []
+    ports = [instance["port"] + offset for instance in variables["instances"] for offset in offsets]
+    where = f"redis_cluster_instances, with TLS ports and bus ports (port + {BUS_OFFSET})"
+    yield from check_unique(where, ports)
+    yield from (f"{where}: {port} is not a port" for port in ports if not 0 < port <= MAX_PORT)
     if not ports:
-        yield "redis_cluster_instances is empty"
+        yield "redis_cluster_instances is empty. List at least one port"
     try:
-        ipaddress.ip_address(str(wanted["address"]))
+        ipaddress.ip_address(variables["address"])
     except ValueError:
-        yield f"redis_cluster_address must be an IP address, not {wanted['address']!r}"
-    if all(address.lstrip("-").startswith(("127.", "::1")) for address in wanted["bind"]) and (
-        bus and wanted["address"] not in wanted["bind"]
-    ):
-        yield f"redis_cluster_bind: the other instances cannot reach this one. Add {wanted['address']}"
-    for name in wanted["leaving"]:
-        host, _colon, port = str(name).rpartition(":")
-        if host not in wanted["members"] or not port.isdigit():
+        yield f"redis_cluster_address must be an IP address, not {variables['address']!r}"
+    for name in variables["leaving"]:
+        host, _colon, port = name.rpartition(":")
+        if host not in variables["members"] or not port.isdigit():
             yield f"redis_cluster_leaving: {name} is not HOST:PORT of a member"
-    for name in wanted["dead"]:
+    for name in variables["failed_nodes"]:
         if not re.fullmatch(r"([\d.]+|[\da-f:]*:[\da-f]*):\d+", name):
-            yield f"redis_cluster_dead: {name} is not ADDRESS:PORT"
+            yield f"redis_cluster_failed_nodes: {name} is not ADDRESS:PORT"
 
 
-def _directives(wanted: Told) -> Iterator[str]:
-    for free in (wanted["config"], *(one.get("config") or {} for one in wanted["instances"])):
-        for variable, keys in RESERVED.items():
-            instead = f"Use redis_cluster_{variable}" if variable else "Remove it"
-            for key in sorted(set(keys.split()) & set(free)):
-                yield f"redis_cluster_config: {key} is set by the role. {instead}"
-        if wanted["mode"] == "cluster" and {"replicaof", "slaveof"} & set(free):
-            yield "redis_cluster_config: an instance of a cluster does not start with replicaof. Remove it"
-        try:
-            commands = config.renamed(config.rendered(free))
-        except Refused as error:
-            yield f"redis_cluster_config: {error}"
-            continue
-        for command, name in commands.items():
-            where = f"redis_cluster_config: rename-command {command}"
-            instead = f"To keep it from an application, add -{command.lower()} to its rules in redis_cluster_users"
-            if command in PROTOCOL.split():
-                yield f"{where}: instances and client libraries need this command under its own name. {instead}"
-            elif command in SHARED_COMMANDS and not name:
-                yield f"{where}: the role needs this command. It may have another name, but not none. {instead}"
+def _check_directives(variables: _Variables) -> Iterator[str]:
+    for directives in (variables["config"], *(instance.get("config", {}) for instance in variables["instances"])):
+        for variable, names in MANAGED_DIRECTIVES.items():
+            advice = f"Use redis_cluster_{variable}" if variable else "Remove it"
+            for name in sorted(set(names.split()) & set(directives)):
+                yield f"redis_cluster_config: {name} is set by the role. {advice}"
+        for name in directives:
+            if not re.fullmatch(r"[a-z][a-z0-9_.-]*", name):
+                yield f"redis_cluster_config: invalid directive name {name!r}: use lower-case letters, digits and '-'"
 
 
-def _memory(wanted: Told) -> Iterator[str]:
-    where = "redis_cluster_memory_max"
+def _check_sizes(variables: _Variables) -> Iterator[str]:
     try:
-        limit = memory.unit_limit(str(wanted["memory_max"]), 0)
-        for one in wanted["instances"]:
-            where, text = f"maxmemory of port {one['port']}", str(one.get("maxmemory") or wanted["maxmemory"] or 0)
-            if memory.size(text) >= limit > 0:
-                yield f"{where}: {text} does not fit into redis_cluster_memory_max, which also has to hold buffers"
+        memory.parse_unit_limit(variables["memory_max"], 0)
     except ValueError as error:
-        yield f"{where}: {error}"
+        yield f"redis_cluster_memory_max: {error}"
+    for instance in variables["instances"]:
+        try:
+            memory.parse_size(instance.get("maxmemory") or variables["maxmemory"] or "0")
+        except ValueError as error:
+            yield f"maxmemory of port {instance['port']}: {error}"
 
 
-def _passwords(wanted: Told) -> list[tuple[str, Any]]:
-    found = [("redis_cluster_password", wanted["password"])] if wanted["password"] else []
-    return found + [
-        (f"the password of user {one['name']}", text) for one in wanted["users"] for text in one["passwords"]
-    ]
+def _list_passwords(variables: _Variables) -> Iterator[tuple[str, object]]:
+    """Yield (name for a message, password as YAML has read it)."""
+    if variables["password"]:
+        yield "redis_cluster_password", variables["password"]
+    for user in variables["users"]:
+        yield from ((f"the password of user {user['name']}", password) for password in user.get("passwords", ()))
 
 
-def _secrets(wanted: Told) -> Iterator[str]:
-    for where, password in _passwords(wanted):
+def _check_passwords(variables: _Variables) -> Iterator[str]:
+    for where, password in _list_passwords(variables):
         if isinstance(password, (str, int)):
-            yield from acl.weakness(where, str(password))
+            yield from check_password_strength(where, str(password))
         else:
             yield f"{where} is not text. Put it in quotes"
-    try:
-        acl.rendered("-", [], wanted["users"])
-    except Refused as error:
-        yield f"redis_cluster_users: {error}"
 
 
-def _parts(wanted: Told) -> Iterator[str]:
-    """Variables that need other variables."""
-    if wanted["is_tls_enabled"]:
-        empty = [kind for kind in ("cert", "key", "ca") if not wanted[f"tls_{kind}_file"]]
-        yield from (f"redis_cluster_tls_{kind}_file is empty, but TLS needs it" for kind in empty)
-        if wanted["keep_clear_port"] and not wanted["tls_port_offset"]:
+def _check_users(variables: _Variables) -> Iterator[str]:
+    for user in variables["users"]:
+        where, hashes = f"redis_cluster_users: user {user['name']}", user.get("password_hashes", ())
+        if user["name"] == "default":
+            yield f"{where} is set by redis_cluster_password. Choose another name"
+        if not re.fullmatch(r"[A-Za-z0-9_.@-]+", user["name"]):
+            yield f"redis_cluster_users: invalid name {user['name']!r}: use letters, digits and _ . @ -"
+        if re.search(r"(?i)(^|\s)([><#!]|(nopass|resetpass|on|off)(\s|$))", user.get("rules", "")):
+            yield f"{where}: rules must not set passwords, on or off. Use the keys passwords and enabled"
+        if not all(re.fullmatch(r"[0-9a-f]{64}", password_hash) for password_hash in hashes):
+            yield f"{where}: invalid password hash. Write the SHA-256 as 64 hexadecimal digits"
+        if user.get("enabled", True) and not hashes and not user.get("passwords"):
+            yield f"{where} has no password. Set passwords or password_hashes"
+
+
+def _check_dependencies(variables: _Variables) -> Iterator[str]:
+    if variables["tls_enabled"]:
+        files = {"cert": variables["tls_cert_file"], "key": variables["tls_key_file"], "ca": variables["tls_ca_file"]}
+        missing = [kind for kind, path in files.items() if not path]
+        yield from (f"redis_cluster_tls_{kind}_file is empty, but TLS needs it" for kind in missing)
+        if variables["keep_clear_port"] and not variables["tls_port_offset"]:
             yield "redis_cluster_keep_clear_port: TLS needs a port of its own then. Set redis_cluster_tls_port_offset"
-    if wanted["source"] and not all(wanted["source"].get(key) for key in ("url", "checksum", "version")):
+    if variables["source"] and not all(variables["source"].get(key) for key in ("url", "checksum", "version")):
         yield "redis_cluster_source needs url, checksum and version"
-    if wanted["goal"] == "failover" and not wanted["targets"]:
+    if not variables["runtime_dir"].startswith("/run/"):
+        yield "redis_cluster_runtime_dir must be below /run, because systemd creates it there"
+    if not re.fullmatch(r"[A-Za-z0-9_.-]+", variables["service_name"]):
+        yield "redis_cluster_service_name: use letters, digits and _ . -"
+    if variables["state"] == "failover" and not variables["targets"]:
         yield "Name the instance: -e instance=HOST:PORT"
-    if wanted["goal"] not in ("", "verify") and wanted["mode"] != "cluster":
+    if variables["state"] and variables["mode"] != "cluster":
         yield "redis_cluster_mode is standalone, but this playbook is for a cluster"

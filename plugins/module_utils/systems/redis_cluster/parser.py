@@ -1,86 +1,218 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The syntax of redis.conf: writes a dictionary of directives, and reads a file back.
+"""Reads redis.conf as redis-server does.
 
-A line is split into words as in the daemon (``sdssplitargs``): blanks separate, double quotes know escapes.
+Sources: ``loadServerConfigFromString`` in src/config.c and ``sdssplitargs`` in src/sds.c. Names of directives are not
+case-sensitive. A comment needs a line of its own. Of a repeated directive the last one counts, except for those that
+add up, such as ``save`` and ``rename-command``.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from typing import Optional
 
-from ...common.refusal import Refused
+#: Returns (path, text) of each file that an ``include`` names. Raises OSError.
+IncludeReader = Callable[[str], Sequence[tuple[str, str]]]
 
-_KEY = re.compile(r"[a-z][a-z0-9_.-]*")
-_CONTROL = re.compile(r"[\x00-\x1f\x7f]")
+#: Another name of a directive -> the name that this package uses. Only those that its rules look at.
+ALIASES = {"slaveof": "replicaof", "primaryauth": "masterauth", "primaryuser": "masteruser"}
+#: The server splits a single argument of these again: ``bind "a b"`` is ``bind a b``.
+_MULTI_ARGUMENT = frozenset(
+    "bind save replicaof client-output-buffer-limit oom-score-adj-values latency-tracking-info-percentiles "
+    "shutdown-on-sigint shutdown-on-sigterm".split()
+)
+_MAX_INCLUDE_DEPTH = 16
+
+_BLANKS = re.compile(rb"[ \t\r\n\v\f]*")
+# A word is plain text, then at most one quoted part. A blank or the end of the line has to follow the closing quote.
+_WORD = re.compile(
+    rb"""(?P<plain>[^ \t\r\n"']*)
+    (?: (?: "(?P<double>(?:\\.|[^"\\])*)" | '(?P<single>(?:\\'|\\(?!')|[^'\\])*)' ) (?=[ \t\r\n\v\f]|\Z)
+      | (?=[ \t\r\n]|\Z) )""",
+    re.VERBOSE | re.DOTALL,
+)
+_ESCAPE = re.compile(rb"\\(?:x([0-9A-Fa-f]{2})|(.))", re.DOTALL)
+_ESCAPED = {b"n": b"\n", b"r": b"\r", b"t": b"\t", b"b": b"\b", b"a": b"\a"}
 _PLAIN = re.compile(r"[A-Za-z0-9_./:@%+=,*~&^-]+")
 
-#: the cluster bus is at the port of an instance plus this
-BUS_OFFSET = 10000
-#: a folder per running instance: its Unix socket, and copies of the files that it was started with
-RUNTIME = "/run/steadfast-redis"
+
+@dataclass(frozen=True)
+class FileError:
+    """An error in a file. Line 0 means the whole file. The message never quotes a value that may be secret."""
+
+    path: str
+    line: int
+    message: str
 
 
-def quoted(value: Any) -> str:
-    """Return a value as one word, in quotes when it needs them. Raises Refused."""
-    text = str(value)
-    if _CONTROL.search(text):
-        raise Refused("a value can't contain line breaks or control characters")
-    if _PLAIN.fullmatch(text):
-        return text
-    return '"' + text.replace("\\", "\\\\").replace('"', '\\"') + '"'
+@dataclass(frozen=True)
+class Directive:
+    """One line. ``name`` is in lower case; ``arguments`` have no quotes or escapes."""
+
+    name: str
+    arguments: tuple[str, ...]
+    path: str
+    line: int
+
+    @property
+    def value(self) -> str:
+        """The arguments, joined by blanks."""
+        return " ".join(self.arguments)
+
+    def make_error(self, message: str) -> FileError:
+        """Return an error at this line."""
+        return FileError(self.path, self.line, message)
+
+    def format(self) -> str:
+        """Return a line that the server reads as this directive."""
+        return " ".join(quote_word(word) for word in (self.name, *self.arguments))
 
 
-def line(key: str, value: Any) -> str:
-    """Return one directive; a text may be several words, as in redis.conf. Raises Refused."""
-    text = ("yes" if value else "no") if isinstance(value, bool) else str(value)
-    if _CONTROL.search(text):
-        raise Refused(f"{key}: a value can't contain line breaks or control characters")
-    return f"{key} {text}" if text else f'{key} ""'
+@dataclass(frozen=True)
+class Config:
+    """A parsed redis.conf. ``errors`` has the lines that could not be read."""
+
+    path: str = ""
+    directives: tuple[Directive, ...] = ()
+    errors: tuple[FileError, ...] = ()
+
+    @property
+    def names(self) -> list[str]:
+        """The names of all directives, each once."""
+        return list(dict.fromkeys(directive.name for directive in self.directives))
+
+    def find_all(self, name: str) -> list[Directive]:
+        """Return all lines of a directive, in the order in which the server reads them."""
+        return [directive for directive in self.directives if directive.name == name]
+
+    def find(self, name: str) -> Optional[Directive]:
+        """Return the last line of a directive."""
+        return next(reversed(self.find_all(name)), None)
+
+    def get(self, name: str, default: str = "") -> str:
+        """Return the value of the last line of a directive. ``yes`` and ``no`` are returned in lower case."""
+        directive = self.find(name)
+        if directive is None:
+            return default
+        return directive.value.lower() if directive.value.lower() in ("yes", "no") else directive.value
+
+    def make_error(self, name: str, message: str) -> FileError:
+        """Return an error at the last line of a directive, or for the whole file if it is not set."""
+        directive = self.find(name)
+        return directive.make_error(message) if directive else FileError(self.path, 0, message)
+
+    @property
+    def renamed_commands(self) -> dict[str, str]:
+        """Command in upper case -> its name after all ``rename-command``. A disabled command has an empty name."""
+        renamed: dict[str, str] = {}
+        for directive in self.find_all("rename-command"):
+            if len(directive.arguments) == 2:
+                old, new = directive.arguments
+                original = next((command for command, name in renamed.items() if name.upper() == old.upper()), old)
+                renamed[original.upper()] = new
+        return renamed
+
+    @property
+    def bind_addresses(self) -> list[str]:
+        """The addresses that the server listens on."""
+        # A leading '-' means that the server also starts if the node lacks the address.
+        wildcards = {"*": "0.0.0.0", "::*": "::"}
+        addresses = [word.lstrip("-") for word in self.get("bind", "* -::*").split()]
+        return [wildcards.get(address, address) for address in addresses]
+
+    @property
+    def uses_tls(self) -> bool:
+        """Whether the server has a TLS port."""
+        return self.get("tls-port", "0") != "0"
+
+    @property
+    def tls_file_directives(self) -> list[str]:
+        """The names of the directives that set a certificate, a key or a CA."""
+        return [name for name in self.names if re.fullmatch("tls-.*-file", name)]
+
+    @property
+    def has_save_points(self) -> bool:
+        """Whether the server writes snapshots. Without any ``save`` it has default save points."""
+        return bool(self.get("save", "default"))
 
 
-def rendered(settings: Mapping[str, Any]) -> str:
-    """Return the file for directives by name: null leaves one out, a list is a line each, a bool yes or no.
+def parse_config(text: str, path: str = "", read_include: Optional[IncludeReader] = None) -> Config:
+    """Parse a file. Nothing is raised.
 
-    Raises Refused.
+    With ``read_include``, the directives of included files follow their ``include`` line, which stays in the result.
     """
-    rows = []
-    for key, value in settings.items():
-        if not _KEY.fullmatch(str(key)):
-            raise Refused(f"invalid directive name {key!r}: use small letters, digits and '-'")
-        for item in value if isinstance(value, (list, tuple)) else [value]:
-            if item is not None:
-                rows.append(line(str(key), item))
-    return "".join(row + "\n" for row in rows)
+    errors: list[FileError] = []
+    directives = tuple(_parse_lines(text, path, read_include, errors, depth=0))
+    return Config(path, directives, tuple(errors))
 
 
-def directives(text: str) -> dict[str, list[str]]:
-    """Return the values of a rendered file by directive, in their order; quotes stay."""
-    found: dict[str, list[str]] = {}
-    for row in text.splitlines():
-        key, _blank, value = row.strip().partition(" ")
-        if key and not key.startswith("#"):
-            found.setdefault(key.lower(), []).append(value.strip())
-    return found
+def split_words(line: str) -> list[str]:
+    """Split a line into words, and resolve quotes and escapes. Raises ValueError for unbalanced quotes."""
+    data, words, position = line.encode("utf-8", "surrogateescape"), [], 0
+    while (blanks := _BLANKS.match(data, position)) and blanks.end() < len(data):
+        match = _WORD.match(data, blanks.end())
+        if match is None:
+            raise ValueError("unbalanced quotes")
+        double = _ESCAPE.sub(_resolve_escape, match["double"] or b"")
+        single = (match["single"] or b"").replace(b"\\'", b"'")
+        words.append((match["plain"] + double + single).decode("utf-8", "surrogateescape"))
+        position = match.end()
+    return words
 
 
-def last(text: str, key: str, default: str = "") -> str:
-    """Return the value of a directive that counts, without quotes."""
-    value = directives(text).get(key, [default])[-1]
-    return re.sub(r"\\(.)", r"\1", value[1:-1]) if value.startswith('"') else value
+def quote_word(word: str) -> str:
+    """Return a text as one word of redis.conf, in quotes if it needs them."""
+    if _PLAIN.fullmatch(word):
+        return word
+    data = word.encode("utf-8", "surrogateescape")
+    escaped = (chr(byte) if 32 <= byte < 127 and byte not in b'"\\' else f"\\x{byte:02x}" for byte in data)
+    return f'"{"".join(escaped)}"'
 
 
-def renamed(text: str) -> dict[str, str]:
-    """Return command -> its name by ``rename-command``. The name of a disabled command is empty."""
-    rows = [row.partition(" ") for row in directives(text).get("rename-command", [])]
-    return {old.strip("\"'").upper(): new.strip(" \"'") for old, _blank, new in rows}
+def _resolve_escape(match: re.Match[bytes]) -> bytes:
+    return bytes([int(match[1], 16)]) if match[1] else _ESCAPED.get(match[2], match[2])
 
 
-def listening(text: str) -> list[str]:
-    """Return the addresses of the directive ``bind`` of a rendered file, empty when it has none."""
-    # '-' in front: it does not matter when the machine does not have it; '*' stands for every one
-    every = {"*": "0.0.0.0", "::*": "::"}
-    words = " ".join(directives(text).get("bind", [])).replace('"', "").split()
-    return [every.get(word.lstrip("-"), word.lstrip("-")) for word in words]
+def _parse_lines(
+    text: str, path: str, read_include: Optional[IncludeReader], errors: list[FileError], depth: int
+) -> Iterator[Directive]:
+    # Not splitlines(): the server ends a line only at a line feed.
+    for number, line in enumerate(text.split("\n"), 1):
+        if line.strip(" \t\r").startswith("#"):
+            continue
+        try:
+            words = split_words(line)
+            if not words:
+                continue
+            name, arguments = ALIASES.get(words[0].lower(), words[0].lower()), words[1:]
+            if name in _MULTI_ARGUMENT and len(arguments) == 1 and arguments[0]:
+                arguments = split_words(arguments[0])
+        except ValueError as error:
+            errors.append(FileError(path, number, f"{error}. Close the quote, and put a blank after it"))
+            continue
+        directive = Directive(name, tuple(arguments), path, number)
+        yield directive
+        if name == "include" and read_include:
+            yield from _parse_included(directive, read_include, errors, depth)
+
+
+def _parse_included(
+    include: Directive, read_include: IncludeReader, errors: list[FileError], depth: int
+) -> Iterator[Directive]:
+    if depth >= _MAX_INCLUDE_DEPTH:
+        errors.append(include.make_error("the files include each other. Remove this include"))
+        return
+    if len(include.arguments) != 1 or not include.value.startswith("/"):
+        errors.append(include.make_error("include needs one absolute path. A relative one depends on dir"))
+        return
+    try:
+        files = read_include(include.value)
+    except OSError as error:
+        errors.append(include.make_error(f"cannot read {include.value}: {error.strerror}. Create it before this run"))
+        return
+    for path, text in files:
+        if not errors:
+            yield from _parse_lines(text, path, read_include, errors, depth + 1)

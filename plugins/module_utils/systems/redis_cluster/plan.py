@@ -1,240 +1,302 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Plans the change of the whole cluster from the requests, states and trials of its nodes."""
+"""Plans the change of the whole cluster. Pure.
+
+Order: install, snapshots, TLS switch, starts and reloads, topology, rolling restart, stop of former members, spread.
+No gate stands before starts and repairs, so that a run can end an outage.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import TypedDict
 
-from ..common.change import brief
-from ..common.cluster import Cluster, Plan, Step, Told
-from ..common.refusal import Refused
-from . import health
-from .instance.formats import format_of, reads
-from .slots import SLOTS
-
-#: HOST:PORT -> state and trial of that instance, with ``host``, ``port`` and the ``target`` server
-Instances = Mapping[str, Told]
-
-
-def plan(cluster: Cluster) -> Plan:
-    """Return what the run does. Raises Refused with every reason against it."""
-    request, preview = next(iter(cluster.requests.values())), next(iter(cluster.trials.values()))["preview"]
-    if request["goal"] == "restore":
-        return Plan([Step("cluster", "restore", request["backup_dir"])], ["load", "health"])
-    if request["goal"] == "backup":
-        return _backup(cluster, request["backup_dir"])
-    every = _instances(cluster)
-    changed = {name: one for name, one in every.items() if one["action"] != "none"}
-    # replicas first: an old server can't follow a new one
-    turns = sorted((name for name in every if every[name]["action"] == "restart"), key=lambda n: every[n]["is_master"])
-    switched = {name: one for name, one in every.items() if "switch" in one}
-    copies = _copies(cluster, every)
-    _refuse(cluster, every, copies)
-
-    way_back, is_cluster = _way_back(cluster, every), request["mode"] == "cluster"
-    retired = {
-        host: [port for port in one["retired"] if port in cluster.states[host]["ports"] and not one["goal"]]
-        for host, one in cluster.requests.items()
-    }
-    steps = [Step("all", "take snapshots", "for the way back")] if way_back else []
-    for host, trial in cluster.trials.items():
-        steps += [Step(host, "install", f"{trial['server']} is not installed")] if not trial["is_installed"] else []
-        steps += [Step(host, "prepare", brief(trial["prepare"]))] if trial["prepare"] else []
-    if switched:
-        closed = ", ".join(sorted({port for one in switched.values() for port in one["closed"]}))
-        notice = f"no new connections as before on port {closed}" if closed else "nothing"
-        steps.append(Step("all", "switch TLS, all at once", "the cluster bus speaks one protocol", notice))
-    steps += [Step(name, "set its data aside", f"it is a copy of {other}") for name, other in copies.items()]
-    steps += [Step(name, one["action"], brief(one["reasons"])) for name, one in changed.items() if name not in turns]
-    # the preview takes an instance that does not listen on its wanted port for a new one
-    if switched or any(one["action"] == "start" and (one["id"] or one.get("format")) for one in every.values()):
-        steps += [Step("cluster", "repair", "if that is needed then")] if is_cluster else []
-    else:
-        steps += [Step("cluster", "change", sentence) for sentence in preview["steps"]]
-    steps += [_restart(request, name, every[name]) for name in turns]
-    steps += [Step(f"{host}:{port}", "stop", "it leaves") for host, ports in retired.items() for port in ports]
-
-    is_well = not preview["problems"] and not health.complaints(cluster.states, list(cluster.requests))
-    installs = not all(trial["is_installed"] for trial in cluster.trials.values())
-    tasks = {
-        "snapshot": way_back,
-        "install": installs,
-        "prepare": any(trial["prepare"] for trial in cluster.trials.values()),
-        "switch": switched,
-        "apply": changed,
-        "form": is_cluster and request["goal"] != "verify" and (steps or preview["refusals"] or not is_well),
-        "restart": turns,
-        "retire": any(retired.values()),
-        "health": steps or not is_well or not is_cluster,
-    }
-    details = {
-        "turns": [{"name": name, "host": every[name]["host"], "port": every[name]["port"]} for name in turns],
-        "hands_over": is_cluster and int(request["replicas"]) > 0,
-        "switch": [
-            {"name": name, "node": one["host"], "port": one["port"], **one["switch"]} for name, one in switched.items()
-        ],
-        "actions": {
-            host: {
-                one["port"]: "reset" if name in copies else one["action"]
-                for name, one in changed.items()
-                if one["host"] == host
-            }
-            for host in cluster.requests
-        },
-        "retired": retired,
-    }
-    warnings = [*request["warnings"], *preview["unfinished"], *preview["concerns"]]
-    warnings += [f"The run stops if this is still so at its turn: {sentence}" for sentence in preview["refusals"]]
-    known = [f"{host}:{port}" for host, one in cluster.requests.items() for port in one["retired"]]
-    warnings += [
-        f"redis_cluster_leaving: {name} is not in this run" for name in request["leaving"] if name not in known
-    ]
-    if preview["steps"] and not is_well and any(state["running"] for state in cluster.states.values()):
-        warnings.append("The cluster is planned again after these steps. More steps may follow, such as moves of slots")
-        warnings += ["lose_data is allowed: keys without a running copy are lost"] * ("lose_data" in request["allow"])
-    report = health.summary(cluster.states) if request["goal"] == "verify" and is_well else way_back
-    return Plan(steps, [name for name, is_needed in tasks.items() if is_needed], warnings, details, report)
+from ...pipeline.errors import ValidationError, raise_errors
+from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
+from ...pipeline.types import Arguments
+from .gates import PlannedInstance, check_change, find_copies, has_failover, list_instances
+from .health import check_health
+from .instance.formats import get_server_format
+from .topology.slots import SLOTS
+from .types import NodeArgument, Preview, RedisCluster, TlsSwitch, Values
 
 
-def _backup(cluster: Cluster, folder: str) -> Plan:
-    """A cluster that is not healthy needs its backup most, so only all slots are asked for."""
-    every = {
-        f"{host}:{port}": one for host, state in cluster.states.items() for port, one in state["instances"].items()
-    }
-    shards = [
-        {"master": name, "slots": one["slots"], "ranges": one["ranges"]} for name, one in every.items() if one["slots"]
-    ]
+class BackupShard(TypedDict):
+    """An entry of shards.json."""
+
+    master: str
+    slots: int
+    ranges: str
+
+
+class Details(TypedDict, total=False):
+    """What the role's task files read."""
+
+    coordinator: str
+    #: host -> port -> start, reset, reload or restart
+    actions: dict[str, dict[str, str]]
+    #: host -> the ports to take a snapshot of
+    snapshots: dict[str, list[int]]
+    #: host -> the ports to stop for good
+    retired: dict[str, list[int]]
+    #: how to undo the change
+    rollback: str
+    tls_switches: dict[str, TlsSwitch]
+    #: the host and the port from which TLS is switched
+    tls_host: str
+    tls_port: int
+    #: whether the run goes on to the restarts if the topology cannot be repaired
+    tolerates_failed_repair: bool
+    shards: list[BackupShard]
+
+
+@dataclass
+class _Sequence:
+    """Task files with their rows of the plan, in order."""
+
+    steps: list[Step] = field(default_factory=list)
+    tasks: list[str] = field(default_factory=list)
+
+    def add(self, task: str, steps: Sequence[Step]) -> None:
+        """Add a task file, unless it has no steps."""
+        self.steps += steps
+        self.tasks += [task] if steps else []
+
+
+def plan_change(cluster: RedisCluster) -> Plan:
+    """Return what the run does. Raises ValidationError with every reason against it."""
+    params = cluster.shared_params
+    coordinator = cluster.values[params["host"]]["coordinator"]
+    expected = {host: _build_health_arguments(values) for host, values in cluster.values.items()}
+    if params["state"] == "restore":
+        steps = [Step("cluster", "restore", params["backup_dir"])]
+        return Plan(steps=steps, tasks=["copy_snapshots"], details=Details(coordinator=coordinator), expected=expected)
+    if params["state"] == "backup":
+        return _plan_backup(cluster, expected)
+
+    instances, preview = list_instances(cluster), cluster.validations[coordinator]["preview"]
+    raise_errors(check_change(cluster, instances, preview))
+    install, change = _plan_install(cluster), _Sequence()
+    details = Details(coordinator=coordinator)
+    report = _plan_snapshots(cluster, instances, change, details)
+    writers = [host for host, validation in cluster.validations.items() if validation["writes_password"]]
+    change.add("write_password", [Step(host, "write the password file", "it differs") for host in writers])
+    _plan_tls_switch(instances, change, details)
+    _plan_starts_and_reloads(cluster, instances, change, details)
+
+    # Replicas first: an old server cannot follow a new one.
+    restarts = [instance for instance in instances if instance.action == "restart"]
+    restarts.sort(key=lambda instance: instance.state["is_master"])
+    details["retired"] = _find_retired(cluster)
+    retired = [f"{host}:{port}" for host, ports in details["retired"].items() for port in ports]
+    details["tolerates_failed_repair"] = params["allow_unsafe_change"] and bool(restarts)
+    is_healthy = not preview["cluster_problems"] and not check_health(cluster.states).problems
+    if params["mode"] == "cluster":
+        change.steps += _describe_topology_steps(instances, preview)
+        if change.steps or restarts or retired or preview["errors"] or not is_healthy:
+            change.tasks.append("change_topology")
+    change.add("rolling", [_describe_restart(cluster, instance) for instance in restarts])
+    change.add("retire", [Step(name, "stop", "it leaves") for name in retired])
+    change.add("spread", _plan_spread(cluster, instances))
+    return Plan(
+        install_steps=install.steps,
+        install_tasks=install.tasks,
+        steps=change.steps,
+        tasks=change.tasks,
+        turns=[_plan_turn(cluster, instance) for instance in restarts],
+        details=details,
+        warnings=_list_warnings(cluster, preview, is_healthy=is_healthy),
+        report=report,
+        expected=expected,
+    )
+
+
+def _build_health_arguments(values: Values) -> Arguments:
+    # A run does not move masters after a failover. So only verify fails for a machine with the majority of them.
+    return {**values["connection"], "check_majority": False}
+
+
+def _plan_backup(cluster: RedisCluster, expected: Mapping[str, Arguments]) -> Plan:
+    """A cluster that is not healthy needs its backup most. So it is enough that all slots are served."""
+    shards, snapshots = [], {}
+    for host, state in cluster.states.items():
+        masters = {port: instance for port, instance in state["instances"].items() if instance["slots"]}
+        snapshots[host] = [int(port) for port in masters]
+        shards += [
+            BackupShard(master=f"{host}:{port}", slots=master["slots"], ranges=master["ranges"])
+            for port, master in masters.items()
+        ]
     served = sum(shard["slots"] for shard in shards)
     if served != SLOTS:
-        raise Refused(f"The running masters have {served} slots, not {SLOTS}. Run the playbook redis_cluster_fix first")
-    steps = [Step(shard["master"], "take a snapshot", f"backup to {folder}") for shard in shards]
-    return Plan(steps, ["fetch", "health"], details={"shards": shards})
+        raise ValidationError(
+            f"The running masters have {served} slots, not {SLOTS}. Run the playbook redis_cluster_fix first"
+        )
+    reason = f"backup to {cluster.shared_params['backup_dir']}"
+    return Plan(
+        steps=[Step(shard["master"], "take a snapshot", reason) for shard in shards],
+        tasks=["fetch_snapshots"],
+        details=Details(shards=shards, snapshots=snapshots),
+        expected=expected,
+    )
 
 
-def _instances(cluster: Cluster) -> Instances:
-    return {
-        f"{host}:{port}": {
-            # it may have started since its state was read
-            "is_master": False,
-            "server": "",
-            **cluster.states[host]["instances"][port],
-            **one,
-            "host": host,
-            "port": port,
-            "target": trial["server"],
-        }
-        for host, trial in cluster.trials.items()
-        for port, one in trial["instances"].items()
+def _plan_install(cluster: RedisCluster) -> _Sequence:
+    installs, preparations = [], []
+    for host, validation in cluster.validations.items():
+        if not validation["is_installed"]:
+            installs.append(Step(host, f"install {validation['server']}", "it is not installed"))
+        if validation["support_files"]:
+            preparations.append(Step(host, "write support files", shorten_reasons(validation["support_files"])))
+        if validation["disables_package_unit"]:
+            unit = cluster.configs[host]["server"]["package_unit"]
+            preparations.append(Step(host, f"disable {unit}", "it would start at boot"))
+    sequence = _Sequence()
+    sequence.add("install", installs)
+    sequence.add("prepare", preparations)
+    if installs:
+        sequence.tasks.append("replan")
+    return sequence
+
+
+def _plan_snapshots(
+    cluster: RedisCluster, instances: Sequence[PlannedInstance], change: _Sequence, details: Details
+) -> str:
+    """Add snapshots before a change that is hard to undo. Return the reason for the operator, or ''."""
+    running = [instance for instance in instances if instance.state["server"]]
+    upgraded = [
+        instance for instance in running if _get_data_kind(instance.state["server"]) != _get_data_kind(instance.server)
+    ]
+    params = cluster.shared_params
+    directory = cluster.values[params["host"]]["rollback_dir"]
+    if upgraded:
+        reason = f"{upgraded[0].state['server']} may not read what {upgraded[0].server} writes"
+        earlier = " If an earlier run started this change, use its directory." if len(upgraded) < len(running) else ""
+        details["rollback"] = (
+            f"To roll back, run \"systemctl stop '{params['layout']['service_name']}@*'\" on all members. Then run "
+            f"this playbook with the former variables and redis_cluster_data_dir={directory}. "
+            f"Later writes are lost.{earlier}"
+        )
+    elif any(instance.validation["tls_switch"] for instance in running):
+        reason = "TLS changes in all instances at once"
+        details["rollback"] = (
+            "To roll back, run this playbook with the former redis_cluster_tls_enabled and "
+            f"redis_cluster_keep_clear_port. The snapshots are in {directory}."
+        )
+    else:
+        return ""
+    details["snapshots"] = {
+        host: [instance.port for instance in running if instance.host == host] for host in cluster.params
     }
+    change.add("snapshot", [Step("all", "take snapshots", "for a rollback")])
+    return f"Snapshots are taken first, because {reason}. After them, the run prints how to roll back."
 
 
-def _copies(cluster: Cluster, every: Instances) -> dict[str, str]:
-    """Instances that would start with the identity of another one -> that one. A running copy is the repair's."""
-    first: dict[str, str] = {}
-    at_home = {name for name, one in every.items() if one["known_at"] == cluster.requests[one["host"]]["address"]}
-    for name in sorted(every, key=lambda name: (name not in at_home, every[name]["action"] == "start")):
-        first.setdefault(every[name]["id"], name)
-    starting = {name: one["id"] for name, one in every.items() if one["id"] and one["action"] == "start"}
-    return {name: first[identity] for name, identity in starting.items() if first[identity] != name}
+def _get_data_kind(server: str) -> tuple[str, int]:
+    return server.split(maxsplit=1)[0], get_server_format(server)
 
 
-def _refuse(cluster: Cluster, every: Instances, copies: Mapping[str, str]) -> None:
-    request, preview = next(iter(cluster.requests.values())), next(iter(cluster.trials.values()))["preview"]
-    found: dict[str, list[str]] = {}
-    for name, one in every.items():
-        unsafe = [] if request["allow_unsafe_change"] else [*one["unsafe"], *_unsafe(request, one)]
-        accept = [f"{sentence}. To accept this, set redis_cluster_allow_unsafe_change=true" for sentence in unsafe]
-        for sentence in [*one["refusals"], *_impossible(request, one, copies.get(name, ""))] or accept:
-            found.setdefault(sentence, []).append(name)
-    refusals = [f"{', '.join(names)}: {sentence}" for sentence, names in found.items()]
-    refusals += [
-        f"{name} would start empty or with an old snapshot, and its replica would copy that and lose its keys. First "
-        f"run redis_cluster_fix on the other members, with {one['host']} in redis_cluster_absent_members and "
-        "redis_cluster_allow: [takeover]. Or send CLUSTER FAILOVER TAKEOVER to the replica"
-        for name, one in every.items()
-        if name in preview.get("awaited", ()) and one["action"] == "start" and "lose_data" not in request["allow"]
-        if name in copies or not one.get("has_log")
+def _plan_tls_switch(instances: Sequence[PlannedInstance], change: _Sequence, details: Details) -> None:
+    switches = {instance.name: switch for instance in instances if (switch := instance.validation["tls_switch"])}
+    if not switches:
+        return
+    first = next(instance for instance in instances if instance.name in switches)
+    details["tls_switches"], details["tls_host"], details["tls_port"] = switches, first.host, first.port
+    closed = ", ".join(sorted({port for switch in switches.values() for port in switch["closed_ports"]}))
+    notice = f"port {closed} stops accepting its present protocol" if closed else "nothing"
+    change.add("switch_tls", [Step("all", "switch TLS, all at once", "the cluster bus has one protocol", notice)])
+
+
+def _plan_starts_and_reloads(
+    cluster: RedisCluster, instances: Sequence[PlannedInstance], change: _Sequence, details: Details
+) -> None:
+    copies = find_copies(cluster, instances)
+    changed = [instance for instance in instances if instance.action != "none"]
+    details["actions"] = {host: {} for host in cluster.params}
+    for instance in changed:
+        details["actions"][instance.host][str(instance.port)] = "reset" if instance.name in copies else instance.action
+    change.steps += [Step(name, "set its data aside", f"it is a copy of {other}") for name, other in copies.items()]
+    change.steps += [
+        Step(instance.name, instance.action, instance.reason) for instance in changed if instance.action != "restart"
     ]
-    refusals += [
-        f"{host}: {cluster.drafts[host]['instances']['draft']['own_unit']} runs here, with data that this role does "
-        "not manage. Stop and disable it, or run the cluster on another machine"
-        for host, trial in cluster.trials.items()
-        if trial["is_foreign"]
+    # An instance that restarts later gets its new settings now, such as the password for its master.
+    change.tasks += ["apply"] if changed else []
+
+
+def _describe_topology_steps(instances: Sequence[PlannedInstance], preview: Preview) -> list[Step]:
+    # The preview takes an instance that does not listen on its wanted port for a new one.
+    if any(instance.validation["tls_switch"] or instance.starts_with_data for instance in instances):
+        return [Step("cluster", "repair", "if that is needed then")]
+    return [
+        Step("cluster", "change", description, "redirects" if description.startswith("move ") else "nothing")
+        for description in preview["steps"]
     ]
-    seen = [sum(one["reachable"] for one in state.get("nodes", {}).values()) for state in cluster.states.values()]
-    switches = any("switch" in one for one in every.values())
-    if switches and max(seen) > sum(bool(one["server"]) for one in every.values()):
-        refusals.append(
-            "A change of TLS would cut off running members of the cluster that are not in this run, or that are to "
-            "leave. Remove them in a run before, or declare them"
-        )
-    # In an outage the cluster may look different after the starts, so the repair decides then.
-    if not switches and not any(state["cluster_problems"] for state in cluster.states.values()):
-        refusals += preview["refusals"] if any(state["running"] for state in cluster.states.values()) else []
-    if refusals:
-        raise Refused(*refusals)
 
 
-def _impossible(request: Told, one: Told, original: str) -> Iterator[str]:
-    number = one.get("format") or format_of(one["server"])
-    if one["action"] in ("start", "restart") and not reads(one["target"], number):
-        yield (
-            f"{one['target']} can neither load nor replicate the data of {one['server'] or 'this instance'} (RDB "
-            f"format {number}). Set redis_cluster_flavour and the version back. To undo an upgrade, see "
-            "'Go back' in docs/roles/redis_cluster.md"
-        )
-    if original and "reset_copy" not in request["allow"]:
-        yield (
-            f"its nodes.conf is a copy of that of {original}, so both would have one identity. "
-            "To set its data aside and start it empty, add reset_copy to redis_cluster_allow"
-        )
-    if request["goal"] and (one["action"] == "restart" or "switch" in one):
-        yield f"the variables ask for a restart ({brief(one['reasons'])}). Run the playbook redis_cluster instead"
+def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Step:
+    params = cluster.shared_params
+    if not instance.state["is_master"]:
+        return Step(instance.name, "restart", instance.reason)
+    if not has_failover(params) or (params["absent_members"] and not instance.state["replicas"]):
+        return Step(instance.name, "restart", instance.reason, "no answers until it is back")
+    return Step(instance.name, "fail over, restart", instance.reason, "they reconnect")
 
 
-def _unsafe(request: Told, one: Told) -> Iterator[str]:
-    if one.get("locked_out"):
-        yield (
-            f"the change of TLS would lock out the clients at {', '.join(one['locked_out'])}. To give them time to "
-            "move, offer both: set redis_cluster_tls_port_offset and redis_cluster_keep_clear_port=true"
-        )
-    if one["action"] in ("start", "restart") and one["is_master"]:
-        hands_over = one["action"] == "restart" and not _is_alone(request)
-        if not hands_over and one["is_volatile"]:
-            yield "it has to restart without a failover, and loses its keys: it has no log of writes and no save points"
-        elif hands_over and one["slots"] and not one["replicas"] and request["absent_members"]:
-            yield "it has to restart, but no replica can take over. Bring the absent members back first"
+def _plan_turn(cluster: RedisCluster, instance: PlannedInstance) -> Turn:
+    params, values = cluster.shared_params, cluster.values[instance.host]
+    # For the time of the restart, an instance with "role: replica" may take over, too.
+    nodes: list[NodeArgument] = [{**node, "role": "any"} for node in values["connection"]["nodes"]]
+    expected = {**_build_health_arguments(values), "ports": [instance.port], "write_test": False}
+    # Also a replica fails over: it may have become a master since the plan.
+    tasks = ["fail_over"] if has_failover(params) else []
+    tasks += ["restart", "wait_unchecked" if params["allow_unsafe_change"] else "wait_healthy"]
+    arguments = {"name": instance.name, "port": instance.port, "nodes": nodes, "expected": expected}
+    return Turn(instance.name, {instance.host: arguments}, tasks)
 
 
-def _is_alone(request: Told) -> bool:
-    return bool(request["mode"] != "cluster" or not int(request["replicas"]))
+def _find_retired(cluster: RedisCluster) -> dict[str, list[int]]:
+    """Return the instances to stop once the cluster has forgotten them. Those of other clusters are left alone."""
+    member_ids = {
+        peer
+        for state in cluster.states.values()
+        for instance in state["instances"].values()
+        for peer in instance["peers"]
+    }
+    shared = cluster.shared_params
+    retired: dict[str, list[int]] = {host: [] for host in cluster.params}
+    for host, params in cluster.params.items():
+        for port, instance in cluster.states[host]["other_instances"].items():
+            # An interrupted run may have removed it from the cluster, and not stopped it.
+            is_idle = bool(instance["running"] and instance["id"]) and not (
+                instance["peers"] or instance["slots"] or instance["has_keys"]
+            )
+            is_removed = instance["id"] in member_ids or (is_idle and shared["allow_data_move"])
+            is_leaving = int(port) in params["leaving_ports"] or (shared["mode"] == "cluster" and is_removed)
+            if is_leaving and not shared["state"]:
+                retired[host].append(int(port))
+    return retired
 
 
-def _restart(request: Told, name: str, one: Told) -> Step:
-    if not one["is_master"]:
-        return Step(name, "restart", brief(one["reasons"]))
-    if _is_alone(request) or (request["absent_members"] and not one["replicas"]):
-        return Step(name, "restart", brief(one["reasons"]), "no answers until it is back")
-    return Step(name, "fail over, restart", brief(one["reasons"]), "they reconnect")
+def _plan_spread(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> list[Step]:
+    """Restarts and the loss of a machine leave its masters with other machines."""
+    has_masters = any(instance.state["slots"] for instance in instances)
+    has_new = any(instance.action == "start" and not instance.starts_with_data for instance in instances)
+    has_restarts = any(instance.action == "restart" for instance in instances)
+    if not has_failover(cluster.shared_params) or not (has_restarts or (has_masters and has_new)):
+        return []
+    return [Step("cluster", "spread the masters", "if a machine has more than its share then", "they reconnect")]
 
 
-def _way_back(cluster: Cluster, every: Instances) -> str:
-    """What to do if the change has to be undone; empty for a change that needs no snapshot."""
-    running = [one for one in every.values() if one["server"]]
-    kinds = {text: (text.split()[0], format_of(text)) for one in running for text in (one["server"], one["target"])}
-    old = [one for one in running if kinds[one["server"]] != kinds[one["target"]]]
-    folder = next(iter(cluster.drafts.values()))["instances"]["draft"]["way_back"]
-    if old:
-        earlier = " If an earlier run began this change, use its folder." if len(old) < len(running) else ""
-        return (
-            f"The way back: {old[0]['server']} may not read what {old[0]['target']} writes, so snapshots are taken "
-            "first.\nRun \"systemctl stop 'steadfast-redis@*'\" on all members. Then run this playbook with the former "
-            f"variables and\nredis_cluster_data_dir={folder}. Later writes are lost.{earlier}"
-        )
-    if any("switch" in one for one in running):
-        return (
-            "The way back: run this playbook with the former redis_cluster_is_tls_enabled and "
-            f"redis_cluster_keep_clear_port.\nSnapshots are taken first, in {folder}."
-        )
-    return ""
+def _list_warnings(cluster: RedisCluster, preview: Preview, *, is_healthy: bool) -> list[str]:
+    shared = cluster.shared_params
+    warnings = [*shared["warnings"], *preview["unfinished"], *preview["warnings"]]
+    warnings += [f"The run stops if this is still so after the starts: {error}" for error in preview["errors"]]
+    leaving = [f"{host}:{port}" for host, params in cluster.params.items() for port in params["leaving_ports"]]
+    warnings += [
+        f"redis_cluster_leaving: {name} is not in this run" for name in shared["leaving"] if name not in leaving
+    ]
+    if preview["steps"] and not is_healthy and any(state["running"] for state in cluster.states.values()):
+        warnings.append("The cluster is planned again after these steps. More steps may follow")
+        if "lose_data" in shared["allowed_repairs"]:
+            warnings.append("lose_data is allowed: keys without a running copy are lost")
+    return warnings

@@ -1,9 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What an instance answers, as data: CLUSTER NODES, and the key:value texts of INFO and CLUSTER INFO.
+"""Parsers for the replies of an instance: CLUSTER NODES, and the key:value texts of INFO and CLUSTER INFO.
 
-Source: the Redis documentation of CLUSTER NODES (serialization format), CLUSTER INFO and INFO; Valkey 8 writes
-the same, with more auxiliary fields after the host name.
+Source: the Redis documentation of these commands. Valkey 8 has the same format, with more fields after the host name.
 """
 
 from __future__ import annotations
@@ -11,7 +10,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
-from .slots import from_ranges
+from .topology.slots import parse_ranges
 
 
 @dataclass(frozen=True)
@@ -29,9 +28,9 @@ class NodeLine:
     is_connected: bool
     slots: frozenset[int]
     migrating: tuple[tuple[int, str], ...] = ()
-    """(slot, id of the node it goes to); only ever in the line of the asked instance itself."""
+    """(slot, id of the target). Only the line of the asked instance has it."""
     importing: tuple[tuple[int, str], ...] = ()
-    """(slot, id of the node it comes from)."""
+    """(slot, id of the source)."""
 
     @property
     def is_myself(self) -> bool:
@@ -45,7 +44,7 @@ class NodeLine:
 
     @property
     def is_failing(self) -> bool:
-        """Whether this member is taken for dead, or suspected of it."""
+        """Whether this member is flagged as failed (fail) or as possibly failed (fail?)."""
         return bool(self.flags & {"fail", "fail?"})
 
     @property
@@ -60,12 +59,12 @@ class NodeLine:
 
 
 def parse_nodes(text: str) -> tuple[NodeLine, ...]:
-    """Read an answer to CLUSTER NODES, without unfinished handshakes. Raises ValueError with the bad line."""
-    lines = (_line(line) for line in text.splitlines() if line.strip())
+    """Parse a reply to CLUSTER NODES, without unfinished handshakes. Raises ValueError with the bad line."""
+    lines = (_parse_line(line) for line in text.splitlines() if line.strip())
     return tuple(line for line in lines if "handshake" not in line.flags)
 
 
-def _line(line: str) -> NodeLine:
+def _parse_line(line: str) -> NodeLine:
     try:
         node_id, address, flags, master, _ping, _pong, epoch, link, *rest = line.split()
         # host:port@busport[,hostname[,key=value...]]; the host may be an IPv6 address, or empty while unknown.
@@ -81,19 +80,19 @@ def _line(line: str) -> NodeLine:
             master="" if master == "-" else master,
             epoch=int(epoch),
             is_connected=link == "connected",
-            slots=from_ranges(slots),
+            slots=parse_ranges(slots),
             migrating=tuple((int(slot), node) for slot, node in re.findall(r"(\d+)->-(\w+)", marks)),
             importing=tuple((int(slot), node) for slot, node in re.findall(r"(\d+)-<-(\w+)", marks)),
         )
     except ValueError as error:
-        raise ValueError(f"not a line of CLUSTER NODES: {line!r} ({error})") from None
+        raise ValueError(f"invalid line of CLUSTER NODES: {line!r} ({error})") from None
 
 
 def parse_fields(text: str) -> dict[str, str]:
-    """Read "key:value" lines; comments and empty lines are left out."""
-    found = {}
+    """Parse "key:value" lines. Comments and empty lines are skipped."""
+    fields = {}
     for line in text.splitlines():
         key, colon, value = line.strip().partition(":")
         if colon and not key.startswith("#"):
-            found[key] = value
-    return found
+            fields[key] = value
+    return fields

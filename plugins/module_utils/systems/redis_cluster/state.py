@@ -1,105 +1,156 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reads what is true on this node: its instances, and the cluster as it is seen from here."""
+"""Reads the instances of this node, and the cluster as this node sees it."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
-from dataclasses import asdict, replace
-from typing import Any
+from dataclasses import replace
+from typing import Optional
 
-from ..common.cluster import Told
-from ..common.files import text_of
-from ..node.memory import available
-from .arguments import access_of, declaration_of
-from .declare import Declaration, Instance
-from .instance.compare import Answers
-from .instance.config import last
-from .instance.local import Local, answers, ports
-from .parse import NodeLine, parse_nodes
-from .resp import Access, Client, CommandError
-from .slots import ranges_text
-from .survey import survey, write_and_read
+from ...host.files import read_text
+from ...host.packages import detect_os_family
+from ...node.memory import available
+from ...pipeline.types import select_keys
+from .arguments import build_credentials, parse_desired_topology
+from .instance.local import LocalInstance, list_ports, read_saved_nodes
+from .replies import NodeLine, parse_fields, parse_nodes
+from .resp import CommandError, Credentials, Unreachable
+from .topology.desired import DesiredTopology, Instance
+from .topology.report import build_report, check_writes
+from .topology.slots import format_ranges
+from .types import ClusterReport, InfoArguments, InstanceState, Layout, MemoryState, State
 
 
-def state(given: Told) -> dict[str, Any]:
-    """Return what the module redis_cluster_info returns, for its arguments. Raises DeclarationError."""
-    found: dict[str, Any] = {"instances": {}, "problems": [], "concerns": [], "cluster_problems": []}
-    asked = given["ports"] if given["ports"] is not None else [] if given["nodes"] else ports()
-    seen = None
-    for port in asked:
-        local = Local(port)
-        one = found["instances"][str(port)] = {"running": False, "is_linked": False, "slots": 0}
-        try:
-            running = local.ask()
-            if running is None:
-                found["problems"].append(f"{local.unit} does not run. The playbook redis_cluster starts it")
-                continue
-            with local.connect() as redis:
-                lines = parse_nodes(redis.call("CLUSTER", "NODES")) if running.info["cluster_enabled"] == "1" else ()
-                one.update(_described(running, lines))
-                if lines:
-                    seen = seen or _undeclared(redis, running, bool(given["absent"]))
-                elif given["write_test"] and running.info["role"] == "master":
-                    redis.call("SET", f"steadfast:verify:{os.getpid()}", "", "PX", 1)
-        except (CommandError, OSError) as error:
-            found["problems"].append(f"port {port}: {error}")
-    if given["ports"] is None and not asked and not given["nodes"]:
-        found["problems"].append("this node has no instance. The playbook redis_cluster creates them")
-    own = found["problems"]
+def read_state(arguments: InfoArguments) -> State:
+    """Return what the module redis_cluster_info returns. Raises ValidationError, and PermissionError without root."""
+    layout = select_keys(Layout, arguments)
+    ports = arguments["ports"]
+    if ports is None:
+        ports = [] if arguments["nodes"] else list_ports(layout)
+    problems = []
+    if arguments["ports"] is None and not ports and not arguments["nodes"]:
+        problems.append("this node has no instance. The playbook redis_cluster creates them")
+
+    instances: dict[str, InstanceState] = {}
+    member = None
+    for port in ports:
+        local = LocalInstance(layout, port)
+        instance, problem = _read_instance(local, write_test=arguments["write_test"])
+        instances[str(port)] = instance
+        problems += [problem] if problem else []
+        if member is None and instance["running"] and instance["id"]:
+            member = local
+    other_ports = [port for port in list_ports(layout) if port not in ports] if arguments["ports"] is not None else []
+
+    cluster = None
     try:
-        seen = (declaration_of(given), access_of(given)) if given["nodes"] else seen
-        if seen:
-            told, picture = survey(*seen, minds_majority=bool(given["minds_majority"] and given["nodes"]))
-            writes = write_and_read(picture, seen[1]) if given["write_test"] and not told["problems"] else []
-            found.update(told, cluster_problems=told["problems"] + writes)
+        cluster = _read_cluster(arguments, member)
     except (CommandError, OSError) as error:
-        own.append(str(error))
-    return {
-        "running": any(one["running"] for one in found["instances"].values()),
-        **found,
-        "problems": own + found["cluster_problems"],
-        "ports": ports(),
-        "memory": asdict(available(text_of)),
-        "os_family": "Debian" if os.path.exists("/usr/bin/apt-get") else "RedHat",
-    }
+        problems.append(f"cannot read the cluster: {error}")
+    memory = available(read_text)
+    return State(
+        running=any(instance["running"] for instance in instances.values())
+        or (not ports and cluster is not None and any(node["reachable"] for node in cluster["nodes"].values())),
+        problems=problems + (cluster["problems"] if cluster else []),
+        instances=instances,
+        other_instances={str(port): _read_instance(LocalInstance(layout, port))[0] for port in other_ports},
+        cluster=cluster,
+        memory=MemoryState(bytes=memory.bytes, source=memory.source),
+        os_family=detect_os_family(),
+    )
 
 
-def _described(running: Answers, lines: Sequence[NodeLine]) -> dict[str, Any]:
-    info, slots = running.info, next((line.slots for line in lines if line.is_myself), frozenset())
-    return {
-        "running": True,
-        "server": f"{info.get('server_name', 'redis')} {info.get('valkey_version') or info['redis_version']}",
-        "tls_port": int(running.values.get("tls-port", 0)),
-        "is_master": info["role"] == "master",
-        "is_linked": info.get("master_link_status") != "down",
-        "replicas": int(info["connected_slaves"]),
-        "slots": len(slots),
-        "ranges": ranges_text(slots),
-        "has_slot_0": 0 in slots,
-    }
+def create_stopped_instance(node_id: str = "") -> InstanceState:
+    """Return the state of an instance that does not run."""
+    return InstanceState(
+        running=False,
+        stopped=True,
+        server="",
+        tls_port=0,
+        id=node_id,
+        peers=[],
+        is_master=False,
+        is_linked=False,
+        replicas=0,
+        slots=0,
+        ranges="",
+        has_slot_0=False,
+        has_keys=False,
+    )
 
 
-def access_like(redis: Client, started: str) -> Access:
-    """Return how this instance reaches the others. ``started``: its configuration, in case CONFIG is disabled."""
-    values = answers(redis).values
-    keys = ("tls-cluster", "tls-ca-cert-file", "tls-cert-file", "tls-key-file")
-    uses, ca, cert, key = (values.get(name, last(started, name)) for name in keys)
-    return replace(redis.access, uses_tls=uses == "yes", ca_file=ca, cert_file=cert, key_file=key)
+def _read_instance(local: LocalInstance, *, write_test: bool = False) -> tuple[InstanceState, str]:
+    """Return the state of an instance, and its problem or ''."""
+    saved = read_saved_nodes(local.written.config.get("dir"))
+    state = create_stopped_instance(next((line.id for line in saved if line.is_myself), ""))
+    try:
+        with local.connect() as client:
+            info = parse_fields(client.call("INFO"))
+            is_member = info["cluster_enabled"] == "1"
+            lines = parse_nodes(client.call("CLUSTER", "NODES")) if is_member else ()
+            state = _describe_running(info, lines, int(local.started.config.get("tls-port", "0")))
+            if client.credentials.renamed.get("CONFIG") != "":
+                # A server that was built without TLS returns nothing.
+                state["tls_port"] = int([0, *client.call("CONFIG", "GET", "tls-port")][-1])
+            if write_test and not is_member and state["is_master"]:
+                client.call("SET", f"steadfast:verify:{os.getpid()}", "", "PX", 1)
+    except (CommandError, Unreachable) as error:
+        if isinstance(error, Unreachable) and error.is_refused:
+            return state, f"{local.unit} does not run. The playbook redis_cluster starts it"
+        return {**state, "stopped": False}, f"port {local.port}: {error}"
+    return state, ""
 
 
-def _undeclared(redis: Client, running: Answers, allows_dead: bool) -> tuple[Declaration, Access]:
-    """Without a declaration, the members that this instance knows are expected."""
-    # not CLUSTER NODES: on a Unix socket it tells the ports without TLS
-    rows = text_of(f"{last(running.started.config, 'dir')}/nodes.conf").splitlines()
-    saved = {line.id: line.port for line in parse_nodes("\n".join(row for row in rows if "@" in row))}
-    access, lines = access_like(redis, running.started.config), parse_nodes(redis.call("CLUSTER", "NODES"))
-    known = [replace(line, port=saved.get(line.id, line.port)) if access.uses_tls else line for line in lines]
+def _describe_running(info: dict[str, str], lines: tuple[NodeLine, ...], tls_port: int) -> InstanceState:
+    myself = next((line for line in lines if line.is_myself), None)
+    slots = myself.slots if myself else frozenset()
+    return InstanceState(
+        running=True,
+        stopped=False,
+        server=f"{info.get('server_name', 'redis')} {info.get('valkey_version') or info['redis_version']}",
+        tls_port=tls_port,
+        id=myself.id if myself else "",
+        peers=[line.id for line in lines if not line.is_myself],
+        is_master=info["role"] == "master",
+        is_linked=info.get("master_link_status") != "down",
+        replicas=int(info["connected_slaves"]),
+        slots=len(slots),
+        ranges=format_ranges(slots),
+        has_slot_0=0 in slots,
+        has_keys="db0" in info,
+    )
+
+
+def _read_cluster(arguments: InfoArguments, member: Optional[LocalInstance]) -> Optional[ClusterReport]:
+    """Compare the cluster with the option ``nodes``. Without it, with the members that a local instance knows."""
+    if arguments["nodes"]:
+        desired, credentials = parse_desired_topology(arguments), build_credentials(arguments)
+        if member and not credentials.renamed:
+            credentials = replace(credentials, renamed=member.started.config.renamed_commands)
+    elif member:
+        credentials = member.read_peer_credentials()
+        desired = _infer_topology(member, credentials, allows_failed=bool(arguments["absent"]))
+    else:
+        return None
+    check_majority = arguments["check_majority"] and bool(arguments["nodes"])
+    report, topology = build_report(desired, credentials, check_majority=check_majority)
+    if arguments["write_test"] and not report["problems"]:
+        report["problems"] = check_writes(topology, credentials)
+    return report
+
+
+def _infer_topology(member: LocalInstance, credentials: Credentials, *, allows_failed: bool) -> DesiredTopology:
+    with member.connect() as client:
+        lines = parse_nodes(client.call("CLUSTER", "NODES"))
+    if credentials.uses_tls:
+        # On a Unix socket, CLUSTER NODES has the ports without TLS. nodes.conf has the TLS ports.
+        ports = {line.id: line.port for line in read_saved_nodes(member.started.config.get("dir"))}
+        lines = tuple(replace(line, port=ports.get(line.id, line.port)) for line in lines)
     instances = [
-        Instance(line.address, line.host, line.port, line.host, is_down=allows_dead and line.is_failing)
-        for line in known
-        if line.host and not line.flags & {"noaddr", "handshake"}
+        Instance(line.address, line.host, line.port, line.host, is_down=allows_failed and line.is_failing)
+        for line in lines
+        if line.host and "noaddr" not in line.flags
     ]
     masters, replicas = sum(bool(line.slots) for line in lines), sum(line.is_replica for line in lines)
-    return Declaration(tuple(instances), masters, int(replicas >= masters), needs_anti_affinity=False), access
+    return DesiredTopology(tuple(instances), masters, int(replicas >= masters), needs_anti_affinity=False)

@@ -1,213 +1,142 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compares this node with its draft, and has the real server test the wanted files. Changes nothing."""
+"""Compares this node with its rendered files, and lets the real server test them. Changes nothing."""
 
 from __future__ import annotations
 
-import errno
-import glob
 import os
 import pwd
 import re
-import socket
-from typing import Any
+from collections.abc import Iterator
+from dataclasses import replace
 
-from ..common import files, packages
-from ..common.cluster import Told
-from ..common.network import Run
-from ..common.refusal import Refused
-from . import builder, operate, planner
-from .arguments import access_of, declaration_of
-from .declare import Declaration
-from .gather import gather
-from .instance import compare, formats, server
-from .instance.compare import Answers, Files, Verdict
-from .instance.config import directives, last, listening
-from .instance.local import UNITS, Local, is_enabled, ports
-from .parse import parse_nodes
-from .resp import CommandError, Unreachable
-from .survey import survey, write_and_read
+from ...host.files import diff_entries, diff_texts, find_differing, read_text
+from ...host.packages import read_versions
+from ...host.process import Run
+from ...pipeline.errors import ValidationError
+from ...pipeline.types import Unmet
+from .arguments import build_credentials, parse_desired_topology
+from .instance.local import is_unit_enabled, list_ports
+from .instance.validate import validate_instance
+from .topology.discovery import read_views
+from .topology.planner import plan_goal
+from .topology.reconcile import GOSSIP_SECONDS, create_empty_preview, find_connection_errors, preview_changes
+from .topology.report import build_report
+from .types import NodeConfig, Preview, Server, Validation
 
-SECRET = ("masterauth", "rename-command", "tls-key-file-pass", "tls-client-key-file-pass")
+#: A diff hides what follows these words in redis.conf. Only the start has to fit, in case of a typing error.
+_SECRET_DIRECTIVES = (r"masterau\w*", r"primaryau\w*", r"requirep\w*", "rename-command", r"[\w-]*-pass\w*", "user")
+#: passwords and their hashes in an ACL file
+_ACL_SECRET = re.compile(r"(?<=[ \t][><#!])\S+")
 
 
-def _bind(address: str, port: int) -> int:
-    """Return the error number of an attempt to use a port; 0 if it is free."""
+def validate_node(run: Run, config: NodeConfig) -> Validation:
+    """Return what the module redis_cluster_validate returns. Raises OSError."""
+    validation = Validation(
+        errors=[],
+        unmet=[],
+        warnings=[],
+        is_pending=False,
+        diffs=[],
+        is_installed=True,
+        server="",
+        support_files=[],
+        disables_package_unit=False,
+        writes_password=False,
+        instances={},
+        preview=create_empty_preview(),
+    )
+    if config["manages_instances"]:
+        _validate_node_files(run, config, validation)
+        _validate_instances(config, validation)
+    if config["is_coordinator"] and config["connection"]["nodes"] and not validation["errors"]:
+        validation["preview"] = preview_topology(config)
+    validation["is_pending"] = bool(
+        any(instance["action"] != "none" for instance in validation["instances"].values())
+        or validation["support_files"]
+        or validation["disables_package_unit"]
+        or validation["writes_password"]
+        or validation["preview"]["steps"]
+    )
+    return validation
+
+
+def is_server_installed(run: Run, server: Server) -> bool:
+    """Tell whether program and user exist, and the package has the wanted version."""
+    if not os.access(server["binary"], os.X_OK):
+        return False
     try:
-        with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET) as probe:
-            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-            probe.bind((address, port))
-    except OSError as error:
-        return error.errno or 0
-    return 0
+        pwd.getpwnam(server["user"])
+    except KeyError:
+        return False
+    return not (server["package"] and server["version"]) or server["version"] in read_versions(run, server["package"])
 
 
-class Node:
-    """This node with its draft. ``secrets``: see draft.files."""
+def preview_topology(config: NodeConfig) -> Preview:
+    """Return what is wrong with the cluster, and what the module redis_cluster would do."""
+    goal, preview = config["goal"], create_empty_preview()
+    desired = parse_desired_topology(config["connection"], goal)
+    # The firewall may still drop packets for a new instance, so those that are known to be stopped are not asked.
+    instances = [replace(instance, is_stopped=instance.name in config["stopped"]) for instance in desired.instances]
+    desired = replace(desired, instances=tuple(instances))
+    credentials = build_credentials(config["connection"], config["passwords"][0])
+    # These may answer once this run has given them their password, address or certificate.
+    preview["cluster_problems"] = find_connection_errors(read_views(instances, credentials), absent_is_fine=True)
+    if preview["cluster_problems"]:
+        return preview
 
-    def __init__(self, run: Run, draft: Told, secrets: Told) -> None:
-        self.run, self.draft, self.secrets = run, draft, secrets
-        self.passwords = secrets["passwords"].splitlines()
-        self.is_installed = os.access(draft["binary"], os.X_OK) and draft["user"] in {one[0] for one in pwd.getpwall()}
-        if draft["package"] and draft["version"]:
-            self.is_installed &= draft["version"] in packages.versions(run, draft["package"])
+    report, topology = build_report(desired, credentials, check_majority=False)
+    if goal["state"] == "present":
+        preview = preview_changes(desired, credentials, GOSSIP_SECONDS)
+    elif goal["state"] in ("balanced", "spread", "failover"):
+        try:
+            preview["steps"] = plan_goal(desired, topology, goal).descriptions
+        except ValidationError as error:
+            preview["errors"] = error.messages
+    preview["cluster_problems"] = report["problems"]
+    preview["warnings"] = list(dict.fromkeys(preview["warnings"] + report["warnings"]))
+    return preview
 
-    def wanted(self, port: int) -> Files:
-        """Return the wanted files of an instance."""
-        return Files(self.secrets[f"{port}.conf"], self.secrets["acl"], self.draft["unit"])
 
-    def tested(self, port: int) -> Answers | None:
-        """Return what the server makes of them; None if it is not installed. Raises Refused."""
-        return server.run(self.draft["binary"], self.draft["user"], self.wanted(port)) if self.is_installed else None
+def _validate_node_files(run: Run, config: NodeConfig, validation: Validation) -> None:
+    server = config["server"]
+    validation["is_installed"] = is_server_installed(run, server)
+    output = run([server["binary"], "--version"])[1] if validation["is_installed"] else f"v={server['version']}"
+    validation["server"] = " ".join([server["flavour"], *re.findall(r"v=(?:\d+:)?([\d.]+)", output)])
+    validation["support_files"] = find_differing(config["support_files"])
+    validation["writes_password"] = read_text(config["password_file"]) != f"{config['passwords'][0]}\n"
+    validation["diffs"] = [
+        diff for diff in (*diff_entries(config["support_files"]), *diff_instance_files(config)) if diff
+    ]
 
-    def has_idle_own_unit(self) -> bool:
-        """Tell whether the instance of the distribution would start at boot, though it is not in use."""
-        return is_enabled(self.draft["own_unit"]) and bool(
-            self.run(["systemctl", "is-active", self.draft["own_unit"]])[0]
+    is_enabled, is_new = is_unit_enabled(config["layout"], server["package_unit"]), not list_ports(config["layout"])
+    is_active = (is_enabled or is_new) and run(["systemctl", "is-active", server["package_unit"]])[0] == 0
+    validation["disables_package_unit"] = is_enabled and not is_active
+    if is_new and is_active:
+        validation["errors"].append(
+            f"{server['package_unit']} runs here, with data that this role does not manage. "
+            "Stop and disable it, or run the cluster on another machine"
         )
 
-    def trial(self) -> dict[str, Any]:
-        """Return what the module redis_instance returns about the node and its instances."""
-        draft = self.draft
-        if not draft["compares"]:
-            return {"is_installed": True, "is_foreign": False, "prepare": [], "instances": {}, "diff": []}
-        said = self.run([draft["binary"], "--version"])[1] if self.is_installed else f"v={draft['version']}"
-        prepare = files.differing(draft["files"])
-        if files.text_of(f"{draft['config_dir']}/password") != f"{self.passwords[0]}\n":
-            prepare.append(f"{draft['config_dir']}/password")
-        compared = files.contents(draft["files"])
-        for port in draft["ports"]:
-            local, wanted, base = Local(port), self.wanted(port), f"{draft['config_dir']}/{port}"
-            users = [re.sub(r"#\w+", "#***", text) for text in (local.written.acl, wanted.acl)]
-            compared += [(f"{base}.conf", local.written.config, wanted.config), (f"{base}.acl", users[0], users[1])]
-            compared += [(f"{UNITS}/{local.unit}", local.written.unit, wanted.unit)]
-        return {
-            "is_installed": self.is_installed,
-            "server": " ".join([draft["user"], *re.findall(r"v=(?:\d+:)?([\d.]+)", said)]),
-            "prepare": prepare + ([f"disable {draft['own_unit']}"] if self.has_idle_own_unit() else []),
-            "is_foreign": not ports() and not self.run(["systemctl", "is-active", draft["own_unit"]])[0],
-            "instances": {str(port): self._instance(Local(port, self.passwords)) for port in draft["ports"]},
-            "diff": files.diffs(compared, SECRET),
-        }
 
-    def preview(self, given: Told, *, writes: bool) -> dict[str, Any]:
-        """Return what is wrong with the cluster, and what the module redis_cluster would do. ``given``: connection."""
-        found: dict[str, Any] = {key: [] for key in ("steps", "refusals", "unfinished", "concerns", "problems")}
-        goal = self.draft["goal"] or "present"
-        if not self.draft["previews"]:
-            return found
-        declared = declaration_of({**given, **self.draft, "threshold": Declaration.threshold})
-        access = access_of({**given, "password": self.passwords[0], "password_file": None})
-        # They may answer once this run has given them their password, address or certificate.
-        found["problems"] = operate.failures(gather(declared.instances, access), absent_is_fine=True)
-        if found["problems"]:
-            return found
-        told, picture = survey(declared, access, minds_majority=goal == "verify")
-        found["problems"] = told["problems"] or (write_and_read(picture, access) if writes else [])
-        try:
-            if goal == "present":
-                found.update(operate.preview(declared, access, operate.GOSSIP_SECONDS))
-            elif goal == "balanced":
-                found["steps"] = planner.plan_present(declared, picture, is_exact=True).sentences
-            elif goal == "spread":
-                found["steps"] = planner.plan_spread(declared, picture).sentences
-            elif goal == "failover":
-                promotes = self.draft["target_role"] == "master"
-                found["steps"] = planner.plan_failover(
-                    declared, picture, self.draft["targets"], to_master=promotes
-                ).sentences
-        except builder.Refused as error:
-            found["refusals"] = error.reasons
-        return {**found, "concerns": list(dict.fromkeys(found["concerns"] + told["concerns"]))}
-
-    def _instance(self, local: Local) -> dict[str, Any]:
-        wanted, tested = self.wanted(local.port), None
-        folder = last(wanted.config, "dir")
-        found: dict[str, Any] = {"action": "start", "reasons": ["it does not run"], "refusals": [], "unsafe": []}
-        found["is_volatile"] = last(wanted.config, "appendonly") == "no" and not last(wanted.config, "save")
-        myself = re.search(r"(?m)^(\w+) (\S*):\d+@\S+ myself", files.text_of(f"{folder}/nodes.conf"))
-        found["id"], found["known_at"] = myself.groups() if myself else ("", "")
-        try:
-            tested = self.tested(local.port)
-        except Refused as error:
-            return {**found, "refusals": [f"the server refuses the configuration: {error}"]}
-        try:
-            running = local.ask()
-            if running:
-                found.update(self._running(local, tested, running))
-        except (CommandError, Unreachable) as error:
-            return {**found, "reasons": [str(error)], "unsafe": [f"{error}. It would be restarted without a failover"]}
-        if running is None:
-            found["format"] = formats.format_in(folder)
-            logs = [last(wanted.config, key, compare.STORAGE[key][0]) for key in ("appenddirname", "appendfilename")]
-            has_file = bool(glob.glob(f"{folder}/{logs[0]}/*.manifest")) or os.path.exists(f"{folder}/{logs[1]}")
-            found["has_log"] = has_file and last(wanted.config, "appendonly") == "yes"
-            before = local.written.config
-            names = compare.moved(wanted.config, before, {}) if os.path.isdir(last(before, "dir")) else []
-            found["unsafe"] = [
-                f"{name} changes, so it would start without its files. Move them, or start it with the former value"
-                for name in names
-                if name != "redis_cluster_data_dir" or not os.path.isdir(folder)
-            ]
-        keys = ("port", "tls-port", "cluster-port")
-        own = {running.values.get(key, last(local.started.config, key)) for key in keys} if running else set()
-        found["refusals"] += [
-            f"port {port} of {address} is used by another program (ss -ltnp)"
-            for port in sorted({last(wanted.config, key, "0") for key in keys} - own - {"0"})
-            for address in listening(wanted.config)
-            if _bind(address, int(port)) == errno.EADDRINUSE
-        ]
-        if local.written.config:
-            found["refusals"] += [
-                f"this node has no address {address}. Correct redis_cluster_address or redis_cluster_bind"
-                for address in last(wanted.config, "bind").split()
-                if _bind(address, 0) == errno.EADDRNOTAVAIL
-            ]
-        return found
-
-    def _running(self, local: Local, tested: Answers | None, running: Answers) -> dict[str, Any]:
-        wanted = self.wanted(local.port)
-        needed = compare.verdict(wanted, tested, running)
-        live = [f"{key} changes" for key in needed.settings]
-        live += ["users change"] if needed.loads_users and not needed.is_replaced else []
-        live += ["start at boot changes"] if is_enabled(local.unit) != self.draft["is_enabled"] else []
-        reasons = needed.restart + live or (["its files differ"] if local.written != wanted else [])
-        found: dict[str, Any] = {
-            "action": "restart" if needed.restart else "reload" if reasons else "none",
-            "reasons": reasons,
-            "refusals": list(compare.impossible(wanted, running, needed)),
-            "unsafe": list(compare.harmful(tested, running)),
-        }
-        if needed.restart and running.info["cluster_enabled"] == "1":
-            self._member(local, running, needed, found)
-        return found
-
-    def _member(self, local: Local, running: Answers, needed: Verdict, found: dict[str, Any]) -> None:
-        """Add what the restart of a member of a cluster takes."""
-        config, address = self.wanted(local.port).config, self.draft["address"]
-        with local.connect() as redis:
-            lines = parse_nodes(redis.call("CLUSTER", "NODES"))
-            clients = redis.pipeline([["CLIENT", "LIST", "TYPE", kind] for kind in ("normal", "pubsub")])
-        myself = next(line for line in lines if line.is_myself)
-        if address in listening(config) and not {address, "0.0.0.0", "::"} & set(listening(local.started.config)):
-            if _bind(myself.host, 0) == errno.EADDRNOTAVAIL:
-                found.update(action="start", reasons=[f"its address {myself.host} is gone"])
-                return
-            found["refusals"].append(
-                f"it does not listen on {address} yet. Add that to redis_cluster_bind in one run, "
-                "and change redis_cluster_address in the next"
+def _validate_instances(config: NodeConfig, validation: Validation) -> None:
+    for instance in config["instances"]:
+        result = validate_instance(config, instance, is_installed=validation["is_installed"])
+        validation["instances"][str(instance["port"])] = result.validation
+        validation["errors"] += result.errors
+        validation["unmet"] += [
+            Unmet(
+                prerequisites=["network"],
+                message=f"this node has no address {address}. Correct redis_cluster_address or redis_cluster_bind",
             )
-        # It may need the restart to follow its master, so it can't wait for a healthy cluster.
-        has_master = any(line.id == myself.master and line.is_connected and not line.is_failing for line in lines)
-        if has_master and running.info.get("master_link_status") == "down":
-            found["action"] = "start"
-        if needed.switches:
-            now = {key: running.values.get(key, off) for key, off in compare.TRANSPORT.items()}
-            keys = [*compare.TRANSPORT, *(key for key in directives(config) if re.fullmatch("tls-.*-file", key))]
-            after = {key: last(config, key, compare.TRANSPORT.get(key, "")) for key in keys}
-            closed = [now[key] for key in ("port", "tls-port") if now[key] not in ("0", after[key])]
-            # young connections of the user default are those of this run
-            rows = [row for row in "".join(map(str, clients)).splitlines() if not re.search(r"age=\d .*=default", row)]
-            ends = re.findall(r" addr=(\S+):\d+ laddr=\S+:(\d+)", "\n".join(rows))
-            found["switch"] = {"host": address, "now": now, "wanted": after}
-            found.update(closed=closed, locked_out=sorted({client for client, port in ends if port in closed}))
+            for address in result.missing_addresses
+        ]
+
+
+def diff_instance_files(config: NodeConfig) -> Iterator[str]:
+    """Yield a diff for each file of each instance, without secrets. It is empty for a file that stays."""
+    for instance in config["instances"]:
+        conf, acl, unit = instance["config"], instance["acl"], instance["unit"]
+        yield diff_texts(conf["path"], read_text(conf["path"]), conf["content"], _SECRET_DIRECTIVES)
+        yield _ACL_SECRET.sub("***", diff_texts(acl["path"], read_text(acl["path"]), acl["content"]))
+        yield diff_texts(unit["path"], read_text(unit["path"]), unit["content"])

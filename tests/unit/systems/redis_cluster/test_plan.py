@@ -1,63 +1,119 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The plan of the role: its order, its gates, and the check of health at its end."""
+"""The plan of the role: its order, its gates, and which instances it stops."""
 
 from __future__ import annotations
 
-import itertools
+import dataclasses
+import functools
 from typing import Any
 
 import pytest
-from module_utils.common.cluster import Cluster, Plan
-from module_utils.common.refusal import Refused
-from module_utils.redis_cluster.plan import plan
-from module_utils.redis_cluster.request import request
+from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.plan import Plan
+from module_utils.systems.redis_cluster.health import check_health
+from module_utils.systems.redis_cluster.plan import plan_change
+from module_utils.systems.redis_cluster.state import create_stopped_instance
+from module_utils.systems.redis_cluster.topology.reconcile import create_empty_preview
+from redis_world import HOSTS, PORTS, make_run, make_state
 
-HOSTS = ["n1", "n2", "n3"]
 RESTART = {"action": "restart"}
 UNSAFE = {"allow_unsafe_change": True}
+RUNNING = {**create_stopped_instance(), "running": True, "stopped": False, "server": "redis 7.0.15", "replicas": 1}
+UNCHANGED = {
+    "action": "none", "reasons": [], "unsafe": [], "is_volatile": False, "known_address": "", "data_format": 0,
+    "has_aof": False, "tls_switch": None,
+}  # fmt: skip
 
 
-@pytest.fixture
-def planned(variables: Any) -> Any:
-    """Three machines with a master at 7000. ``each``: about every instance; ``seen``: the preview."""
-
-    def found(each: Any = (), target: str = "redis 7.0.15", seen: Any = (), sick: Any = (), **changes: Any) -> Plan:
-        preview = {"steps": [], "refusals": [], "unfinished": [], "concerns": [], "problems": [], **dict(seen)}
-        nodes = {}
-        for host in HOSTS:
-            usual = {"action": "none", "reasons": [], "refusals": [], "unsafe": [], "server": "redis 7.0.15"}
-            more = {**usual, "known_at": "", "is_volatile": False, "replicas": 1, "slots": 1, **dict(each)}
-            nodes[host] = {
-                "instances": {at: {"id": host + at, "is_master": at == "7000", **more} for at in ("7000", "7001")},
-                "problems": list(sick), "cluster_problems": list(sick), "running": True, "preview": preview,
-                "server": target, "is_installed": True, "is_foreign": False, "prepare": [],
-            }  # fmt: skip
-        requests = {host: {**request(variables(host)), **changes} for host in HOSTS}
-        return plan(Cluster(HOSTS, requests, nodes, nodes, drafts={"n1": {"instances": {"draft": {"way_back": "/b"}}}}))
-
-    return found
+@functools.cache
+def render_cluster() -> Any:
+    return make_run().check()
 
 
-def test_only_a_healthy_cluster_without_a_step_ends_without_the_check_of_health(planned: Any) -> None:
-    previews = [{}, {"problems": ["x"]}, {"steps": ["x"]}]
-    for action, seen, sick in itertools.product(("none", "start", "reload", "restart"), previews, ([], ["x"])):
-        tasks = planned({"action": action}, seen=seen, sick=sick).tasks
-        assert tasks[-1:] == (["health"] if action != "none" or seen or sick else [])
+def plan(
+    each: Any = (),
+    target: str = "redis 7.0.15",
+    *,
+    preview: Any = (),
+    problems: Any = (),
+    node: Any = (),
+    **params: Any,
+) -> Plan:
+    """Three machines with a master at 7000. ``each`` changes state and validation of every instance."""
+    states, validations = {}, {}
+    for host in HOSTS:
+        instances = {
+            port: {**RUNNING, **UNCHANGED, "id": host + port, "is_master": port == "7000", "slots": 1, **dict(each)}
+            for port in PORTS
+        }
+        report = {"problems": list(problems), "nodes": {}}
+        states[host] = make_state(running=True, instances=instances, cluster=report, problems=list(problems))
+        validations[host] = {
+            "instances": instances, "server": target, "is_installed": True, "support_files": [],
+            "disables_package_unit": False, "writes_password": False,
+            "preview": {**create_empty_preview(), **dict(preview)},
+        }  # fmt: skip
+        states[host].update(node)
+        validations[host].update(node)
+    cluster = render_cluster()
+    changed = {host: {**host_params, **params} for host, host_params in cluster.params.items()}
+    return plan_change(dataclasses.replace(cluster, params=changed, states=states, validations=validations))
 
 
-def test_no_gate_stands_before_starts_and_repairs_in_an_outage(planned: Any) -> None:
-    assert planned({"action": "start"}, seen={"refusals": ["x"]}, sick=["down"]).tasks == ["apply", "form", "health"]
-    with pytest.raises(Refused, match="not declared"):
-        planned({"action": "start"}, seen={"refusals": ["not declared"]})
+def test_only_a_healthy_cluster_without_a_change_has_no_tasks() -> None:
+    assert plan().tasks == []
+    for reason in ({"preview": {"cluster_problems": ["x"]}}, {"preview": {"steps": ["x"]}}, {"problems": ["x"]}):
+        assert plan(**reason).tasks == ["change_topology"]
+    assert plan({"action": "reload"}).tasks == ["apply", "change_topology"]
 
 
-def test_another_flavour_begins_with_a_snapshot_and_the_replicas(planned: Any) -> None:
-    found = planned(RESTART, "valkey")
-    assert found.tasks[0] == "snapshot"
-    assert "redis_cluster_data_dir=/b" in found.report
-    assert [turn["port"] for turn in found.details["turns"]] == ["7001"] * 3 + ["7000"] * 3
-    assert "snapshot" not in planned(RESTART, "redis 7.0.16").tasks
+def test_no_gate_stands_before_starts_and_repairs_in_an_outage() -> None:
+    assert plan({"action": "start"}, preview={"errors": ["x"]}, problems=["down"]).tasks == ["apply", "change_topology"]
+    with pytest.raises(ValidationError, match="not declared"):
+        plan({"action": "start"}, preview={"errors": ["not declared"]})
+
+
+def test_a_restart_has_one_turn_for_each_instance_and_replicas_come_first() -> None:
+    result = plan(RESTART)
+    assert result.tasks == ["apply", "change_topology", "rolling", "spread"]
+    assert [turn.name for turn in result.turns] == [f"{host}:{port}" for port in ("7001", "7000") for host in HOSTS]
+    assert {tuple(turn.tasks) for turn in result.turns} == {("fail_over", "restart", "wait_healthy")}
+
+
+def test_another_flavour_starts_with_snapshots() -> None:
+    result = plan(RESTART, "valkey", node={"is_installed": False})
+    assert (result.install_tasks, result.tasks[0]) == (["install", "replan"], "snapshot")
+    assert "redis_cluster_data_dir=/var/lib/steadfast-redis/before-" in str(result.details["rollback"])
+    assert "snapshot" not in plan(RESTART, "redis 7.0.16").tasks
+
+
+def test_the_tag_install_does_not_change_the_password() -> None:
+    result = plan(node={"writes_password": True})
+    assert (result.install_tasks, result.tasks[0]) == ([], "write_password")
+
+
+def test_a_replaced_machine_gets_its_share_of_masters() -> None:
+    assert plan({"action": "start", "id": ""}).tasks[-1] == "spread"
+    assert "spread" not in plan({"action": "start", "id": "", "slots": 0}).tasks
+
+
+@pytest.mark.parametrize(
+    ("instance", "params", "is_stopped"),
+    [
+        ({"id": "member", "peers": ["x"]}, {}, True),
+        ({"id": "member", "peers": ["x"]}, {"state": "present"}, False),
+        ({"id": "of another cluster", "peers": ["x"]}, {"allow_data_move": True}, False),
+        ({"id": ""}, {"allow_data_move": True}, False),
+        ({"id": ""}, {"leaving_ports": [7002]}, True),
+        ({"id": "reset"}, {"allow_data_move": True}, True),
+        ({"id": "reset"}, {}, False),
+        ({"id": "lost", "has_keys": True}, {"allow_data_move": True}, False),
+    ],
+)
+def test_only_former_members_are_stopped(instance: Any, params: Any, is_stopped: bool) -> None:
+    result = plan({"peers": ["member"]}, node={"other_instances": {"7002": {**RUNNING, **instance}}}, **params)
+    assert result.tasks[-1:] == (["retire"] if is_stopped else [])
 
 
 @pytest.mark.parametrize(
@@ -71,31 +127,38 @@ def test_another_flavour_begins_with_a_snapshot_and_the_replicas(planned: Any) -
         ("valkey 9.0.0", "redis 8.0.2"),
     ],
 )
-def test_a_server_that_cannot_read_the_data_is_refused(planned: Any, server: str, target: str) -> None:
-    with pytest.raises(Refused, match="neither load nor replicate"):
-        planned({**RESTART, "server": server}, target, **UNSAFE)
+def test_a_server_that_cannot_read_the_data_is_refused(server: str, target: str) -> None:
+    with pytest.raises(ValidationError, match="neither load nor replicate"):
+        plan({**RESTART, "server": server}, target, **UNSAFE)
 
 
 @pytest.mark.parametrize(
-    ("each", "changes", "key"),
+    ("each", "params", "consent"),
     [
         ({"unsafe": ["x"]}, {}, UNSAFE),
-        ({"locked_out": ["192.0.2.9"]}, {}, UNSAFE),
+        ({"tls_switch": {"locked_out": ["192.0.2.9"], "closed_ports": ["7000"]}}, {}, UNSAFE),
+        ({"tls_port": 8000}, {}, UNSAFE),
         ({**RESTART, "is_volatile": True}, {"replicas": 0}, UNSAFE),
         ({**RESTART, "replicas": 0}, {"absent_members": ["n4"]}, UNSAFE),
-        ({"action": "start", "id": "same"}, {}, {"allow": ["reset_copy"]}),
+        ({"action": "start", "id": "same"}, {}, {"allowed_repairs": ["reset_copy"]}),
     ],
 )
-def test_a_gate_names_the_variable_that_opens_it(planned: Any, each: Any, changes: Any, key: Any) -> None:
-    with pytest.raises(Refused, match=f"redis_cluster_{next(iter(key))}"):
-        planned(each, **changes)
-    planned(each, **changes, **key)
+def test_a_gate_names_the_variable_that_opens_it(each: Any, params: Any, consent: Any) -> None:
+    with pytest.raises(ValidationError, match=f"redis_cluster_{next(iter(consent))}"):
+        plan(each, **params)
+    plan(each, **params, **consent)
 
 
-@pytest.mark.parametrize("empty", [{"id": ""}, {"format": 0}, {"format": 10}])
-def test_no_master_starts_empty_while_its_replica_waits_for_it(planned: Any, empty: Any) -> None:
-    stopped, seen = {"action": "start", "is_master": False}, {"awaited": ["n2:7000"]}
-    with pytest.raises(Refused, match="n2:7000 would start empty"):
-        planned({**stopped, **empty}, seen=seen, sick=["down"])
-    planned({**stopped, **empty}, seen=seen, sick=["down"], allow=["lose_data"])
-    planned({**stopped, "has_log": True}, seen=seen, sick=["down"])
+@pytest.mark.parametrize("empty", [{"id": ""}, {"data_format": 0}, {"data_format": 10}])
+def test_no_master_starts_empty_while_its_replica_waits_for_it(empty: Any) -> None:
+    stopped = {"action": "start", "is_master": False}
+    outage = {"preview": {"awaited_masters": ["n2:7000"]}, "problems": ["down"]}
+    with pytest.raises(ValidationError, match="n2:7000 would start empty"):
+        plan({**stopped, **empty}, **outage)
+    plan({**stopped, **empty}, **outage, allowed_repairs=["lose_data"])
+    plan({**stopped, "has_aof": True}, **outage)
+
+
+def test_a_problem_of_the_cluster_is_listed_once() -> None:
+    states: Any = {host: make_state(problems=["own", "shared"], cluster={"problems": ["shared"]}) for host in HOSTS}
+    assert check_health(states).problems == ["n1: own", "n2: own", "n3: own", "shared"]

@@ -1,169 +1,173 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Changes one instance on this node. Every function may be interrupted and run again."""
+"""Changes one instance on this node. Every function may be interrupted and run again.
+
+All of them raise HostError, CommandError or OSError.
+"""
 
 from __future__ import annotations
 
 import contextlib
+import grp
 import os
 import pwd
 import shutil
-import tempfile
 import time
 from collections.abc import Mapping
-from dataclasses import dataclass
-from typing import Any
+from typing import Optional
 
-from ...common.files import text_of
-from ...common.network import Run
-from ...common.refusal import Refused
-from ...common.waiting import until_healthy
-from ..parse import parse_fields
+from ....host.files import read_text, write_atomically
+from ....host.process import HostError, Run, poll
+from ....host.systemd import read_journal, systemctl
+from ..parser import parse_config
+from ..replies import parse_fields, parse_nodes
 from ..resp import Client
-from .compare import Answers, Files, verdict
-from .config import directives, last, renamed
-from .local import UNITS, Local, is_enabled
+from ..types import InstanceConfig, NodeConfig
+from .compare import ServerSettings, compare_instance
+from .local import LocalInstance, load_wanted_files
 
-#: for a snapshot, or a new log of writes
-SAVING_SECONDS = 3600
-
-
-def place(path: str, text: str, mode: int, owner: tuple[int, int] = (0, 0)) -> None:
-    """Write a file. It appears whole and with its owner."""
-    with tempfile.NamedTemporaryFile("w", encoding="utf-8", dir=os.path.dirname(path), delete=False) as file:
-        file.write(text)
-        os.fchown(file.fileno(), *owner)
-        os.fchmod(file.fileno(), mode)
-    os.replace(file.name, path)
+#: How long a snapshot or the rewrite of an AOF may take.
+SAVE_SECONDS = 3600
+_BACKGROUND_JOBS = ("loading", "rdb_bgsave_in_progress", "aof_rewrite_in_progress", "aof_rewrite_scheduled")
 
 
-def systemctl(run: Run, verb: str, *units: str) -> None:
-    """Raises Refused with the end of the unit's log."""
-    code, _said, error = run(["systemctl", verb, *units])
-    if code:
-        log = run(["journalctl", *(f"--unit={unit}" for unit in units), "--lines=20", "--no-pager", "--output=cat"])[1]
-        raise Refused(f"{error.strip()} End of the log: {log}")
+class InstanceChange:
+    """The ways to bring one instance to its wanted files."""
 
-
-@dataclass(frozen=True)
-class Change:
-    """The ways to bring an instance to its wanted files. They raise Refused, CommandError, OSError."""
-
-    run: Run
-    local: Local
-    wanted: Files
-    draft: Mapping[str, Any]
-
-    def _write(self) -> None:
-        owner = pwd.getpwnam(self.draft["user"])[2:4]
-        base, folder = f"{self.draft['config_dir']}/{self.local.port}", last(self.wanted.config, "dir")
-        os.makedirs(folder, mode=0o750, exist_ok=True)
-        for _path, _folders, names, handle in os.fwalk(f"{folder}/"):
-            for name in (".", *names):
-                with contextlib.suppress(FileNotFoundError):
-                    os.chown(name, *owner, dir_fd=handle, follow_symlinks=False)
-        # CONFIG REWRITE copies the role's directives into the server's own file. There they would stay for good.
-        own, ours = f"{folder}/redis.conf", directives(self.local.written.config)
-        rows = [] if os.path.islink(own) else text_of(own).splitlines(keepends=True)
-        place(own, "".join(row for row in rows if row.partition(" ")[0] not in ours), 0o600, owner)
-        place(f"{base}.acl", self.wanted.acl, 0o640, (0, owner[1]))
-        place(f"{base}.conf", self.wanted.config, 0o640, (0, owner[1]))
-        place(f"{UNITS}/{self.local.unit}", self.wanted.unit, 0o644)
-        if is_enabled(self.local.unit) == self.draft["is_enabled"]:
-            systemctl(self.run, "daemon-reload")
-        else:
-            systemctl(self.run, "enable" if self.draft["is_enabled"] else "disable", self.local.unit)
+    def __init__(self, run: Run, node: NodeConfig, instance: InstanceConfig) -> None:
+        self._run, self._node, self._instance = run, node, instance
+        self._local = LocalInstance(node["layout"], instance["port"], node["passwords"])
+        self._wanted = load_wanted_files(instance)
 
     def start(self) -> None:
         """Stop it if it runs, write its files, give its data to the user of the server, and start it."""
-        if self.local.written.unit:
-            systemctl(self.run, "stop", self.local.unit)
-        self._write()
-        systemctl(self.run, "start", self.local.unit)
+        if self._local.written.unit_text:
+            systemctl(self._run, "stop", self._local.unit)
+        self._write_files()
+        try:
+            systemctl(self._run, "start", self._local.unit)
+        except HostError as error:
+            raise HostError(f"{error} End of its log: {read_journal(self._run, self._local.unit)}") from None
 
     def restart(self) -> None:
-        """The same for an instance that answers."""
-        with self.local.connect() as redis:
-            # a log of writes that has a command under its former name can't be loaded
-            is_renamed = redis.access.renamed != renamed(self.wanted.config)
-            if _idle(redis)["aof_enabled"] == "1" and is_renamed and redis.access.renamed.get("BGREWRITEAOF") != "":
-                redis.call("BGREWRITEAOF")
-                _idle(redis)
+        """Restart an instance that answers."""
+        with self._local.connect() as client:
+            # An AOF that has a command under its former name cannot be loaded.
+            renamed = client.credentials.renamed
+            needs_rewrite = renamed != self._wanted.config.renamed_commands and renamed.get("BGREWRITEAOF") != ""
+            if _wait_until_idle(client)["aof_enabled"] == "1" and needs_rewrite:
+                client.call("BGREWRITEAOF")
+                _wait_until_idle(client)
         self.start()
 
-    def reload(self, tested: Answers | None) -> None:
-        """Set what it takes while it runs. Files come last: ``appendonly yes`` without a log would start it empty."""
-        with self.local.connect() as redis:
-            needed = verdict(self.wanted, tested, self.local.answers(redis))
-            if needed.loads_users:
-                place(f"{self.local.base}.acl", self.wanted.acl, 0o640, (0, os.stat(self.local.runtime).st_gid))
-            if needed.settings:
-                keys = {*text_of(f"{self.local.runtime}/set").split(), *needed.settings}
-                place(f"{self.local.runtime}/set", "\n".join(sorted(keys)), 0o600)
-                # in one command: a certificate and its key have to change together
-                redis.call("CONFIG", "SET", *(word for pair in needed.settings.items() for word in pair))
-            if "tls-cert-file" in needed.settings:
-                place(f"{self.local.runtime}/certificate", "", 0o600)
-            if "appendonly" in needed.settings:
-                _idle(redis)
-            if needed.loads_users:
-                redis.call("ACL", "LOAD")
-        if not needed.is_replaced:
-            self._write()
+    def reload(self, tested: Optional[ServerSettings]) -> None:
+        """Change what needs no restart. Files come last: with ``appendonly yes`` and no AOF it would start empty."""
+        local = self._local
+        with local.connect() as client:
+            difference = compare_instance(self._wanted, tested, local.read_running(client))
+            if difference.loads_users:
+                # The group of the server that runs now. It may not be the wanted one yet.
+                self._write_acl(grp.getgrgid(os.stat(local.runtime_dir).st_gid).gr_name)
+            if difference.settings:
+                names = {*read_text(f"{local.runtime_dir}/set").split(), *difference.settings}
+                write_atomically(f"{local.runtime_dir}/set", "\n".join(sorted(names)).encode(), 0o600)
+                # One command, because a certificate and its key have to change together.
+                client.call("CONFIG", "SET", *(word for pair in difference.settings.items() for word in pair))
+            if "tls-cert-file" in difference.settings:
+                write_atomically(f"{local.runtime_dir}/certificate", b"", 0o600)
+            if "appendonly" in difference.settings:
+                _wait_until_idle(client)
+            if difference.loads_users:
+                client.call("ACL", "LOAD")
+        if not difference.replaces_server:
+            self._write_files()
 
     def reset(self) -> None:
-        """Rename its data folder, and start it empty and with a new identity."""
-        self.run(["systemctl", "stop", self.local.unit])
-        folder = last(self.wanted.config, "dir")
-        os.rename(folder, f"{folder}.copy-{time.strftime('%Y%m%dT%H%M%S')}")
+        """Rename its data directory, and start it empty and with a new identity."""
+        self._run(["systemctl", "stop", self._local.unit])
+        data_dir = self._instance["required"]["dir"]
+        os.rename(data_dir, f"{data_dir}.copy-{time.strftime('%Y%m%dT%H%M%S')}")
         self.start()
 
+    def _write_acl(self, group: str) -> None:
+        write_atomically(self._instance["acl"]["path"], self._wanted.acl_text.encode(), 0o640, group=group)
 
-def retire(run: Run, local: Local) -> None:
-    """Stop it for good and remove its configuration. Its data stays."""
+    def _write_files(self) -> None:
+        account = pwd.getpwnam(self._node["server"]["user"])
+        group, data_dir = grp.getgrgid(account.pw_gid).gr_name, self._instance["required"]["dir"]
+        os.makedirs(data_dir, mode=0o750, exist_ok=True)
+        for _path, _directories, names, handle in os.fwalk(f"{data_dir}/"):
+            for name in (".", *names):
+                with contextlib.suppress(FileNotFoundError):
+                    os.chown(name, account.pw_uid, account.pw_gid, dir_fd=handle, follow_symlinks=False)
+        own_file = f"{data_dir}/redis.conf"
+        write_atomically(own_file, self._remove_managed_lines(own_file).encode(), 0o600, account.pw_name, group)
+        self._write_acl(group)
+        write_atomically(self._instance["config"]["path"], self._wanted.config_text.encode(), 0o640, group=group)
+        write_atomically(self._instance["unit"]["path"], self._wanted.unit_text.encode())
+        if self._local.is_enabled == self._node["enabled"]:
+            systemctl(self._run, "daemon-reload")
+        else:
+            systemctl(self._run, "enable" if self._node["enabled"] else "disable", self._local.unit)
+
+    def _remove_managed_lines(self, own_file: str) -> str:
+        """CONFIG REWRITE copies the role's directives into the server's own file. There they would stay for ever."""
+        text = "" if os.path.islink(own_file) else read_text(own_file)
+        managed = self._local.written.config.names
+        numbers = {directive.line for directive in parse_config(text).directives if directive.name in managed}
+        return "\n".join(line for number, line in enumerate(text.split("\n"), 1) if number not in numbers)
+
+
+def retire_instance(run: Run, local: LocalInstance) -> None:
+    """Stop an instance that has left its cluster, and remove its configuration. Its data stays."""
+    running = local.read_if_running()
+    if running and running.settings.info["cluster_enabled"] == "1":
+        with local.connect() as client:
+            lines = parse_nodes(client.call("CLUSTER", "NODES"))
+        if len(lines) > 1 or lines[0].slots:
+            raise HostError("it is still a member of the cluster, so it was not stopped. Run the playbook again")
     systemctl(run, "stop", local.unit)
     systemctl(run, "disable", local.unit)
-    for path in (f"{local.base}.conf", f"{local.base}.acl", f"{UNITS}/{local.unit}"):
+    for path in (local.config_path, local.written.config.get("aclfile"), local.unit_path):
         with contextlib.suppress(FileNotFoundError):
             os.unlink(path)
 
 
-def _idle(redis: Client) -> dict[str, Any]:
-    """Wait until it writes neither a snapshot nor a new log; return INFO."""
-
-    def read() -> dict[str, Any]:
-        told = parse_fields(redis.call("INFO", "persistence"))
-        jobs = ("loading", "rdb_bgsave_in_progress", "aof_rewrite_in_progress", "aof_rewrite_scheduled")
-        return {**told, "problems": [job for job in jobs if told[job] == "1"]}
-
-    found = until_healthy(read, SAVING_SECONDS, 0.1)
-    if found["problems"]:
-        raise Refused(f"it still writes its data after {SAVING_SECONDS} s")
-    return found
-
-
-def save(local: Local, folder: str) -> str:
-    """Let it write a snapshot; return the file. With a ``folder`` a copy is kept there."""
-    with local.connect() as redis:
-        _idle(redis)
-        redis.call("BGSAVE")
-        if _idle(redis)["rdb_last_bgsave_status"] != "ok":
-            raise Refused(f"the snapshot failed. See 'journalctl -u {local.unit}'")
-    snapshot = f"{last(local.started.config, 'dir')}/{last(local.started.config, 'dbfilename', 'dump.rdb')}"
-    if folder:
-        _keep(local, snapshot, folder)
+def save_snapshot(local: LocalInstance, rollback_dir: str = "") -> str:
+    """Let an instance write a snapshot, and return its path. With ``rollback_dir``, a copy is kept there."""
+    with local.connect() as client:
+        _wait_until_idle(client)
+        client.call("BGSAVE")
+        if _wait_until_idle(client)["rdb_last_bgsave_status"] != "ok":
+            raise HostError(f"the snapshot failed. See 'journalctl -u {local.unit}'")
+    config = local.started.config
+    snapshot = os.path.join(config.get("dir"), config.get("dbfilename", "dump.rdb"))
+    if rollback_dir:
+        _copy_for_rollback(local, snapshot, rollback_dir)
     return snapshot
 
 
-def _keep(local: Local, snapshot: str, folder: str) -> None:
-    """Make of a snapshot a folder that the instance can start from, with its place in the cluster."""
-    os.makedirs(folder, exist_ok=True)
-    os.chmod(folder, 0o755)
-    own = f"{folder}/{local.port}"
-    os.mkdir(own, 0o700)
-    # a server with a log of writes reads only that, and takes a snapshot as the beginning of one
-    log = last(local.written.config, "appendfilename", "appendonly.aof")
-    name = log if last(local.written.config, "appendonly") == "yes" else os.path.basename(snapshot)
-    shutil.copyfile(snapshot, f"{own}/{name}", follow_symlinks=False)
+def _wait_until_idle(client: Client) -> Mapping[str, str]:
+    """Wait until the server writes neither a snapshot nor a new AOF. Return INFO persistence."""
+
+    def is_idle(info: Mapping[str, str]) -> bool:
+        return all(info[job] != "1" for job in _BACKGROUND_JOBS)
+
+    info = poll(lambda: parse_fields(client.call("INFO", "persistence")), is_idle, SAVE_SECONDS, 0.1)
+    if not is_idle(info):
+        raise HostError(f"it still writes its data after {SAVE_SECONDS} s")
+    return info
+
+
+def _copy_for_rollback(local: LocalInstance, snapshot: str, rollback_dir: str) -> None:
+    """Make a directory from which the instance can start, with its place in the cluster."""
+    os.makedirs(rollback_dir, exist_ok=True)
+    os.chmod(rollback_dir, 0o755)
+    directory, config = f"{rollback_dir}/{local.port}", local.written.config
+    os.mkdir(directory, 0o700)
+    # A server with appendonly reads only its AOF, and accepts a snapshot as the start of one.
+    has_aof = config.get("appendonly") == "yes"
+    name = config.get("appendfilename", "appendonly.aof") if has_aof else os.path.basename(snapshot)
+    shutil.copyfile(snapshot, f"{directory}/{name}", follow_symlinks=False)
     with contextlib.suppress(FileNotFoundError):
-        shutil.copyfile(f"{os.path.dirname(snapshot)}/nodes.conf", f"{own}/nodes.conf", follow_symlinks=False)
+        shutil.copyfile(f"{os.path.dirname(snapshot)}/nodes.conf", f"{directory}/nodes.conf", follow_symlinks=False)

@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decides what an instance needs to become what is wanted, and what speaks against it. Pure.
+"""Decides what a running instance needs in order to run the wanted files, and what speaks against it. Pure.
 
-Wanted values are read back from a trial start, so that "64mb" and "67108864" are the same. Only directives that the
-role sets, or has set, are compared. What ``CONFIG GET`` does not tell is compared with the file of the last start.
+The wanted values are read back from a test start, so that "64mb" and "67108864" are equal. Only directives that the
+role sets, or has set, are compared. What ``CONFIG GET`` does not return is compared with the file of the last start.
 """
 
 from __future__ import annotations
@@ -11,15 +11,21 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Optional
 
-from ...common.revision import revision_of
-from .config import directives, last, renamed
+from ....host.systemd import parse_revision
+from ..acl import parse_acl
+from ..parser import Config
+from ..rules import SHARED_COMMANDS
+from ..unit import parse_service
 
-#: A trial start has other values for these, and they need a restart: CONFIG SET does not move the cluster bus.
-OVERRIDDEN = ("port", "tls-port", "cluster-port", "bind", "dir", "aclfile", "unixsocket", "replicaof", "slaveof")
-#: all instances of a cluster have to change these at the same moment; with their values in a server without TLS
+#: A test start has other values for these. They need a restart: CONFIG SET does not move the cluster bus.
+SANDBOX_DIRECTIVES = (
+    "port tls-port cluster-port bind dir aclfile unixsocket replicaof include daemonize supervised pidfile logfile"
+).split()
+#: Directive -> its value without TLS. All instances of a cluster have to change these at the same moment.
 TRANSPORT = {"port": "0", "tls-port": "0", "tls-cluster": "no", "tls-replication": "no"}
-#: Directive -> its default, its variable. With another value an instance starts without its data or its identity.
+#: Directive -> its default, and its name for the user. With another value, an instance loses its data or its identity.
 STORAGE = {
     "dir": ("", "redis_cluster_data_dir"),
     "aclfile": ("", "redis_cluster_config_dir"),
@@ -28,123 +34,164 @@ STORAGE = {
     "appendfilename": ("appendonly.aof", "appendfilename"),
     "appenddirname": ("appendonlydir", "appenddirname"),
 }
-#: the role sends these to all instances by one name
-SHARED_COMMANDS = ("INFO", "DBSIZE", "MIGRATE", "FUNCTION")
 
 
 @dataclass(frozen=True)
-class Files:
-    """The texts of the files of one instance."""
+class InstanceFiles:
+    """The files of one instance. Two are equal if their texts are."""
 
-    config: str = ""
-    acl: str = ""
-    unit: str = ""
+    #: redis.conf with the files that it includes
+    config: Config = field(default=Config(), compare=False)
+    config_text: str = ""
+    acl_text: str = ""
+    unit_text: str = ""
 
 
-@dataclass
-class Answers:
-    """What a server says to INFO, CONFIG GET and ACL LIST. The last two are empty if the command is disabled."""
+@dataclass(frozen=True)
+class ServerSettings:
+    """The replies to INFO, CONFIG GET and ACL LIST. The last two are empty if the command is disabled."""
 
     info: Mapping[str, str]
     values: Mapping[str, str]
-    acl: Sequence[str]
-    #: of a trial start: what CONFIG SET does not take
+    users: Sequence[str]
+    #: only from a test start: the directives that CONFIG SET rejects
     immutable: Sequence[str] = ()
-    #: of a real instance: the files of its last start, and the directives that the role has set since
-    started: Files = field(default_factory=Files)
-    set_since: Sequence[str] = ()
-    #: a file of TLS is newer than what the instance has loaded
-    is_renewed: bool = False
+
+
+@dataclass(frozen=True)
+class RunningInstance:
+    """What an instance runs with."""
+
+    settings: ServerSettings
+    started: InstanceFiles
+    #: the directives that the role has changed with CONFIG SET
+    set_since_start: Sequence[str]
+    #: A TLS file, or an included file, is newer than what the instance has loaded.
+    has_new_certificate: bool
+    has_new_include: bool
 
 
 @dataclass
-class Verdict:
-    """What a running instance needs. ``settings`` are for CONFIG SET, ``restart`` has the reasons for a restart."""
+class Difference:
+    """What a running instance needs."""
 
+    #: for CONFIG SET
     settings: dict[str, str] = field(default_factory=dict)
-    restart: list[str] = field(default_factory=list)
+    restart_reasons: list[str] = field(default_factory=list)
     loads_users: bool = False
-    #: it gets another program or user, so its files must stay as they are until it is stopped
-    is_replaced: bool = False
-    #: it takes part in a switch of TLS
-    switches: bool = False
+    #: It gets another program or user, so its files must stay as they are until it is stopped.
+    replaces_server: bool = False
+    switches_tls: bool = False
 
 
-def verdict(wanted: Files, tested: Answers | None, running: Answers) -> Verdict:
-    """Compare. ``tested`` is None while the wanted server is not installed."""
-    found, written, started = Verdict(), directives(wanted.config), directives(running.started.config)
-    found.switches = running.info.get("cluster_enabled") == "1" and any(
-        running.values.get(key, last(running.started.config, key, off)) != last(wanted.config, key, off)
-        for key, off in TRANSPORT.items()
+def compare_instance(wanted: InstanceFiles, tested: Optional[ServerSettings], running: RunningInstance) -> Difference:
+    """Return what an instance needs. ``tested`` is None while the wanted server is not installed."""
+    current, started = running.settings, running.started
+    difference = Difference()
+    difference.switches_tls = current.info.get("cluster_enabled") == "1" and any(
+        current.values.get(name, started.config.get(name, off)) != wanted.config.get(name, off)
+        for name, off in TRANSPORT.items()
     )
-    programs = [re.findall(r"(?m)^(?:ExecStart|User)=\S+", files.unit) for files in (wanted, running.started)]
-    if tested is None or tested.info["redis_build_id"] != running.info["redis_build_id"] or programs[0] != programs[1]:
-        found.is_replaced = True
-        found.restart.append("another server program")
-    if revision_of(wanted.unit) != revision_of(running.started.unit) and not found.is_replaced:
-        found.restart.append("the unit changes")
-    values, immutable = (tested.values, tested.immutable) if tested else ({}, ())
-    for key in dict.fromkeys([*written, *started, *running.set_since]):
-        # the certificate is in use until the restart, also when TLS is switched off
-        is_kept = key.startswith("tls-") and "tls-port" not in written
-        if key in (*OVERRIDDEN, *TRANSPORT) or is_kept or key not in values or key not in running.values:
-            found.restart += [f"{key} changes"] if written.get(key) != started.get(key) else []
-        elif values[key] != running.values[key] and key in immutable:
-            found.restart.append(f"{key} changes")
-        elif values[key] != running.values[key] and (not found.is_replaced or key in ("masterauth", "appendonly")):
-            found.settings[key] = values[key]
-    if running.is_renewed and "tls-port" in written and not found.is_replaced:
-        if values and running.values:
-            # the same path makes it load certificate, key and CA again
-            found.settings["tls-cert-file"] = values["tls-cert-file"]
+    is_same_build = tested is not None and tested.info["redis_build_id"] == current.info["redis_build_id"]
+    if not is_same_build or _get_program(wanted) != _get_program(started):
+        difference.replaces_server = True
+        difference.restart_reasons.append("another server program")
+    elif parse_revision(wanted.unit_text) != parse_revision(started.unit_text):
+        difference.restart_reasons.append("the unit changes")
+    if running.has_new_include:
+        difference.restart_reasons.append("an included file changes")
+
+    _compare_directives(wanted.config, tested, running, difference)
+    if running.has_new_certificate and wanted.config.uses_tls and not difference.replaces_server:
+        if tested and tested.values and current.values:
+            # Setting the same path makes the server load certificate, key and CA again.
+            difference.settings["tls-cert-file"] = tested.values["tls-cert-file"]
         else:
-            found.restart.append("the certificate changes")
-    if found.switches and not found.restart:
-        found.restart.append("TLS changes")
-    if running.acl:
-        found.loads_users = sorted(running.acl) != sorted(tested.acl if tested else ())
-    elif wanted.acl != running.started.acl:
-        found.restart.append("users change")
-    return found
+            difference.restart_reasons.append("the certificate changes")
+    if difference.switches_tls and not difference.restart_reasons:
+        difference.restart_reasons.append("TLS changes")
+    if current.users:
+        difference.loads_users = sorted(current.users) != sorted(tested.users if tested else ())
+    elif wanted.acl_text != started.acl_text:
+        difference.restart_reasons.append("users change")
+    return difference
 
 
-def moved(wanted: str, before: str, settings: Mapping[str, str]) -> list[str]:
-    """Return the variables whose change makes an instance start without its data. Arguments: configurations."""
-    # a running instance writes its log of writes when that is switched on; a start finds none, and loads nothing
-    keys = STORAGE if "appendonly" in settings else {**STORAGE, "appendonly": ("no", "redis_cluster_is_append_only")}
-    return [name for key, (usual, name) in keys.items() if last(wanted, key, usual) != last(before, key, usual)]
+def find_storage_changes(wanted: Config, before: Config, *, can_enable_aof: bool) -> list[str]:
+    """Return the names of the settings whose change makes an instance start without its data.
+
+    A running instance writes its AOF when that is switched on (``can_enable_aof``). A start finds no AOF, and loads
+    nothing.
+    """
+    storage = STORAGE if can_enable_aof else {**STORAGE, "appendonly": ("no", "redis_cluster_appendonly")}
+    return [
+        label
+        for name, (default, label) in storage.items()
+        if wanted.get(name, default).rstrip("/") != before.get(name, default).rstrip("/")
+    ]
 
 
-def impossible(wanted: Files, running: Answers, found: Verdict) -> Iterator[str]:
-    """Yield why a running instance can't take a change."""
-    before, after = renamed(running.started.config), renamed(wanted.config)
-    for name in moved(wanted.config, running.started.config, {} if after.get("CONFIG") == "" else running.values):
+def find_obstacles(wanted: InstanceFiles, running: RunningInstance, difference: Difference) -> Iterator[str]:
+    """Yield why a running instance cannot take a change."""
+    current, started = running.settings, running.started
+    before, after = started.config.renamed_commands, wanted.config.renamed_commands
+    can_enable_aof = "appendonly" in current.values and after.get("CONFIG") != ""
+    for label in find_storage_changes(wanted.config, started.config, can_enable_aof=can_enable_aof):
         yield (
-            f"{name} cannot change while the instance runs: it would not find its files. "
+            f"{label} cannot change while the instance runs: it would not find its files. "
             "Stop the instances of one machine, move the files, and run again with the new value for that machine"
         )
-    used = [int(key[2:]) for key in running.info if re.fullmatch(r"db\d+", key)]
-    if used and max(used) >= int(last(wanted.config, "databases", "16")):
+    used = [int(key[2:]) for key in current.info if re.fullmatch(r"db\d+", key)]
+    databases = wanted.config.get("databases", "16")
+    if used and databases.isdigit() and max(used) >= int(databases):
         yield f"database {max(used)} has keys. Raise databases in redis_cluster_config"
-    if running.info.get("cluster_enabled") != "1":
+    if current.info.get("cluster_enabled") != "1":
         return
     for command in SHARED_COMMANDS:
         if before.get(command) != after.get(command):
             yield f"{command} needs one name on all instances. To rename it, stop all instances and run again"
-    if found.switches and not running.values:
+    if difference.switches_tls and not current.values:
         yield "a change of TLS needs CONFIG, which is disabled. Give it a name with rename-command in a run before"
-    if found.switches and found.is_replaced:
+    if difference.switches_tls and difference.replaces_server:
         yield "TLS and the server program cannot change in the same run. Change the program first"
-    if not running.acl and wanted.acl.split()[3] not in running.started.acl:
+    if not current.users and not parse_acl(started.acl_text).accepts("default", wanted.config.get("masterauth")):
         yield (
             "ACL is disabled, so masters learn a new password only at their restart. "
             "Add it to redis_cluster_former_passwords in a run before"
         )
 
 
-def harmful(tested: Answers | None, running: Answers) -> Iterator[str]:
-    """Yield which new limits are below what the instance uses."""
-    for key, used in (("maxmemory", "used_memory"), ("maxclients", "connected_clients")):
-        limit, now = int(tested.values.get(key, 0)) if tested else 0, int(running.info.get(key, 0))
-        if 0 < limit < int(running.info[used]) and not 0 < now <= limit:
-            yield f"{key} {limit} is less than the instance uses now ({running.info[used]})"
+def find_exceeded_limits(tested: Optional[ServerSettings], current: ServerSettings) -> Iterator[str]:
+    """Yield a message for each new limit that is below what the instance uses."""
+    for name, usage in (("maxmemory", "used_memory"), ("maxclients", "connected_clients")):
+        limit = int(tested.values.get(name, 0)) if tested else 0
+        current_limit = int(current.info.get(name, 0))
+        if 0 < limit < int(current.info[usage]) and not 0 < current_limit <= limit:
+            yield f"{name} {limit} is less than the instance uses now ({current.info[usage]})"
+
+
+def _get_program(files: InstanceFiles) -> tuple[list[str], str]:
+    service = parse_service(files.unit_text, port=0)
+    return service.find("ExecStart").words[:1], service.find("User").value
+
+
+def _compare_directives(
+    wanted: Config, tested: Optional[ServerSettings], running: RunningInstance, difference: Difference
+) -> None:
+    current, started = running.settings.values, running.started.config
+    values, immutable = (tested.values, tested.immutable) if tested else ({}, ())
+    for name in dict.fromkeys([*wanted.names, *started.names, *running.set_since_start]):
+        # The certificate is in use until the restart, also when TLS is switched off.
+        is_kept = name.startswith("tls-") and not wanted.uses_tls
+        if name in (*SANDBOX_DIRECTIVES, *TRANSPORT) or is_kept or name not in values or name not in current:
+            if _list_arguments(wanted, name) != _list_arguments(started, name):
+                difference.restart_reasons.append(f"{name} changes")
+        elif values[name] != current[name]:
+            if name in immutable:
+                difference.restart_reasons.append(f"{name} changes")
+            elif not difference.replaces_server or name in ("masterauth", "appendonly"):
+                difference.settings[name] = values[name]
+
+
+def _list_arguments(config: Config, name: str) -> list[tuple[str, ...]]:
+    return [directive.arguments for directive in config.find_all(name)]

@@ -15,23 +15,23 @@ _FORMATS = {"redis": (((7, 4), 12), ((7, 2), 11), ((7, 0), 10)), "valkey": (((9,
 _REDIS_ONLY = range(12, 80)
 
 
-def format_of(server: str) -> int:
+def get_server_format(server: str) -> int:
     """Return the format that a server such as 'redis 7.0.15' writes; 0 if its version is not known."""
     version = tuple(map(int, next(iter(re.findall(r"(\d+)\.(\d+)", server)), ())))
     return next((number for first, number in _FORMATS.get(server.partition(" ")[0], ()) if version >= first), 0)
 
 
-def reads(server: str, number: int) -> bool:
+def can_read_format(server: str, number: int) -> bool:
     """Tell whether a server may read a format. True as long as that depends on a version that is not known."""
     if number in _REDIS_ONLY:
-        return server.startswith("redis") and format_of(server) in (0, *_REDIS_ONLY)
-    return number <= (format_of(server) or number)
+        return server.startswith("redis") and get_server_format(server) in (0, *_REDIS_ONLY)
+    return number <= (get_server_format(server) or number)
 
 
-def format_in(folder: str) -> int:
-    """Return the newest format among the files of an instance; 0 without any."""
-    found = [0]
-    for path in glob.glob(f"{folder}/*.rdb") + glob.glob(f"{folder}/*/*.base.rdb"):
+def read_data_format(directory: str) -> int:
+    """Return the newest format among the files in an instance's directory, or 0 if there are none."""
+    formats = [0]
+    for path in glob.glob(f"{directory}/*.rdb") + glob.glob(f"{directory}/*/*.base.rdb"):
         with open(path, "rb") as file:
-            found += map(int, re.findall(rb"^(?:REDIS|VALKEY)(\d+)", file.read(9)))
-    return max(found)
+            formats += map(int, re.findall(rb"^(?:REDIS|VALKEY)(\d+)", file.read(9)))
+    return max(formats)

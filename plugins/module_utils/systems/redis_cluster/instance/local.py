@@ -1,87 +1,143 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One instance on this node, found by its unit. It is asked on its Unix socket, with the password in its own files."""
+"""One instance on this node. It is found by its unit, and asked on its Unix socket."""
 
 from __future__ import annotations
 
 import glob
 import os
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from typing import Optional
 
-from ...common.files import text_of
-from ..parse import parse_fields
-from ..resp import Access, Client, CommandError, Unreachable
-from .compare import Answers, Files
-from .config import RUNTIME, last, renamed
+from ....host.files import read_text
+from ..replies import NodeLine, parse_fields, parse_nodes
+from ..resp import Client, CommandError, Credentials, Unreachable
+from ..types import InstanceConfig, Layout
+from ..unit import parse_service
+from .compare import InstanceFiles, RunningInstance, ServerSettings
+from .includes import parse_with_includes
 
-UNITS = "/etc/systemd/system"
 
-
-def ports() -> list[int]:
+def list_ports(layout: Layout) -> list[int]:
     """Return the ports of all instances of this node."""
-    paths = glob.glob(f"{UNITS}/steadfast-redis@[0-9]*.service") + glob.glob(f"{RUNTIME}/[0-9]*")
+    paths = glob.glob(f"{layout['unit_dir']}/{layout['service_name']}@[0-9]*.service")
+    paths += glob.glob(f"{layout['runtime_dir']}/[0-9]*")
     return sorted({int(re.findall(r"\d+", path)[-1]) for path in paths})
 
 
-def is_enabled(unit: str) -> bool:
+def is_unit_enabled(layout: Layout, unit: str) -> bool:
     """Tell whether a unit starts at boot."""
-    return os.path.lexists(f"{UNITS}/multi-user.target.wants/{unit}")
+    return bool(glob.glob(f"{layout['unit_dir']}/*.wants/{unit}"))
 
 
-def _changed_at(paths: Sequence[str]) -> float:
-    """The last change of any of these files, or of a link to it. Not mtime, which a copy may keep."""
-    return max(
-        (look(path).st_ctime for path in paths if os.path.exists(path) for look in (os.stat, os.lstat)), default=0
-    )
+def read_saved_nodes(data_dir: str) -> tuple[NodeLine, ...]:
+    """Return the members in the nodes.conf of an instance; none if the file is missing or damaged."""
+    lines = read_text(f"{data_dir}/nodes.conf").splitlines() if data_dir else []
+    try:
+        return parse_nodes("\n".join(line for line in lines if "@" in line))
+    except ValueError:
+        return ()
 
 
-def answers(redis: Client) -> Answers:
-    """Ask a server about itself. Raises CommandError, Unreachable."""
-    disabled = [command for command, name in redis.access.renamed.items() if not name]
-    values = [] if "CONFIG" in disabled else redis.call("CONFIG", "GET", "*")
-    acl = [] if "ACL" in disabled else redis.call("ACL", "LIST")
-    return Answers(parse_fields(redis.call("INFO")), dict(zip(values[::2], values[1::2])), acl)
+def read_settings(client: Client) -> ServerSettings:
+    """Ask a server for its settings and users. Raises CommandError, Unreachable."""
+    disabled = [command for command, name in client.credentials.renamed.items() if not name]
+    values = [] if "CONFIG" in disabled else client.call("CONFIG", "GET", "*")
+    users = [] if "ACL" in disabled else client.call("ACL", "LIST")
+    return ServerSettings(parse_fields(client.call("INFO")), dict(zip(values[::2], values[1::2])), users)
 
 
-class Local:
-    """``written``: its files, empty for a new instance. ``started``: these files at its last start."""
+def load_wanted_files(instance: InstanceConfig) -> InstanceFiles:
+    """Return the rendered files of an instance, with what they include on this node."""
+    config = instance["config"]
+    parsed = parse_with_includes(config["text"], config["path"])
+    return InstanceFiles(parsed, config["content"], instance["acl"]["content"], instance["unit"]["content"])
 
-    def __init__(self, port: int, passwords: Sequence[str] = ()) -> None:
-        self.port, self.unit, self.runtime = port, f"steadfast-redis@{port}.service", f"{RUNTIME}/{port}"
-        # Earlier versions of the role had one unit file for all instances.
-        unit = text_of(f"{UNITS}/{self.unit}") or text_of(f"{UNITS}/steadfast-redis@.service")
-        self.base = "".join(re.findall(r"--include (\S+)/%i.conf", unit)) + f"/{port}"
-        self.written = Files(text_of(f"{self.base}.conf"), text_of(f"{self.base}.acl"), unit)
-        self.started = Files(*(text_of(f"{self.runtime}/known.{kind}") for kind in ("conf", "acl", "service")))
-        own = [last(files.config, "masterauth") for files in (self.written, self.started)]
-        self.passwords = list(passwords) or [*own, text_of(f"{os.path.dirname(self.base)}/password").rstrip("\n")]
+
+class LocalInstance:
+    """``written`` has its files, which are empty for a new instance. ``started`` has them as of its last start.
+
+    Without ``passwords``, it logs in with those in its own files.
+    """
+
+    def __init__(self, layout: Layout, port: int, passwords: Sequence[str] = ()) -> None:
+        self.layout, self.port = layout, port
+        self.unit = f"{layout['service_name']}@{port}.service"
+        self.unit_path = f"{layout['unit_dir']}/{self.unit}"
+        self.runtime_dir = f"{layout['runtime_dir']}/{port}"
+
+        unit_text = read_text(self.unit_path)
+        self.config_path = parse_service(unit_text, port).config_path
+        config_text = read_text(self.config_path)
+        config = parse_with_includes(config_text, self.config_path)
+        self.written = InstanceFiles(config, config_text, read_text(config.get("aclfile")), unit_text)
+
+        config_text, acl_text, unit_text = (
+            read_text(f"{self.runtime_dir}/known.{kind}") for kind in ("conf", "acl", "service")
+        )
+        self.started = InstanceFiles(
+            parse_with_includes(config_text, self.config_path), config_text, acl_text, unit_text
+        )
+        self._passwords = list(passwords) or [
+            self.written.config.get("masterauth"),
+            self.started.config.get("masterauth"),
+            read_text(f"{os.path.dirname(self.config_path)}/password").rstrip("\n") if self.config_path else "",
+        ]
+
+    @property
+    def is_enabled(self) -> bool:
+        """Whether it starts at boot."""
+        return is_unit_enabled(self.layout, self.unit)
 
     def connect(self) -> Client:
         """Log in with the first password that is accepted. Raises CommandError, Unreachable."""
-        for password in self.passwords:
+        for password in self._passwords:
+            credentials = Credentials(password=password, renamed=self.started.config.renamed_commands)
             try:
-                access = Access(password=password, renamed=renamed(self.started.config))
-                return Client(path=f"{self.runtime}/socket", access=access)
+                return Client(path=f"{self.runtime_dir}/socket", credentials=credentials)
             except CommandError as error:
                 if error.code != "WRONGPASS":
                     raise
         raise CommandError("it accepts neither redis_cluster_password nor one of redis_cluster_former_passwords")
 
-    def ask(self) -> Answers | None:
-        """Return what it says, None if it does not run. Raises CommandError, Unreachable."""
+    def read_if_running(self) -> Optional[RunningInstance]:
+        """Return what it runs with, or None if it is stopped. Raises CommandError, Unreachable."""
         try:
-            with self.connect() as redis:
-                return self.answers(redis)
+            with self.connect() as client:
+                return self.read_running(client)
         except Unreachable as error:
             if error.is_refused:
                 return None
             raise
 
-    def answers(self, redis: Client) -> Answers:
-        """The same on an open connection."""
-        found = answers(redis)
-        found.started, found.set_since = self.started, text_of(f"{self.runtime}/set").split()
-        loaded = _changed_at([f"{self.runtime}/known.conf", f"{self.runtime}/certificate"])
-        found.is_renewed = _changed_at(re.findall(r'(?m)^tls-\S+-file "?([^"\n]+)', self.written.config)) > loaded
-        return found
+    def read_running(self, client: Client) -> RunningInstance:
+        """Return what it runs with. Raises CommandError, Unreachable."""
+        started_at = _read_change_time([f"{self.runtime_dir}/known.conf"])
+        certificate_loaded_at = max(started_at, _read_change_time([f"{self.runtime_dir}/certificate"]))
+        tls_files = [self.written.config.get(name) for name in self.written.config.tls_file_directives]
+        included = {directive.path for directive in self.started.config.directives} - {self.config_path}
+        return RunningInstance(
+            settings=read_settings(client),
+            started=self.started,
+            set_since_start=read_text(f"{self.runtime_dir}/set").split(),
+            has_new_certificate=_read_change_time(tls_files) > certificate_loaded_at,
+            has_new_include=_read_change_time(included) > started_at,
+        )
+
+    def read_peer_credentials(self) -> Credentials:
+        """Return the credentials with which it reaches the other members. Raises CommandError, Unreachable."""
+        with self.connect() as client:
+            values = read_settings(client).values
+        names = ("tls-cluster", "tls-ca-cert-file", "tls-cert-file", "tls-key-file")
+        uses_tls, ca_file, cert_file, key_file = (values.get(name, self.started.config.get(name)) for name in names)
+        return replace(
+            client.credentials, uses_tls=uses_tls == "yes", ca_file=ca_file, cert_file=cert_file, key_file=key_file
+        )
+
+
+def _read_change_time(paths: Iterable[str]) -> float:
+    """Return the last change of these files, or of a link to them. It is ctime, because a copy may keep its mtime."""
+    existing = [path for path in paths if os.path.exists(path)]
+    return max((read(path).st_ctime for path in existing for read in (os.stat, os.lstat)), default=0)

@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Starts the real server for a moment with the wanted files, in a folder of its own and on spare ports of loopback.
+"""Starts the real server for a moment with the wanted files, in a temporary directory and on spare loopback ports.
 
-Redis has no test of a configuration. A start finds values out of range, certificates that can't be read, modules
-that do not load and wrong ACL rules.
+Redis has no configuration test. A start finds values that are out of range, certificates that cannot be read, modules
+that do not load, and invalid ACL rules.
 """
 
 from __future__ import annotations
@@ -19,93 +19,137 @@ from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
-from ...common.refusal import Refused, nearest
-from ..resp import Access, Client, CommandError, Unreachable
-from .compare import OVERRIDDEN, Answers, Files
-from .config import last, renamed
-from .local import answers
+from ....pipeline.errors import find_nearest
+from ..parser import Config, Directive, FileError
+from ..resp import Client, CommandError, Credentials, Unreachable
+from .compare import SANDBOX_DIRECTIVES, InstanceFiles, ServerSettings
+from .local import read_settings
 
-#: a start without data takes a fraction of one
-SECONDS = 15.0
+#: A start without data takes a fraction of a second.
+START_SECONDS = 15.0
+_ATTEMPTS = 4
 
 
-def run(binary: str, user: str, files: Files, attempts: int = 4) -> Answers:
-    """Return what the server makes of the files. Raises Refused with the server's own words."""
+class Rejected(Exception):
+    """The server does not start with the files. ``error`` has its reason, and file and line if it names them."""
+
+    def __init__(self, error: FileError) -> None:
+        super().__init__(error.message)
+        self.error = error
+
+
+def run_test_server(binary: str, user: str, files: InstanceFiles, attempts: int = _ATTEMPTS) -> ServerSettings:
+    """Return the settings that the server derives from the files. Raises Rejected."""
     try:
-        return _once(binary, user, files)
-    except Refused as error:
-        # another program took a port that was free a moment ago
-        if "already in use" in str(error) and attempts > 1:
-            return run(binary, user, files, attempts - 1)
-        bad = re.search(r">>> '([^ ']+).*Bad directive", str(error))
-        near = nearest(bad[1], _once(binary, user, Files()).values) if bad else ""
-        raise Refused(f"{error}; did you mean {near}?" if bad and near not in ("", bad[1]) else str(error)) from None
+        return _start_once(binary, user, files)
+    except Rejected as rejected:
+        error = rejected.error
+    # Another program has taken a port that was free a moment ago.
+    if "already in use" in error.message and attempts > 1:
+        return run_test_server(binary, user, files, attempts - 1)
+    if unknown := re.match(r"(\S+): Bad directive", error.message):
+        nearest = find_nearest(unknown[1], _start_once(binary, user, InstanceFiles()).values)
+        if nearest not in ("", unknown[1]):
+            error = replace(error, message=f"{error.message}; did you mean {nearest}?")
+    raise Rejected(error)
 
 
-def _free_ports() -> tuple[int, int]:
-    """Two unused ports. Both are held at once, so that they differ."""
+def _find_free_ports() -> tuple[int, int]:
+    """Return two unused ports. Both are held at once, so that they differ."""
     with socket.socket() as first, socket.socket() as second:
         for probe in (first, second):
             probe.bind(("127.0.0.1", 0))
         return int(first.getsockname()[1]), int(second.getsockname()[1])
 
 
-def _harmless(config: str, folder: str) -> str:
-    """The configuration without the ports and files of the real instance."""
-    port, bus = _free_ports()
-    rows = [row for row in config.splitlines() if row.partition(" ")[0] not in OVERRIDDEN]
-    rows += ["port 0", f"tls-port {port}"] if last(config, "tls-port") else [f"port {port}"]
-    rows += [f"cluster-port {bus}", "bind 127.0.0.1", f"unixsocket {folder}/socket", f"aclfile {folder}/users.acl"]
-    return "\n".join(rows) + "\n"
+def _list_safe_directives(config: Config) -> list[Directive]:
+    """Return the directives for a test start. Those of included files are among them."""
+    # Below an include, Redis 7.0 keeps only the last save line. An empty include has the same effect.
+    last_save = config.find("save")
+    keeps_includes = last_save is not None and last_save.path == config.path
+    return [
+        replace(directive, arguments=("/dev/null",)) if directive.name == "include" else directive
+        for directive in config.directives
+        if directive.name not in SANDBOX_DIRECTIVES or (directive.name == "include" and keeps_includes)
+    ]
 
 
-def _once(binary: str, user: str, files: Files) -> Answers:
-    account = pwd.getpwnam(user)
-    with tempfile.TemporaryDirectory(prefix="steadfast-redis-") as folder, tempfile.TemporaryFile("w+") as log:
-        for name, text in (("trial.conf", _harmless(files.config, folder)), ("users.acl", files.acl)):
-            Path(folder, name).write_text(text, encoding="utf-8")
-            os.chown(Path(folder, name), account.pw_uid, -1)
-        os.chown(folder, account.pw_uid, -1)
-        access = Access(password=last(files.config, "masterauth"), renamed=renamed(files.config))
+def _format_sandbox_config(config: Config, directory: str) -> str:
+    """Return the configuration without the ports and files of the real instance."""
+    port, bus_port = _find_free_ports()
+    lines = [directive.format() for directive in _list_safe_directives(config)]
+    lines += ["port 0", f"tls-port {port}"] if config.uses_tls else [f"port {port}"]
+    lines += [f"cluster-port {bus_port}", "bind 127.0.0.1"]
+    lines += [f"unixsocket {directory}/socket", f"aclfile {directory}/users.acl"]
+    return "\n".join(lines) + "\n"
+
+
+def _start_once(binary: str, user: str, files: InstanceFiles) -> ServerSettings:
+    account, config = pwd.getpwnam(user), files.config
+    with tempfile.TemporaryDirectory(prefix="steadfast-redis-") as directory, tempfile.TemporaryFile() as log:
+        for name, text in (("test.conf", _format_sandbox_config(config, directory)), ("users.acl", files.acl_text)):
+            Path(directory, name).write_text(text, encoding="utf-8")
+            os.chown(Path(directory, name), account.pw_uid, -1)
+        os.chown(directory, account.pw_uid, -1)
+        credentials = Credentials(password=config.get("masterauth"), renamed=config.renamed_commands)
         with subprocess.Popen(
-            [binary, f"{folder}/trial.conf"], stdin=subprocess.DEVNULL, stdout=log, stderr=log, cwd=folder,
-            user=account.pw_uid, group=account.pw_gid, extra_groups=os.getgrouplist(user, account.pw_gid),
-        ) as process:  # fmt: skip
-            deadline = time.monotonic() + SECONDS
+            [binary, f"{directory}/test.conf"],
+            stdin=subprocess.DEVNULL,
+            stdout=log,
+            stderr=log,
+            cwd=directory,
+            user=account.pw_uid,
+            group=account.pw_gid,
+            extra_groups=os.getgrouplist(user, account.pw_gid),
+        ) as process:
+            deadline = time.monotonic() + START_SECONDS
             try:
                 while process.poll() is None and time.monotonic() < deadline:
                     try:
-                        with Client(path=f"{folder}/socket", access=access) as redis:
-                            return _read(redis)
+                        with Client(path=f"{directory}/socket", credentials=credentials) as client:
+                            return _read_server(client, config)
                     except Unreachable:
                         time.sleep(0.02)
             except CommandError as error:
-                raise Refused(str(error)) from None
+                raise Rejected(FileError(config.path, 0, str(error))) from None
             finally:
                 process.kill()
         log.seek(0)
-        rows = [row.strip().replace(folder, "…") for row in log if row.strip() and not row.startswith("***")]
-        raise Refused(" / ".join(rows[-4:]) or "it does not answer")
+        raise Rejected(_parse_log(log.read().decode(errors="replace").replace(f"{directory}/", ""), config))
 
 
-def _read(redis: Client) -> Answers:
-    found = answers(redis)
-    tried = redis.pipeline([["CONFIG", "SET", *pair] for pair in found.values.items()])
-    found.immutable = [key for key, answer in zip(found.values, tried) if isinstance(answer, CommandError)]
-    if found.values.get("tls-cluster") == "yes":
-        _check_certificate(redis, found.values)
-    return found
+def _parse_log(log: str, config: Config) -> FileError:
+    """Return the reason of a failed start, without the line that the server quotes: it may have a secret."""
+    lines = [line.strip() for line in log.splitlines() if line.strip() and not line.startswith(("***", ">>>"))]
+    directives = _list_safe_directives(config)
+    if (match := re.search(r"at line (\d+)\n>>>", log)) and int(match[1]) <= len(directives):
+        directive = directives[int(match[1]) - 1]
+        return directive.make_error(f"{directive.name}: {lines[-1]}")
+    if match := re.search(r"users\.acl:(\d+):? ?(.*?)(\. |$)", log, re.MULTILINE):
+        return FileError(config.get("aclfile"), int(match[1]), re.sub(r"'[><#!][^ ]*'", "'***'", match[2]))
+    return FileError(config.path, 0, " / ".join(lines[-4:]) or "it does not answer")
 
 
-def _check_certificate(redis: Client, values: Mapping[str, str]) -> None:
+def _read_server(client: Client, config: Config) -> ServerSettings:
+    settings = read_settings(client)
+    replies = client.pipeline([["CONFIG", "SET", *pair] for pair in settings.values.items()])
+    immutable = [name for name, reply in zip(settings.values, replies) if isinstance(reply, CommandError)]
+    if settings.values.get("tls-cluster") == "yes":
+        _check_certificate(client, settings.values, config)
+    return replace(settings, immutable=immutable)
+
+
+def _check_certificate(client: Client, values: Mapping[str, str], config: Config) -> None:
     """Connect as the cluster bus does: each side checks the certificate of the other."""
-    redis.call("CONFIG", "SET", "tls-auth-clients", "yes")
+    client.call("CONFIG", "SET", "tls-auth-clients", "yes")
     cert, key = (values[f"tls-client-{kind}-file"] or values[f"tls-{kind}-file"] for kind in ("cert", "key"))
-    access = replace(redis.access, uses_tls=True, ca_file=values["tls-ca-cert-file"], cert_file=cert, key_file=key)
+    ca_file = values["tls-ca-cert-file"]
+    credentials = replace(client.credentials, uses_tls=True, ca_file=ca_file, cert_file=cert, key_file=key)
     try:
-        Client("127.0.0.1", int(values["tls-port"]), access).close()
+        Client("127.0.0.1", int(values["tls-port"]), credentials).close()
     except Unreachable as error:
-        raise Refused(
+        message = (
             f"the certificate {cert} is not accepted ({str(error).partition(': ')[2]}). It must be valid now, for "
             "servers and for clients (extendedKeyUsage), and signed by a CA in redis_cluster_tls_ca_file"
-        ) from None
+        )
+        raise Rejected(config.make_error("tls-cert-file", message)) from None

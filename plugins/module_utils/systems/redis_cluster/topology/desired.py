@@ -1,50 +1,45 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the operator declares: the instances, and what the cluster made of them is to look like.
-
-Every mistake is named at once, before anything is touched.
-"""
+"""The desired topology: the declared instances, and the cluster that they should form."""
 
 from __future__ import annotations
 
 import ipaddress
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import Any, Optional
+from typing import Optional
 
-__all__ = ["ALLOWED", "Declaration", "DeclarationError", "Instance", "declare", "reservations"]
+from ....pipeline.errors import ValidationError
+from ..types import NodeArgument
 
-ALLOWED = ("remove", "lose_data", "takeover", "merge_keys", "reset_copy")
-"""What happens only when it is allowed by name."""
+REPAIRS = ("remove", "lose_data", "takeover", "merge_keys", "reset_copy")
+"""Repairs that are made only if they are allowed by name."""
 
-LEAST_MASTERS = 3
-"""A master is replaced by vote of the majority of masters: two cannot outvote the loss of one."""
+MIN_MASTERS = 3
+"""A majority of the masters votes on a failover. With two masters, the loss of one leaves no majority."""
 
-LARGEST_PORT = 65535
+MAX_PORT = 65535
 BUS_OFFSET = 10000
+"""The cluster bus of an instance is at its port plus this."""
 
-
-class DeclarationError(ValueError):
-    """The declaration cannot be fulfilled; ``reasons`` lists every one."""
-
-    def __init__(self, reasons: Sequence[str]) -> None:
-        super().__init__("; ".join(reasons))
-        self.reasons = list(reasons)
+DEFAULT_THRESHOLD = 5.0
 
 
 @dataclass(frozen=True)
 class Instance:
-    """One declared instance. ``machine`` is its failure domain: what dies with it dies together."""
+    """One declared instance. ``machine`` is its failure domain."""
 
     name: str
     host: str
     port: int
     machine: str
     weight: float = 1.0
-    may_lead: bool = True
+    may_be_master: bool = True
     is_down: bool = False
-    """Known to be away: it stays declared, but nobody waits for it and nothing is planned on it."""
+    """It is known to be down. It stays declared, but no step waits for it or uses it."""
+    is_stopped: bool = False
+    """Only in a preview: it does not run yet, so it is not asked."""
 
     @property
     def address(self) -> str:
@@ -53,138 +48,152 @@ class Instance:
 
 
 @dataclass(frozen=True)
-class Declaration:
-    """The declared cluster."""
+class DesiredTopology:
+    """The declared cluster, and what may be done to reach it."""
 
     instances: tuple[Instance, ...]
     masters: int
     replicas: int = 1
     needs_anti_affinity: bool = True
-    threshold: float = 5.0
-    """Percent by which a shard's share of slots may be off without anything being moved."""
-    allow: frozenset[str] = field(default_factory=frozenset)
+    threshold: float = DEFAULT_THRESHOLD
+    """Percent by which a shard may differ from its share of slots before any slot moves."""
+    allowed_repairs: frozenset[str] = field(default_factory=frozenset)
     leaving: frozenset[str] = field(default_factory=frozenset)
-    """Addresses of members that may be removed although removing is not allowed in general."""
+    """Addresses of members that may be removed without the repair ``remove``."""
+    allow_data_move: bool = False
+    """Slots may move, and running members that are not declared may be removed."""
 
     @property
     def machines(self) -> tuple[str, ...]:
-        """All failure domains, in the order they are named in."""
+        """All failure domains, in the order of their declaration."""
         return tuple(dict.fromkeys(instance.machine for instance in self.instances))
 
-    def named(self, name: str) -> Optional[Instance]:
-        """The instance of that name."""
-        return next((instance for instance in self.instances if instance.name == name), None)
 
-
-def _instance(raw: Mapping[str, Any], at: int, errors: list[str]) -> Optional[Instance]:
-    host, where = str(raw.get("host") or ""), f"nodes[{at}]"
-    try:
-        ipaddress.ip_address(host)
-    except ValueError:
-        # CLUSTER MEET takes nothing else.
-        errors.append(f"{where}: host must be an IP address, not {host!r}")
-        return None
-    port = int(raw.get("port") or 6379)
-    if not 0 < port <= LARGEST_PORT - BUS_OFFSET:
-        errors.append(f"{where}: port {port} leaves no room for the bus port, which is {BUS_OFFSET} higher")
-        return None
-    weight = float(1.0 if raw.get("weight") is None else raw["weight"])
-    if weight <= 0:
-        errors.append(f"{where}: weight must be above 0, not {weight:g}; role: replica keeps an instance without slots")
-        return None
-    return Instance(
-        name=str(raw.get("name") or f"{host}:{port}"),
-        host=host,
-        port=port,
-        machine=str(raw.get("machine") or host),
-        weight=weight,
-        may_lead=str(raw.get("role") or "any") != "replica",
-        is_down=bool(raw.get("is_down")),
-    )
-
-
-def declare(
-    nodes: Sequence[Mapping[str, Any]],
+def build_desired_topology(
+    nodes: Sequence[NodeArgument],
     *,
     masters: Optional[int] = None,
     replicas: int = 1,
     needs_anti_affinity: bool = True,
-    threshold: float = 5.0,
-    allow: Sequence[str] = (),
+    threshold: float = DEFAULT_THRESHOLD,
+    allowed_repairs: Sequence[str] = (),
     leaving: Sequence[str] = (),
-) -> Declaration:
-    """Check what was declared. Raises DeclarationError naming everything that is wrong with it."""
+    allow_data_move: bool = False,
+) -> DesiredTopology:
+    """Check the declared nodes and return their topology. Raises ValidationError with all errors."""
     errors: list[str] = []
-    instances = [found for at, raw in enumerate(nodes) if (found := _instance(raw, at, errors)) is not None]
-    for what, values in (
+    instances = [instance for index, node in enumerate(nodes) if (instance := _build_instance(node, index, errors))]
+    for relation, values in (
         ("are named", [instance.name for instance in instances]),
         ("have the address", [instance.address for instance in instances]),
     ):
-        for value in sorted(value for value, count in Counter(values).items() if count > 1):
-            errors.append(f"two instances {what} {value}")
+        errors += [f"two instances {relation} {value}" for value, count in sorted(Counter(values).items()) if count > 1]
     if replicas < 0:
         errors.append(f"replicas must not be negative, not {replicas}")
-        replicas = 0
-    wanted = len(instances) // (replicas + 1) if masters is None else masters
     if errors:
-        raise DeclarationError(errors)
-    if wanted < LEAST_MASTERS:
-        errors.append(
-            f"{len(instances)} instances with {replicas} replica(s) for each master make {wanted} master(s); "
-            f"a cluster needs at least {LEAST_MASTERS}"
-        )
-    elif wanted * (replicas + 1) > len(instances):
-        errors.append(
-            f"{wanted} masters with {replicas} replica(s) each need {wanted * (replicas + 1)} instances, "
-            f"{len(instances)} are declared"
-        )
-    leaders = sum(instance.may_lead for instance in instances)
-    if leaders < wanted:
-        errors.append(f"{wanted} masters are declared, but only {leaders} instances may be one")
-    staying = [instance.address for instance in instances if instance.address in set(leaving)]
-    errors += [f"{address} is declared as a node and as leaving" for address in staying]
-    result = Declaration(
-        tuple(instances), wanted, replicas, needs_anti_affinity, threshold, frozenset(allow), frozenset(leaving)
+        raise ValidationError(*errors)
+
+    desired = DesiredTopology(
+        instances=tuple(instances),
+        masters=len(instances) // (replicas + 1) if masters is None else masters,
+        replicas=replicas,
+        needs_anti_affinity=needs_anti_affinity,
+        threshold=threshold,
+        allowed_repairs=frozenset(allowed_repairs),
+        leaving=frozenset(leaving),
+        allow_data_move=allow_data_move,
     )
-    if not errors and needs_anti_affinity:
-        errors += _impossible(result)
-    if errors:
-        raise DeclarationError(errors)
-    return result
-
-
-def _impossible(declared: Declaration) -> list[str]:
-    """Why master and replicas cannot all be kept on different machines.
-
-    A machine helps each shard at most once; more instances than shards on one machine are of no use for that.
-    """
-    held = Counter(instance.machine for instance in declared.instances)
-    useful = sum(min(count, declared.masters) for count in held.values())
-    needed = declared.masters * (declared.replicas + 1)
-    if useful >= needed:
-        return []
-    shown = ", ".join(f"{machine}: {count}" for machine, count in held.items())
-    return [
-        f"{declared.masters} masters and their {declared.replicas} replica(s) each cannot be kept on different "
-        f"machines ({shown}); declare more machines, or anti_affinity: preferred where one machine is meant"
+    errors = _check_counts(desired)
+    errors += [
+        f"{instance.address} is declared as a node and as leaving"
+        for instance in instances
+        if instance.address in desired.leaving
     ]
+    if not errors and needs_anti_affinity and not _can_separate_replicas(desired):
+        counts = Counter(instance.machine for instance in instances)
+        machines = ", ".join(f"{machine}: {count}" for machine, count in counts.items())
+        errors.append(
+            f"{_describe_shared_machines(desired)} ({machines}). Add machines, or set "
+            "redis_cluster_anti_affinity: preferred"
+        )
+    if errors:
+        raise ValidationError(*errors)
+    return desired
 
 
-def reservations(declared: Declaration) -> list[str]:
-    """What is worth a warning, though it is not refused."""
-    found = []
-    if declared.masters % 2 == 0:
-        found.append(
-            f"{declared.masters} masters are an even number: "
-            f"they survive no more losses than {declared.masters - 1} would"
+def find_design_warnings(desired: DesiredTopology) -> list[str]:
+    """Return the weaknesses of a topology that are not refused."""
+    warnings = []
+    if desired.masters % 2 == 0:
+        warnings.append(
+            f"{desired.masters} masters tolerate no more failures than {desired.masters - 1}. Use an odd number"
         )
-    if len(declared.machines) < LEAST_MASTERS:
-        found.append(
-            f"{len(declared.machines)} machine(s) cannot keep a majority of masters when the wrong one is lost: "
-            f"{LEAST_MASTERS} are needed"
+    if len(desired.machines) < MIN_MASTERS:
+        warnings.append(
+            f"{len(desired.machines)} machine(s) cannot keep a majority of masters when the wrong one is lost: "
+            f"{MIN_MASTERS} are needed"
         )
-    if declared.replicas == 0:
-        found.append("no replicas are declared: the loss of any master is a loss of data and stops the cluster")
-    if not declared.needs_anti_affinity and (why := _impossible(declared)):
-        found.append(why[0].split(" (", 1)[0] + ": they die together")
-    return found
+    if desired.replicas == 0:
+        warnings.append("no replicas are declared: the loss of any master is a loss of data and stops the cluster")
+    if not desired.needs_anti_affinity and not _can_separate_replicas(desired):
+        warnings.append(f"{_describe_shared_machines(desired)}: they fail together")
+    return warnings
+
+
+def _build_instance(node: NodeArgument, index: int, errors: list[str]) -> Optional[Instance]:
+    host, port, weight = str(node.get("host") or ""), int(node.get("port") or 6379), node.get("weight")
+    where = f"nodes[{index}]"
+    try:
+        ipaddress.ip_address(host)
+    except ValueError:
+        # CLUSTER MEET accepts no host name.
+        errors.append(f"{where}: host must be an IP address, not {host!r}")
+        return None
+    if not 0 < port <= MAX_PORT - BUS_OFFSET:
+        errors.append(f"{where}: port {port} leaves no room for the bus port, which is {BUS_OFFSET} higher")
+        return None
+    if weight is not None and weight <= 0:
+        errors.append(
+            f"{where}: weight must be above 0, not {weight:g}. For an instance without slots, set role: replica"
+        )
+        return None
+    return Instance(
+        name=node.get("name") or f"{host}:{port}",
+        host=host,
+        port=port,
+        machine=node.get("machine") or host,
+        weight=1.0 if weight is None else weight,
+        may_be_master=node.get("role") != "replica",
+        is_down=bool(node.get("is_down")),
+    )
+
+
+def _check_counts(desired: DesiredTopology) -> list[str]:
+    errors, count = [], len(desired.instances)
+    needed = desired.masters * (desired.replicas + 1)
+    if desired.masters < MIN_MASTERS:
+        errors.append(
+            f"{count} instances with {desired.replicas} replica(s) for each master make {desired.masters} master(s); "
+            f"a cluster needs at least {MIN_MASTERS}"
+        )
+    elif needed > count:
+        errors.append(
+            f"{desired.masters} masters with {desired.replicas} replica(s) each need {needed} instances, "
+            f"{count} are declared"
+        )
+    candidates = sum(instance.may_be_master for instance in desired.instances)
+    if candidates < desired.masters:
+        errors.append(f"{desired.masters} masters are declared, but only {candidates} instances may be one")
+    return errors
+
+
+def _can_separate_replicas(desired: DesiredTopology) -> bool:
+    """A machine can give each shard one instance. More instances than shards on one machine do not help."""
+    counts = Counter(instance.machine for instance in desired.instances)
+    return sum(min(count, desired.masters) for count in counts.values()) >= desired.masters * (desired.replicas + 1)
+
+
+def _describe_shared_machines(desired: DesiredTopology) -> str:
+    return (
+        f"{desired.masters} masters and their {desired.replicas} replica(s) each cannot be kept on different machines"
+    )

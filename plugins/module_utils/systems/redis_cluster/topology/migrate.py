@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Moves slots with their keys, a batch at a time, so that it can be slowed down, watched, and taken up again.
+"""Moves slots with their keys in batches, so that a move can be slowed down, watched and resumed.
 
-Source of the procedure: Redis documentation of CLUSTER SETSLOT ("Redis Cluster live resharding explained"). A move that
-is interrupted leaves flags on both masters; the next plan finds them and ends it.
+Source: the Redis documentation of CLUSTER SETSLOT ("Redis Cluster live resharding explained"). An interrupted move
+leaves marks on both masters. The next plan finds them and completes the move.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from .resp import Client, CommandError, Word
+from ..resp import Client, CommandError, Word
 
 MIGRATE_SECONDS = 20.0
 WRITE_SECONDS = 0.5
@@ -22,7 +22,7 @@ WRITE_SECONDS = 0.5
 
 @dataclass(frozen=True)
 class Pace:
-    """How fast slots are moved. ``max_slots``: at most so many in one go, 0 for all."""
+    """The speed of a move. ``max_slots`` limits the slots of one run; 0 means no limit."""
 
     batch_keys: int = 100
     pause_ms: int = 0
@@ -31,7 +31,7 @@ class Pace:
 
 @dataclass
 class Progress:
-    """How far moving has come; ``path``: a file that shows it."""
+    """The progress of all moves. It is also written to the file ``path``."""
 
     path: str = ""
     total: int = 0
@@ -40,8 +40,8 @@ class Progress:
     text: str = ""
     _written: float = field(default=0.0, repr=False)
 
-    def tell(self, text: str, *, is_last: bool = False) -> None:
-        """Note where we are; the file is replaced in one step, twice a second at most."""
+    def report(self, text: str, *, is_last: bool = False) -> None:
+        """Record the progress. The file is replaced atomically, at most twice a second."""
         self.text = f"{self.moved} of {self.total} slots moved, {self.keys} keys: {text}"
         now = time.monotonic()
         if not self.path or (now - self._written < WRITE_SECONDS and not is_last):
@@ -65,12 +65,12 @@ def move_slot(slot: int, source: End, target: End, pace: Pace, progress: Progres
     target.client.call("CLUSTER", "SETSLOT", slot, "IMPORTING", source.id)
     source.client.call("CLUSTER", "SETSLOT", slot, "MIGRATING", target.id)
     while keys := source.client.call("CLUSTER", "GETKEYSINSLOT", slot, pace.batch_keys):
-        _migrate(keys, source.client, target)
+        _migrate_keys(keys, source.client, target)
         progress.keys += len(keys)
-        progress.tell(f"slot {slot}")
+        progress.report(f"slot {slot}")
         if pace.pause_ms:
             time.sleep(pace.pause_ms / 1000)
-    # The target first: should it fail now, the source still sends everybody to it.
+    # The target first: should it fail now, the source still redirects clients to it.
     target.client.call("CLUSTER", "SETSLOT", slot, "NODE", target.id)
     try:
         source.client.call("CLUSTER", "SETSLOT", slot, "NODE", target.id)
@@ -81,12 +81,14 @@ def move_slot(slot: int, source: End, target: End, pace: Pace, progress: Progres
             raise
 
 
-def _migrate(keys: Sequence[str], client: Client, target: End) -> None:
-    access = client.access
+def _migrate_keys(keys: Sequence[str], client: Client, target: End) -> None:
+    credentials = client.credentials
     # The password travels from master to master inside the protocol, never on a command line.
-    secret: list[Word] = ["AUTH2", access.username or "default", access.password] if access.password else []
+    secret: list[Word] = (
+        ["AUTH2", credentials.username or "default", credentials.password] if credentials.password else []
+    )
     # MIGRATE may use its timeout twice, once for each direction.
-    client.wait_longer(access.timeout + 2 * MIGRATE_SECONDS)
-    host, _colon, port = target.client.where.rpartition(":")
+    client.set_timeout(credentials.timeout + 2 * MIGRATE_SECONDS)
+    host, _colon, port = target.client.address.rpartition(":")
     # REPLACE: an interrupted move may have left a copy. Clients use the source's key as long as it exists.
     client.call("MIGRATE", host, port, "", 0, round(MIGRATE_SECONDS * 1000), "REPLACE", *secret, "KEYS", *keys)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The data that observing, planning and executing share."""
+"""The data that discovery, planning and execution share."""
 
 from __future__ import annotations
 
@@ -9,18 +9,18 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Optional
 
-from .declare import Instance
-from .parse import NodeLine
+from ..replies import NodeLine
+from .desired import Instance
 from .slots import ALL_SLOTS
 
 
 @dataclass(frozen=True)
 class View:
-    """What one instance answered, or why it did not."""
+    """The replies of one instance, or the error that prevented them."""
 
     address: str
     name: str
-    declared: Optional[Instance] = None
+    instance: Optional[Instance] = None
     error: str = ""
     is_absent: bool = False
     """The connection was refused."""
@@ -63,20 +63,20 @@ class Member:
     """It did not answer, and the other members cannot reach it either."""
     is_replaced: bool = False
     """It did not answer, and an instance with another id has its address."""
-    is_met: bool = True
+    is_joined: bool = True
     """It belongs to the cluster."""
     link_up: bool = True
     """A replica is connected to its master."""
 
     @property
-    def leads(self) -> bool:
+    def serves_slots(self) -> bool:
         """Whether it is a master that serves slots."""
         return not self.master and bool(self.slots)
 
     @property
-    def may_lead(self) -> bool:
+    def may_be_master(self) -> bool:
         """Whether it runs, and its declared role lets it be a master."""
-        return self.instance is not None and self.instance.may_lead and self.is_alive
+        return self.instance is not None and self.instance.may_be_master and self.is_alive
 
     @property
     def is_down(self) -> bool:
@@ -85,12 +85,12 @@ class Member:
 
     @property
     def offset(self) -> int:
-        """Bytes of its shard's changes that it has: the more, the newer is its data."""
+        """Its replication offset in bytes. A higher one means newer data."""
         return int(self.view.info.get("slave_repl_offset") or self.view.info.get("master_repl_offset") or 0)
 
 
 @dataclass
-class Picture:
+class Topology:
     """The cluster as all instances together describe it."""
 
     members: dict[str, Member]
@@ -101,43 +101,43 @@ class Picture:
     absent: tuple[Instance, ...] = ()
     """Declared instances that do not answer and that no member knows."""
 
-    def met(self) -> list[Member]:
-        """Members of the cluster."""
-        return [member for member in self.members.values() if member.is_met]
+    def joined(self) -> list[Member]:
+        """Return the members that have joined the cluster."""
+        return [member for member in self.members.values() if member.is_joined]
 
-    def living(self) -> list[Member]:
-        """Members of the cluster that answer."""
-        return [member for member in self.met() if member.is_alive]
+    def running(self) -> list[Member]:
+        """Return the members of the cluster that answer."""
+        return [member for member in self.joined() if member.is_alive]
 
-    def outside(self) -> list[Member]:
-        """Instances that answer and are not in the cluster."""
-        return [member for member in self.members.values() if not member.is_met]
+    def not_joined(self) -> list[Member]:
+        """Return the instances that answer and are not in the cluster."""
+        return [member for member in self.members.values() if not member.is_joined]
 
-    def leaders(self) -> list[Member]:
-        """Masters that serve slots."""
-        return [member for member in self.met() if member.leads]
+    def serving_masters(self) -> list[Member]:
+        """Return the masters that serve slots."""
+        return [member for member in self.joined() if member.serves_slots]
 
     def replicas_of(self, master: str) -> list[Member]:
-        """Replicas of a master that answer."""
-        return [member for member in self.living() if member.master == master]
+        """Return the replicas of a master that answer."""
+        return [member for member in self.running() if member.master == master]
 
     def shard(self, master: Member) -> list[Member]:
-        """A master and its replicas."""
+        """Return a master and its replicas."""
         return [master, *self.replicas_of(master.id)]
 
     def owner(self, slot: int) -> Optional[Member]:
-        """The master that serves a slot."""
-        return next((leader for leader in self.leaders() if slot in leader.slots), None)
+        """Return the master that serves a slot."""
+        return next((master for master in self.serving_masters() if slot in master.slots), None)
 
     def holders(self, slot: int) -> list[Member]:
-        """Masters that hold keys in a slot and do not serve it."""
-        masters = [member for member in self.living() if not member.master]
+        """Return the masters that hold keys in a slot and do not serve it."""
+        masters = [member for member in self.running() if not member.master]
         return [member for member in masters if slot in member.view.misplaced and slot not in member.slots]
 
     def uncovered(self) -> frozenset[int]:
-        """Slots without a master."""
-        return ALL_SLOTS.difference(*(member.slots for member in self.met()))
+        """Return the slots without a master."""
+        return ALL_SLOTS.difference(*(member.slots for member in self.joined()))
 
     def masters_by_machine(self) -> dict[str, int]:
-        """How many serving masters each machine holds."""
-        return dict(Counter(member.machine for member in self.leaders()))
+        """Return the number of serving masters on each machine."""
+        return dict(Counter(member.machine for member in self.serving_masters()))

@@ -1,106 +1,133 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Plans: the way from what is to what was declared. Pure functions; nothing here touches a cluster."""
+"""Plans the steps from the present topology to the desired one. Pure."""
 
 from __future__ import annotations
 
-import difflib
 from collections.abc import Sequence
 
-from .builder import Builder, Plan, Refused
-from .checks import FIX, half_done
-from .declare import Declaration, reservations
-from .model import Member, Picture
-from .placement import Place, elect, fair_limit
-from .repair import repair
+from ....pipeline.errors import ValidationError, suggest
+from ..types import Goal
+from .builder import Builder, Plan
+from .checks import RUN_FIX, find_unfinished_changes
+from .desired import DesiredTopology, find_design_warnings
+from .model import Member, Topology
+from .placement import Place, choose_masters, compute_fair_limit
+from .repair import CONSENT, repair
 from .reshape import reshape
-from .slots import slots_text
+from .slots import describe_slots
+from .steps import Assign, Move, describe_step
 
 
-def plan_present(declared: Declaration, picture: Picture, *, is_exact: bool = False) -> Plan:
-    """Everything that leads to the declared state; no steps when the cluster is in it.
+def plan_goal(desired: DesiredTopology, topology: Topology, goal: Goal) -> Plan:
+    """Return the plan for a ``state`` of the module redis_cluster. Raises ValidationError."""
+    if goal["state"] == "failover":
+        return plan_failover(desired, topology, goal["targets"], to_master=goal["target_role"] == "master")
+    if goal["state"] == "spread":
+        return plan_spread(desired, topology)
+    return plan_present(desired, topology, is_exact=goal["state"] == "balanced")
 
-    Who leads a shard is not part of the declared state: after a failover there is nothing to do. With ``is_exact``
-    slots are balanced to the last one. Raises Refused.
+
+def plan_present(desired: DesiredTopology, topology: Topology, *, is_exact: bool = False) -> Plan:
+    """Return all steps that lead to the desired topology. Raises ValidationError.
+
+    Which instance of a shard is the master is not part of the desired topology, so a failover leaves nothing to do.
+    With ``is_exact``, any imbalance of slots is corrected.
     """
-    builder = Builder(declared, picture)
-    builder.concerns += reservations(declared)
-    if len(picture.met()) > 1:
-        builder.unfinished += half_done(picture)
+    builder = Builder(desired, topology)
+    builder.warnings += find_design_warnings(desired)
+    if len(topology.joined()) > 1:
+        builder.unfinished += find_unfinished_changes(topology)
     if repair(builder):
         try:
             reshape(builder, is_exact=is_exact)
-        except Refused as refused:
+            if not is_exact:
+                _require_consent(builder)
+        except ValidationError as refused:
             if not builder.certain:
                 raise
             # A shape that is impossible must not keep the cluster down. It is refused after the repair.
             del builder.steps[builder.certain :]
-            builder.concerns += refused.reasons
+            builder.warnings += refused.messages
     return builder.plan()
 
 
-def plan_spread(declared: Declaration, picture: Picture) -> Plan:
-    """Planned failovers after which no machine leads more shards than its share. Raises Refused."""
-    builder = Builder(declared, picture)
-    leaders = builder.now.leaders()
-    reasons = [f"{leader.name} does not answer. {FIX}" for leader in leaders if not leader.is_alive]
-    if reasons or not leaders:
-        raise Refused(reasons or ["there is no cluster yet. Run the playbook redis_cluster"])
+def plan_spread(desired: DesiredTopology, topology: Topology) -> Plan:
+    """Return the failovers after which no machine has more masters than its share. Raises ValidationError."""
+    builder = Builder(desired, topology)
+    masters = builder.topology.serving_masters()
+    reasons = [f"{master.name} does not answer. {RUN_FIX}" for master in masters if not master.is_alive]
+    if reasons or not masters:
+        raise ValidationError(*(reasons or ["there is no cluster yet. Run the playbook redis_cluster"]))
     shards = [
         [
-            Place(member.id, member.machine, member.may_lead and (member.link_up or not member.master))
-            for member in builder.now.shard(leader)
+            Place(member.id, member.machine, member.may_be_master and (member.link_up or not member.master))
+            for member in builder.topology.shard(master)
         ]
-        for leader in leaders
+        for master in masters
     ]
-    chosen = elect(shards, [leader.id for leader in leaders], fair_limit(len(leaders), len(declared.machines)))
-    for leader, head in zip(leaders, chosen):
-        if head != leader.id:
+    chosen = choose_masters(
+        shards, [master.id for master in masters], compute_fair_limit(len(masters), len(desired.machines))
+    )
+    for master, head in zip(masters, chosen):
+        if head != master.id:
             _hand_over(builder, builder.member(head))
     return builder.plan()
 
 
-def plan_failover(declared: Declaration, picture: Picture, targets: Sequence[str], *, to_master: bool) -> Plan:
-    """Make every target a master, or every target a replica. Nothing to do for those that are. Raises Refused."""
-    builder = Builder(declared, picture)
-    wanted = [_named(builder, target) for target in targets]
+def plan_failover(desired: DesiredTopology, topology: Topology, targets: Sequence[str], *, to_master: bool) -> Plan:
+    """Return the failovers that make every target a master, or every target a replica. Raises ValidationError."""
+    builder = Builder(desired, topology)
+    wanted = [_find_member(builder, target) for target in targets]
     for member in wanted:
-        if not member.is_alive or not member.is_met:
-            raise Refused([f"{member.name} does not answer, or is not in the cluster"])
+        if not member.is_alive or not member.is_joined:
+            raise ValidationError(f"{member.name} does not answer, or is not in the cluster")
         if to_master and member.master:
             if not member.link_up:
-                raise Refused([f"{member.name} is not in sync with its master. {FIX}"])
+                raise ValidationError(f"{member.name} is not in sync with its master. {RUN_FIX}")
             _hand_over(builder, member)
-        elif not to_master and member.leads:
-            _hand_over(builder, _successor(builder, member, {other.id for other in wanted}))
+        elif not to_master and member.serves_slots:
+            _hand_over(builder, _choose_successor(builder, member, {other.id for other in wanted}))
     return builder.plan()
+
+
+def _require_consent(builder: Builder) -> None:
+    """Raise ValidationError if slots would move without consent. To complete an interrupted move needs none."""
+    moves = [step for step in builder.steps if isinstance(step, Move) and not step.is_resumed]
+    if not moves or builder.desired.allow_data_move or "remove" in builder.desired.allowed_repairs:
+        return
+    # Slots without a master keep the cluster down. They are assigned before the refusal.
+    assignments = [count for count, step in enumerate(builder.steps, 1) if isinstance(step, Assign)]
+    builder.certain = builder.certain or max(assignments, default=None)
+    described = "; ".join(describe_step(move, builder.names) for move in moves)
+    raise ValidationError(f"the inventory asks to {described}. To move the slots with their keys, set {CONSENT}")
 
 
 def _hand_over(builder: Builder, replica: Member) -> None:
     master = builder.member(replica.master)
     if not master.is_alive:
-        raise Refused([f"{master.name}, the master of {replica.name}, does not answer. {FIX}"])
+        raise ValidationError(f"{master.name}, the master of {replica.name}, does not answer. {RUN_FIX}")
     if marked := master.view.myself.marked:
         # The replica does not get the marks, so clients would miss the keys that have moved.
-        raise Refused([f"{master.name} is in the middle of the move of {slots_text(marked)}. {FIX} first"])
+        raise ValidationError(
+            f"{master.name} is in the middle of the move of {describe_slots(marked)}. {RUN_FIX} first"
+        )
     builder.promote(replica.id)
 
 
-def _named(builder: Builder, name: str) -> Member:
-    for member in builder.now.members.values():
+def _find_member(builder: Builder, name: str) -> Member:
+    for member in builder.topology.members.values():
         if member.name == name:
             return member
-    names = [member.name for member in builder.now.members.values()]
-    near = difflib.get_close_matches(name, names, 1)
-    meant = f"did you mean {near[0]}?" if near else f"there are {', '.join(sorted(names))}"
-    raise Refused([f"no instance is named {name}; {meant}"])
+    names = [member.name for member in builder.topology.members.values()]
+    raise ValidationError(f"unknown instance {suggest(name, sorted(names))}")
 
 
-def _successor(builder: Builder, leader: Member, leaving: set[str]) -> Member:
-    """The best replica to take over: in sync, not about to hand over itself, on the machine that leads least."""
-    held = builder.now.masters_by_machine()
-    able = [member for member in builder.now.replicas_of(leader.id) if member.link_up]
-    able = [member for member in able if member.id not in leaving and member.may_lead]
-    if not able:
-        raise Refused([f"{leader.name} has no replica in sync that could take its place. {FIX}"])
-    return min(able, key=lambda member: (held.get(member.machine, 0), -member.offset, member.name))
+def _choose_successor(builder: Builder, master: Member, leaving: set[str]) -> Member:
+    """Return a replica that is in sync and not a target itself, on the machine with the fewest masters."""
+    held = builder.topology.masters_by_machine()
+    candidates = [member for member in builder.topology.replicas_of(master.id) if member.link_up]
+    candidates = [member for member in candidates if member.id not in leaving and member.may_be_master]
+    if not candidates:
+        raise ValidationError(f"{master.name} has no replica in sync that could take its place. {RUN_FIX}")
+    return min(candidates, key=lambda member: (held.get(member.machine, 0), -member.offset, member.name))

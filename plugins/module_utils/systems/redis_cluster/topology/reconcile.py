@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Brings a cluster to what is declared: read, plan, carry out, again; then check its health."""
+"""Brings a cluster to the desired topology: read, plan, carry out, repeat. Then checks its health."""
 
 from __future__ import annotations
 
@@ -8,15 +8,16 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
+from ....pipeline.errors import ValidationError
+from ..resp import Credentials
+from ..types import Preview, Shard
 from . import checks
-from .builder import Plan, Refused
-from .declare import Declaration, Instance
-from .execute import POLL_SECONDS, Executor, Stuck
-from .gather import gather
-from .model import Picture, View
-from .observe import observe
+from .builder import Plan
+from .desired import DesiredTopology, Instance
+from .discovery import build_topology, read_views
+from .execute import POLL_SECONDS, ExecutionError, Executor
+from .model import Topology, View
 from .planner import plan_present
-from .resp import Access
 
 ROUNDS = 12
 """Each repair takes a round, and a cluster also changes by itself."""
@@ -29,129 +30,147 @@ class Outcome:
 
     plan: list[str] = field(default_factory=list)
     done: list[str] = field(default_factory=list)
-    concerns: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
     unfinished: list[str] = field(default_factory=list)
     moved_slots: int = 0
     remaining_slots: int = 0
     progress: str = ""
-    shards: list[dict[str, object]] = field(default_factory=list)
+    shards: list[Shard] = field(default_factory=list)
     masters_by_machine: dict[str, int] = field(default_factory=dict)
 
 
-def failures(views: Sequence[View], *, absent_is_fine: bool) -> list[str]:
-    """Why declared instances could not be asked."""
-    needed = [view for view in views if view.declared and not view.declared.is_down]
+def find_connection_errors(views: Sequence[View], *, absent_is_fine: bool) -> list[str]:
+    """Return the errors of the declared instances that could not be asked."""
+    needed = [view for view in views if view.instance and not view.instance.is_down]
     return [view.error for view in needed if view.error and not (absent_is_fine and view.is_absent)]
 
 
-def _patience(picture: Picture, timeout: float) -> float:
-    """Seconds to wait for what ends by itself: the detection of a failure, an election, gossip."""
-    living, leaders = picture.living(), picture.leaders()
-    if picture.copies or not all(checks.knows(one.view, other.view) for one in living for other in living):
+def _choose_wait_seconds(topology: Topology, timeout: float) -> float:
+    """Return how long to wait for what ends by itself: the detection of a failure, an election, gossip."""
+    running, masters = topology.running(), topology.serving_masters()
+    if topology.copies or not all(
+        checks.knows_address(member.view, other.view) for member in running for other in running
+    ):
         return 0
-    can_vote = sum(leader.is_alive for leader in leaders) * 2 > len(leaders)
-    suspected = {line.id for member in living for line in member.view.nodes if line.is_failing}
-    for member in picture.met():
-        if not member.is_alive and (member.instance is None or (member.is_down and member.leads)):
-            is_election = member.leads and can_vote and member.id in suspected and picture.replicas_of(member.id)
+    can_vote = sum(master.is_alive for master in masters) * 2 > len(masters)
+    suspected = {line.id for member in running for line in member.view.nodes if line.is_failing}
+    for member in topology.joined():
+        if not member.is_alive and (member.instance is None or (member.is_down and member.serves_slots)):
+            is_election = (
+                member.serves_slots and can_vote and member.id in suspected and topology.replicas_of(member.id)
+            )
             if is_election or not member.is_failed:
                 return timeout
-    return min(GOSSIP_SECONDS, timeout) if checks.disagreements(picture) or checks.bus_problems(picture) else 0
+    return (
+        min(GOSSIP_SECONDS, timeout) if checks.find_disagreements(topology) or checks.find_bus_problems(topology) else 0
+    )
 
 
-def look(
-    declared: Sequence[Instance], access: Access, timeout: float, *, absent_is_fine: bool = False
-) -> tuple[list[View], Picture]:
-    """Read the cluster when it has come to rest. Raises Refused when a declared instance cannot be asked."""
-    began, deep = time.monotonic(), True
+def read_settled_topology(
+    instances: Sequence[Instance], credentials: Credentials, timeout: float, *, absent_is_fine: bool = False
+) -> tuple[list[View], Topology]:
+    """Read the cluster once it has settled. Raises ValidationError if a declared instance cannot be asked."""
+    started, deep = time.monotonic(), True
     while True:
-        views = gather(declared, access, deep=deep)
-        wrong, picture = failures(views, absent_is_fine=absent_is_fine), observe(views)
-        is_loading = any("loading its data" in reason for reason in wrong)
-        patience = timeout if is_loading else 0 if wrong else _patience(picture, timeout)
-        if time.monotonic() - began < patience:
+        views = read_views(instances, credentials, deep=deep)
+        errors, topology = find_connection_errors(views, absent_is_fine=absent_is_fine), build_topology(views)
+        is_loading = any("loading its data" in reason for reason in errors)
+        wait_seconds = timeout if is_loading else 0 if errors else _choose_wait_seconds(topology, timeout)
+        if time.monotonic() - started < wait_seconds:
             deep = False
             time.sleep(POLL_SECONDS)
-        elif wrong:
-            raise Refused(wrong)
+        elif errors:
+            raise ValidationError(*errors)
         elif deep:
-            return views, picture
+            return views, topology
         else:
             deep = True
 
 
-def preview(declared: Declaration, access: Access, timeout: float) -> dict[str, list[str]]:
-    """Return ``steps``, ``refusals``, ``unfinished`` and ``concerns`` of ``plan_present``, as sentences. Read-only.
+def preview_changes(desired: DesiredTopology, credentials: Credentials, timeout: float) -> Preview:
+    """Return what ``plan_present`` would do. Changes nothing.
 
-    Instances that do not listen count as about to be started. ``awaited`` names those of them that a replica with
-    keys still takes for its master. They must not start empty: the replica would copy that, and lose its keys.
+    Instances that do not listen count as about to be started. ``awaited_masters`` names those of them that a replica
+    with keys still takes for its master. They must not start empty: the replica would copy that, and lose its keys.
     """
-    found: dict[str, list[str]] = {"steps": [], "refusals": [], "unfinished": [], "concerns": [], "awaited": []}
+    result = create_empty_preview()
     try:
-        views, picture = look(declared.instances, access, timeout, absent_is_fine=True)
-        stopped = [view.name for view in views if view.is_absent and view.declared and not view.declared.is_down]
-        found["awaited"] = [
-            leader.name
-            for leader in picture.leaders()
-            if leader.name in stopped and any(replica.view.keys for replica in picture.replicas_of(leader.id))
+        views, topology = read_settled_topology(desired.instances, credentials, timeout, absent_is_fine=True)
+        stopped = [view.name for view in views if view.is_absent and view.instance and not view.instance.is_down]
+        result["awaited_masters"] = [
+            master.name
+            for master in topology.serving_masters()
+            if master.name in stopped and any(replica.view.keys for replica in topology.replicas_of(master.id))
         ]
-        if stopped and any(not member.is_alive and not member.is_down for member in picture.met()):
-            return {**found, "steps": [f"plan the repair of the cluster after the start of {', '.join(stopped)}"]}
-        plan = plan_present(declared, picture)
-    except Refused as refused:
-        return {**found, "refusals": refused.reasons}
-    return {**found, "steps": plan.sentences, "unfinished": list(plan.unfinished), "concerns": list(plan.concerns)}
+        if stopped and any(not member.is_alive and not member.is_down for member in topology.joined()):
+            result["steps"] = [f"plan the repair of the cluster after the start of {', '.join(stopped)}"]
+            return result
+        plan = plan_present(desired, topology)
+    except ValidationError as refused:
+        result["errors"] = refused.messages
+        return result
+    result["steps"], result["unfinished"] = plan.descriptions, list(plan.unfinished)
+    result["warnings"] = list(plan.warnings)
+    return result
 
 
-def operate(
-    declared: Declaration,
+def create_empty_preview() -> Preview:
+    """Return a preview with nothing to do."""
+    return Preview(steps=[], errors=[], unfinished=[], warnings=[], awaited_masters=[], cluster_problems=[])
+
+
+def reconcile(
+    desired: DesiredTopology,
     executor: Executor,
-    planner: Callable[[Picture], Plan],
+    planner: Callable[[Topology], Plan],
     *,
     is_check: bool,
     is_whole: bool = True,
 ) -> Outcome:
-    """Carry out what the planner wants. Raises Refused (nothing was touched in this round), Stuck.
+    """Carry out the plans of ``planner`` until it has no more steps.
 
-    ``is_whole``: the planner answers for the whole cluster, which has to be healthy in the end. Else it has to serve.
+    With ``is_whole`` the planner covers the whole cluster, which has to be healthy in the end. Otherwise it only has to
+    serve. Raises ValidationError before the first change of a round, and Stuck.
     """
     outcome, progress = Outcome(done=executor.done), executor.progress
 
-    def unhealthy(picture: Picture) -> list[str]:
+    def check_health(topology: Topology) -> list[str]:
         if not is_whole:
-            return checks.not_serving(picture)
-        found = checks.problems(declared, picture, executor.views)
+            return checks.find_down_members(topology)
+        problems = checks.find_problems(desired, topology, executor.views)
         # If the cluster has changed meanwhile, there is more to do instead of waiting.
-        return [] if found and _has_steps(planner, picture) else found
+        return [] if problems and _has_steps(planner, topology) else problems
 
     rounds = 0
     while True:
         rounds += 1
-        views, picture = look(
-            declared.instances, executor.access, executor.timeout, absent_is_fine=is_whole and is_check
+        views, topology = read_settled_topology(
+            desired.instances, executor.credentials, executor.timeout, absent_is_fine=is_whole and is_check
         )
-        plan = planner(picture)
-        outcome.concerns = list(plan.concerns)
-        outcome.plan += plan.sentences[: None if is_check else plan.certain]
+        plan = planner(topology)
+        outcome.warnings = list(plan.warnings)
+        outcome.plan += plan.descriptions[: None if is_check else plan.certain]
         if rounds == 1:
             outcome.unfinished = list(plan.unfinished)
-        problems = checks.problems(declared, picture, views) if is_whole else outcome.done and unhealthy(picture)
+        problems = (
+            checks.find_problems(desired, topology, views) if is_whole else outcome.done and check_health(topology)
+        )
         if is_check or not (plan.steps or problems):
             break
         if rounds > ROUNDS:
-            raise Stuck(f"the cluster keeps changing: {'; '.join(problems + plan.sentences)}")
+            raise ExecutionError(f"the cluster keeps changing: {'; '.join(problems + plan.descriptions)}")
         if not plan.steps:
-            executor.wait(unhealthy)
-        elif not executor.run(plan, picture):
-            outcome.remaining_slots, picture = progress.total - progress.moved, executor.wait()
+            executor.wait(check_health)
+        elif not executor.run(plan, topology):
+            outcome.remaining_slots, topology = progress.total - progress.moved, executor.wait()
             break
     outcome.moved_slots, outcome.progress = progress.moved, progress.text
-    outcome.shards, outcome.masters_by_machine = checks.shards(picture), picture.masters_by_machine()
+    outcome.shards, outcome.masters_by_machine = checks.list_shards(topology), topology.masters_by_machine()
     return outcome
 
 
-def _has_steps(planner: Callable[[Picture], Plan], picture: Picture) -> bool:
+def _has_steps(planner: Callable[[Topology], Plan], topology: Topology) -> bool:
     try:
-        return not checks.disagreements(picture) and bool(planner(picture).steps)
-    except Refused:
+        return not checks.find_disagreements(topology) and bool(planner(topology).steps)
+    except ValidationError:
         return False

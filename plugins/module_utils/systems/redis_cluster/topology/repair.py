@@ -1,33 +1,38 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The first half of a plan: the repairs after which there is one cluster that serves every key. Pure.
+"""The first half of a plan: the repairs after which one cluster serves every key. Pure.
 
-A step that can cost data needs its word in ``allow``. docs/redis-cluster-repair.md lists these gates.
+A step that can lose data needs its keyword in ``allowed_repairs``. docs/redis-cluster-repair.md lists them.
 """
 
 from __future__ import annotations
 
 import itertools
 
-from .builder import Builder, Refused
-from .checks import copy_text, knows
-from .declare import BUS_OFFSET
+from ....pipeline.errors import ValidationError
+from .builder import Builder
+from .checks import describe_copy, knows_address
+from .desired import BUS_OFFSET
 from .model import Member
-from .slots import shares, slots_text
+from .slots import describe_slots, divide_slots
 from .steps import Announce, Close, Merge, Reset
+
+CONSENT = "redis_cluster_allow_data_move: true"
 
 
 def repair(builder: Builder) -> bool:
-    """Add the steps. False: the rest cannot be planned before they are done. Raises Refused with all reasons."""
-    now = builder.now
+    """Add the repairs. Return False if the rest can be planned only after them. Raises ValidationError."""
+    current = builder.topology
     reasons = _check_members(builder) + _reset_copies(builder)
-    if not now.copies:
-        living = now.living()
-        lost = [member for member in living if not all(knows(other.view, member.view) for other in living)]
+    if not current.copies:
+        running = current.running()
+        lost = [member for member in running if not all(knows_address(other.view, member.view) for other in running)]
         reasons += _check_rivals(builder)
         builder.meet(lost)
         if lost:
-            builder.unfinished.append(f"not all members know the address of {', '.join(one.name for one in lost)}")
+            builder.unfinished.append(
+                f"not all members know the address of {', '.join(member.name for member in lost)}"
+            )
     # Roles and slots may change as soon as the members hear each other again.
     is_connected = not builder.steps
     if is_connected:
@@ -36,100 +41,109 @@ def repair(builder: Builder) -> bool:
         reasons += _serve_all_keys(builder)
         _redirect_replicas(builder)
     if reasons:
-        raise Refused(reasons)
+        raise ValidationError(*reasons)
     return is_connected
 
 
-def _gate(builder: Builder, problem: str, **ways: str) -> list[str]:
-    """A refusal that names the ways out, unless one is allowed. ``ways``: what each word of ``allow`` does."""
-    if builder.declared.allow & set(ways):
+def _require_repair(builder: Builder, problem: str, **repairs: str) -> list[str]:
+    """Return an error that names the possible repairs, unless one is allowed. ``repairs``: keyword -> its effect."""
+    if builder.desired.allowed_repairs & set(repairs):
         return []
-    return [". ".join([problem, *(f"redis_cluster_allow: [{word}] {effect}" for word, effect in ways.items())])]
+    return [
+        ". ".join([problem, *(f"redis_cluster_allowed_repairs: [{word}] {effect}" for word, effect in repairs.items())])
+    ]
 
 
 def _check_members(builder: Builder) -> list[str]:
-    found = []
-    for member in builder.now.members.values():
+    errors = []
+    for member in builder.topology.members.values():
         if member.instance is not None:
             if not member.is_alive and not member.is_down:
-                found.append(f"{member.name} does not answer: start it, or list it in redis_cluster_absent_members")
-        elif member.is_met and member.is_alive and not _is_leaving(builder, member):
-            problem = f"{member.name} is a member but is not declared. Add it to the inventory to keep it"
-            found += _gate(builder, problem, remove="moves its slots away and removes it")
-        elif not member.is_met:
+                errors.append(f"{member.name} does not answer: start it, or list it in redis_cluster_absent_members")
+        elif member.is_joined and member.is_alive and not _is_leaving(builder, member):
+            if not builder.desired.allow_data_move and "remove" not in builder.desired.allowed_repairs:
+                errors.append(
+                    f"{member.name} is a member but is not declared. To keep it, add it to the inventory. "
+                    f"To move its slots away and remove it, set {CONSENT}"
+                )
+        elif not member.is_joined:
             ids = {line.id for line in member.view.nodes}
-            found += [
-                f"{one.name} belongs to another cluster, with {member.name}, which is not declared. "
+            errors += [
+                f"{other.name} belongs to another cluster, with {member.name}, which is not declared. "
                 "Remove it from that cluster first"
-                for one in builder.now.outside()
-                if one.instance and one.id in ids
+                for other in builder.topology.not_joined()
+                if other.instance and other.id in ids
             ]
-    return found
+    return errors
 
 
 def _check_rivals(builder: Builder) -> list[str]:
     """A master that the cluster has forgotten may come back with its slots. The loser of a slot deletes its keys."""
-    found = []
-    for one, other in itertools.permutations(builder.now.living(), 2):
-        slots = one.view.myself.slots & other.view.myself.slots
-        loser = min(one, other, key=lambda member: member.view.myself.epoch)
-        if slots and loser.view.keys and all(line.id != one.id for line in other.view.nodes):
+    errors = []
+    for member, other in itertools.permutations(builder.topology.running(), 2):
+        slots = member.view.myself.slots & other.view.myself.slots
+        loser = min(member, other, key=lambda member: member.view.myself.epoch)
+        if slots and loser.view.keys and all(line.id != member.id for line in other.view.nodes):
             problem = (
-                f"{one.name} claims {slots_text(slots)} of {other.name}, which does not know it. To keep all keys, "
-                f"stop {one.name} and its replicas, delete their nodes.conf, and allow merge_keys"
+                f"{member.name} claims {describe_slots(slots)} of {other.name}, which does not know it. "
+                f"To keep all keys, stop {member.name} and its replicas, delete their nodes.conf, and allow merge_keys"
             )
-            found += _gate(builder, problem, lose_data=f"deletes the keys of {loser.name} in these slots")
-    return found
+            errors += _require_repair(builder, problem, lose_data=f"deletes the keys of {loser.name} in these slots")
+    return errors
 
 
 def _is_leaving(builder: Builder, member: Member) -> bool:
     # Its address has the port that it announces. The operator names the port that it listens on.
     port = member.view.info.get("tcp_port") or member.bus_port - BUS_OFFSET
-    return bool({member.address, f"{member.address.rpartition(':')[0]}:{port}"} & builder.declared.leaving)
+    return bool({member.address, f"{member.address.rpartition(':')[0]}:{port}"} & builder.desired.leaving)
 
 
 def _reset_copies(builder: Builder) -> list[str]:
-    found = []
-    for copy in builder.now.copies:
-        found += _gate(builder, copy_text(builder.now, copy), reset_copy=f"empties {copy.name} and gives it a new id")
+    errors = []
+    for copy in builder.topology.copies:
+        errors += _require_repair(
+            builder, describe_copy(builder.topology, copy), reset_copy=f"empties {copy.name} and gives it a new id"
+        )
         if copy.keys and not copy.myself.is_replica:
             problem = (
                 f"{copy.name} runs as a master with {copy.keys} keys, and clients may have written to it. "
-                "If it is the original, stop the other instance and empty that one's data folder"
+                "If it is the original, stop the other instance and empty that one's data directory"
             )
-            found += _gate(builder, problem, lose_data=f"deletes the keys of {copy.name}")
+            errors += _require_repair(builder, problem, lose_data=f"deletes the keys of {copy.name}")
         # Its id would mean the original, so the step has its address.
         builder.names[copy.address] = copy.name
         builder.steps.append(Reset(copy.address, flush=True, is_hard=True))
-    return found
+    return errors
 
 
 def _replace_dead(builder: Builder) -> list[str]:
     """Promote the replicas of dead masters, and forget dead members that are not declared."""
-    now, found = builder.now, []
-    for member in [member for member in now.met() if not member.is_alive]:
-        if member.instance is not None and not (member.is_down and member.leads):
+    current, errors = builder.topology, []
+    for member in [member for member in current.joined() if not member.is_alive]:
+        if member.instance is not None and not (member.is_down and member.serves_slots):
             continue
         if not member.is_failed:
-            found.append(
+            errors.append(
                 f"{member.name} does not answer here, but other members still hear it. "
                 f"Open {member.address} for this host, or stop the instance"
             )
-        elif member.leads:
-            found += _replace_master(builder, member)
+        elif member.serves_slots:
+            errors += _replace_master(builder, member)
         if member.is_failed and not (member.instance or member.is_replaced or _is_leaving(builder, member)):
-            found += _gate(builder, f"{member.name} is a dead member that is not declared", remove="forgets it")
-    found += _rescue_replicas(builder)
-    for member in now.met():
-        if not member.is_alive and (member.leads or not member.instance) and not now.replicas_of(member.id):
+            errors += _require_repair(
+                builder, f"{member.name} is a dead member that is not declared", remove="forgets it"
+            )
+    errors += _rescue_replicas(builder)
+    for member in current.joined():
+        if not member.is_alive and (member.serves_slots or not member.instance) and not current.replicas_of(member.id):
             builder.forget(member)
-    return found
+    return errors
 
 
 def _redirect_replicas(builder: Builder) -> None:
     """A replica that learns its master's new address from a third member goes on using the old one."""
-    for master in (member for member in builder.now.living() if not member.master):
-        for member in builder.now.replicas_of(master.id):
+    for master in (member for member in builder.topology.running() if not member.master):
+        for member in builder.topology.replicas_of(master.id):
             info = member.view.info
             for line in member.view.nodes:
                 if line.id == master.id == member.view.myself.master and "master_host" in info:
@@ -145,68 +159,74 @@ def _has_copy(replica: Member) -> bool:
 
 
 def _replace_master(builder: Builder, dead: Member) -> list[str]:
-    now, slots = builder.now, dead.slots
-    if replicas := now.replicas_of(dead.id):
-        newest = max(replicas, key=lambda one: (_has_copy(one), one.offset, one.view.keys, one.may_lead))
+    current, slots = builder.topology, dead.slots
+    if replicas := current.replicas_of(dead.id):
+        newest = max(
+            replicas, key=lambda member: (_has_copy(member), member.offset, member.view.keys, member.may_be_master)
+        )
         builder.promote(newest.id, is_forced=True)
         if _has_copy(newest):
-            problem = f"{dead.name} is dead, and {newest.name} was not elected to serve its {slots_text(slots)}"
-            return _gate(
+            problem = f"{dead.name} is dead, and {newest.name} was not elected to serve its {describe_slots(slots)}"
+            return _require_repair(
                 builder, problem, takeover="promotes it without a vote. Make sure first that the master is off"
             )
-    problem = f"{dead.name} is dead, and no replica has a copy of its {slots_text(slots)}. Start it again if you can"
-    ways = {"lose_data": "goes on without its keys"}
-    if holders := [one.name for one in now.outside() if one.view.keys and one.slots & slots]:
-        ways = {"merge_keys": f"serves the keys that are on {', '.join(holders)}", **ways}
-    return _gate(builder, problem, **ways)
+    problem = (
+        f"{dead.name} is dead, and no replica has a copy of its {describe_slots(slots)}. Start it again if you can"
+    )
+    repairs = {"lose_data": "goes on without its keys"}
+    if holders := [member.name for member in current.not_joined() if member.view.keys and member.slots & slots]:
+        repairs = {"merge_keys": f"serves the keys that are on {', '.join(holders)}", **repairs}
+    return _require_repair(builder, problem, **repairs)
 
 
 def _rescue_replicas(builder: Builder) -> list[str]:
     """Promote replicas that have the last copy of keys although their master serves no slot."""
-    now, found = builder.now, []
-    for member in now.living():
-        master, slots = now.members.get(member.master), member.view.misplaced
+    current, errors = builder.topology, []
+    for member in current.running():
+        master, slots = current.members.get(member.master), member.view.misplaced
         if master is None or master.slots or not slots or (master.view.misplaced and not master.master):
             continue
         # One slot: its master was new, and died while it received its first slot.
-        if slots & now.uncovered() or (master.is_failed and len(slots) == 1):
-            problem = f"only the replica {member.name} holds some keys of {slots_text(slots)}"
-            found += _gate(builder, problem, takeover="promotes it without a vote")
+        if slots & current.uncovered() or (master.is_failed and len(slots) == 1):
+            problem = f"only the replica {member.name} holds some keys of {describe_slots(slots)}"
+            errors += _require_repair(builder, problem, takeover="promotes it without a vote")
             builder.promote(member.id, is_forced=True)
-    return found
+    return errors
 
 
 def _serve_all_keys(builder: Builder) -> list[str]:
     """Bring all instances into the cluster, and all keys to the master of their slot."""
-    now, found = builder.now, []
-    for member in now.living():
+    current, errors = builder.topology, []
+    for member in current.running():
         if not member.master and member.view.misplaced:
-            slots = member.view.misplaced & now.uncovered()
+            slots = member.view.misplaced & current.uncovered()
             builder.assign(member.id, slots)
-            if others := sorted({other.name for slot in slots for other in now.holders(slot)}):
+            if others := sorted({other.name for slot in slots for other in current.holders(slot)}):
                 problem = f"both {member.name} and {', '.join(others)} hold keys in slots that have no master"
-                found += _gate(builder, problem, merge_keys=f"keeps all keys; the values of {member.name} win")
-    adopted = _adopt(builder)
-    outside = [member for member in now.outside() if member.instance]
+                errors += _require_repair(
+                    builder, problem, merge_keys=f"keeps all keys; the values of {member.name} win"
+                )
+    adopted = _adopt_lost_members(builder)
+    outside = [member for member in current.not_joined() if member.instance]
     merged = []
     for member in (member for member in outside if member.view.keys):
-        twins = [one.name for one in adopted if one.slots & member.slots]
+        twins = [other.name for other in adopted if other.slots & member.slots]
         problem = f"{member.name} holds {member.view.keys} keys but does not belong to the cluster"
         merge = f"copies the keys that the cluster lacks; the values of {', '.join(twins) or 'the cluster'} win"
         if not twins:
-            found += _gate(builder, problem, merge_keys=merge, lose_data="deletes them")
-        elif "lose_data" not in builder.declared.allow:
-            found += _gate(builder, f"{problem}: its nodes.conf was lost", merge_keys=merge)
-        if twins or "merge_keys" in builder.declared.allow:
+            errors += _require_repair(builder, problem, merge_keys=merge, lose_data="deletes them")
+        elif "lose_data" not in builder.desired.allowed_repairs:
+            errors += _require_repair(builder, f"{problem}: its nodes.conf was lost", merge_keys=merge)
+        if twins or "merge_keys" in builder.desired.allowed_repairs:
             if not member.master:
                 merged.append(member)
-            elif member.master not in {one.id for one in outside}:
+            elif member.master not in {other.id for other in outside}:
                 problem += ", and is a replica. Send it CLUSTER FAILOVER TAKEOVER, so that its keys can be read"
-                found += _gate(builder, problem, lose_data="deletes them")
-    if merged or now.open_slots:
+                errors += _require_repair(builder, problem, lose_data="deletes them")
+    if merged or current.open_slots:
         # Keys can be written only while all slots are served.
-        masters = [one.id for one in now.leaders() or now.living() if not one.master]
-        builder.cover(dict(zip(masters, shares([1] * len(masters), {}))))
+        masters = [other.id for other in current.serving_masters() or current.running() if not other.master]
+        builder.cover(dict(zip(masters, divide_slots([1] * len(masters), {}))))
         _finish_moves(builder)
         builder.steps += [Merge(member.id, node) for member in merged for node in masters[:1]]
     is_repair = bool(builder.steps)
@@ -216,40 +236,49 @@ def _serve_all_keys(builder: Builder) -> list[str]:
     builder.meet(outside)
     if is_repair:
         builder.read_again()
-    return found
+    return errors
 
 
-def _adopt(builder: Builder) -> list[Member]:
+def _adopt_lost_members(builder: Builder) -> list[Member]:
     """Join instances that have lost nodes.conf with their keys, if the slots of these keys have no master.
 
     Such an instance claims the slots of its keys when it starts. Of two with the same slots only one may join:
     the loser of a slot deletes its keys.
     """
-    now = builder.now
-    alone = [one for one in now.members.values() if one.instance and one.view.keys and len(one.view.nodes) == 1]
-    while able := [one for one in alone if not one.is_met and one.slots and one.slots <= now.uncovered()]:
-        held = now.masters_by_machine()
-        ranks = [(one.view.keys, one.offset, one.may_lead, -held.get(one.machine, 0)) for one in able]
-        builder.meet([able[ranks.index(max(ranks))]])
-    return [one for one in alone if one.is_met]
+    current = builder.topology
+    alone = [
+        member
+        for member in current.members.values()
+        if member.instance and member.view.keys and len(member.view.nodes) == 1
+    ]
+    while candidates := [
+        member for member in alone if not member.is_joined and member.slots and member.slots <= current.uncovered()
+    ]:
+        held = current.masters_by_machine()
+        ranks = [
+            (member.view.keys, member.offset, member.may_be_master, -held.get(member.machine, 0))
+            for member in candidates
+        ]
+        builder.meet([candidates[ranks.index(max(ranks))]])
+    return [member for member in alone if member.is_joined]
 
 
 def _finish_moves(builder: Builder) -> None:
     """Move each open slot to every master that may hold keys of it, in turn. Marks do not survive a failover."""
-    now = builder.now
-    masters = [member for member in now.living() if not member.master]
+    current = builder.topology
+    masters = [member for member in current.running() if not member.master]
     routes: dict[tuple[str, ...], list[int]] = {}
     for owner in masters:
-        if slots := owner.slots & now.open_slots:
+        if slots := owner.slots & current.open_slots:
             builder.steps.append(Announce(owner.id, slots))
         sent = dict(owner.view.myself.migrating)
         for slot in sorted(slots):
             # The master to which the owner sends clients comes first: it has the newest writes.
-            route = [owner.id, *(one.id for one in masters if one.id == sent.get(slot))]
-            route += [one.id for one in now.holders(slot)]
+            route = [owner.id, *(master.id for master in masters if master.id == sent.get(slot))]
+            route += [master.id for master in current.holders(slot)]
             routes.setdefault(tuple(dict.fromkeys(route)), []).append(slot)
     for nodes, moved in routes.items():
         for source, target in zip(nodes, nodes[1:]):
             builder.move(source, target, moved, is_resumed=True)
-    if now.open_slots:
-        builder.steps.append(Close(now.open_slots))
+    if current.open_slots:
+        builder.steps.append(Close(current.open_slots))

@@ -1,112 +1,111 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The state of a cluster as data for reports and gates, and a test write on every master."""
+"""Reports the state of a cluster as plain data, and tests a write on every master."""
 
 from __future__ import annotations
 
 import secrets
 from collections.abc import Collection, Sequence
-from typing import Any
 
+from ..resp import CommandError, Credentials, Unreachable
+from ..types import ClusterReport, NodeReport
 from . import checks
-from .declare import Declaration
-from .gather import gather
-from .model import Picture, View
-from .observe import observe
-from .resp import Access, CommandError, Unreachable
-from .slots import SLOTS, slot_of
+from .desired import DesiredTopology
+from .discovery import build_topology, read_views
+from .model import Member, Topology, View
+from .slots import SLOTS, compute_slot
 from .transfer import connect
 
-EXPIRES_SECONDS = 60
+TEST_KEY_SECONDS = 60
 
 
-def survey(declared: Declaration, access: Access, *, minds_majority: bool = True) -> tuple[dict[str, Any], Picture]:
-    """Everything there is to know about the cluster.
+def build_report(
+    desired: DesiredTopology, credentials: Credentials, *, check_majority: bool = True
+) -> tuple[ClusterReport, Topology]:
+    """Read the cluster, and compare it with the desired topology.
 
-    A machine that leads the majority of shards is a problem, or only a concern: in the middle of a rolling change it
+    Without ``check_majority``, a machine with the majority of masters is only a warning. During a rolling restart, that
     comes and goes.
     """
-    views = gather(declared.instances, access, deep=True)
-    picture = observe(views)
-    living = [view for view in views if not view.error]
-    leaders = picture.leaders()
-    uneven = checks.uneven(declared, picture)
-    found = {
-        "running": bool(living),
-        "created": bool(leaders),
-        "state": "ok" if living and all(view.cluster.get("cluster_state") == "ok" for view in living) else "fail",
-        "slots_covered": SLOTS - len(picture.uncovered()),
-        "problems": checks.problems(declared, picture, views) + (uneven if minds_majority else []),
-        "concerns": checks.concerns(declared, picture) + ([] if minds_majority else uneven),
-        "majority_machine": checks.majority_machine(declared, picture),
-        "masters_by_machine": picture.masters_by_machine(),
-        "shards": checks.shards(picture),
-        "restart_order": checks.restart_order(picture),
-        "nodes": _nodes(picture, views),
-    }
-    return found, picture
+    views = read_views(desired.instances, credentials, deep=True)
+    topology = build_topology(views)
+    states = {view.cluster.get("cluster_state") for view in views if not view.error}
+    majority_risk = checks.find_majority_risk(desired, topology)
+    report = ClusterReport(
+        created=bool(topology.serving_masters()),
+        state="ok" if states == {"ok"} else "fail",
+        slots_covered=SLOTS - len(topology.uncovered()),
+        problems=checks.find_problems(desired, topology, views) + (majority_risk if check_majority else []),
+        warnings=checks.find_warnings(desired, topology) + ([] if check_majority else majority_risk),
+        majority_machine=checks.find_majority_machine(desired, topology),
+        masters_by_machine=topology.masters_by_machine(),
+        shards=checks.list_shards(topology),
+        restart_order=checks.order_restarts(topology),
+        nodes=_report_nodes(topology, views),
+    )
+    return report, topology
 
 
-def _nodes(picture: Picture, views: Sequence[View]) -> dict[str, dict[str, Any]]:
-    by_id = {view.myself.id: view for view in views if not view.error}
-    found: dict[str, dict[str, Any]] = {}
-    for node, member in picture.members.items():
-        view = by_id.get(node)
-        info = view.info if view else {}
-        host, _colon, port = member.address.rpartition(":")
-        master = picture.members.get(member.master)
-        found[member.name] = {
-            "host": host,
-            "port": int(port),
-            "machine": member.machine,
-            "reachable": member.is_alive,
-            "id": node,
-            "role": "replica" if member.master else "master",
-            "master": master.name if master else "",
-            "slots": len(member.slots),
-            "link": ("up" if member.link_up else "down") if member.master else "",
-            "lag_bytes": max(0, master.offset - member.offset) if master and member.link_up else 0,
-            "flags": sorted(view.myself.flags - {"myself"}) if view else ["fail"] if member.is_failed else [],
-            "software": "valkey" if info.get("server_name") == "valkey" else "redis" if view else "",
-            "version": info.get("valkey_version") or info.get("redis_version", ""),
-            "used_memory": int(info.get("used_memory", 0)),
-            "maxmemory": int(info.get("maxmemory", 0)),
-        }
-    for view in views:
-        if view.error and view.name not in found and view.declared:
-            host, _colon, port = view.address.rpartition(":")
-            found[view.name] = {"host": host, "port": int(port), "machine": view.declared.machine, "reachable": False}
-    return found
-
-
-def key_in(slots: Collection[int], prefix: str) -> str:
-    """A key that lies in one of the slots. Raises ValueError for no slots."""
-    if not slots:
-        raise ValueError("no slots, no key")
-    for number in range(100 * SLOTS):
+def find_key_in(slots: Collection[int], prefix: str) -> str:
+    """Return a key that belongs to one of the slots. Raises ValueError if there are no slots."""
+    for number in range(100 * SLOTS if slots else 0):
         key = f"{prefix}:{number}"
-        if slot_of(key) in slots:
+        if compute_slot(key) in slots:
             return key
-    raise ValueError("found no key in these slots")
+    raise ValueError(f"found no key for {len(slots)} slots")
 
 
-def write_and_read(picture: Picture, access: Access) -> list[str]:
-    """Write a key on every master, read it back, delete it; sentences about what did not work."""
-    found = []
-    for leader in picture.leaders():
-        if not leader.is_alive:
+def check_writes(topology: Topology, credentials: Credentials) -> list[str]:
+    """Write a key on every running master, read it, and delete it. Return what failed."""
+    errors = []
+    for master in topology.serving_masters():
+        if not master.is_alive:
             continue
-        key, value = (
-            key_in(leader.slots - picture.open_slots or leader.slots, f"steadfast:verify:{secrets.token_hex(4)}"),
-            secrets.token_hex(8),
+        key = find_key_in(
+            master.slots - topology.open_slots or master.slots, f"steadfast:verify:{secrets.token_hex(4)}"
         )
+        value = secrets.token_hex(8)
         try:
-            with connect(leader.address, access) as client:
-                client.call("SET", key, value, "EX", EXPIRES_SECONDS)
+            with connect(master.address, credentials) as client:
+                client.call("SET", key, value, "EX", TEST_KEY_SECONDS)
                 answer = client.call("GET", key)
                 client.call("DEL", key)
             if answer != value:
-                found.append(f"{leader.name} does not give back what was written to it")
+                errors.append(f"{master.name} does not return what was written to it")
         except (CommandError, Unreachable) as error:
-            found.append(f"{leader.name} does not take a write: {error}")
-    return found
+            errors.append(f"{master.name} does not take a write: {error}")
+    return errors
+
+
+def _report_nodes(topology: Topology, views: Sequence[View]) -> dict[str, NodeReport]:
+    nodes = {member.name: _report_member(topology, member) for member in topology.members.values()}
+    for view in views:
+        if view.error and view.instance and view.name not in nodes:
+            instance = view.instance
+            nodes[view.name] = NodeReport(
+                host=instance.host, port=instance.port, machine=instance.machine, reachable=False
+            )
+    return nodes
+
+
+def _report_member(topology: Topology, member: Member) -> NodeReport:
+    info, master = member.view.info, topology.members.get(member.master)
+    host, _colon, port = member.address.rpartition(":")
+    failed_flags = ["fail"] if member.is_failed else []
+    return NodeReport(
+        host=host,
+        port=int(port),
+        machine=member.machine,
+        reachable=member.is_alive,
+        id=member.id,
+        role="replica" if member.master else "master",
+        master=master.name if master else "",
+        slots=len(member.slots),
+        link=("up" if member.link_up else "down") if member.master else "",
+        lag_bytes=max(0, master.offset - member.offset) if master and member.link_up else 0,
+        flags=sorted(member.view.myself.flags - {"myself"}) if member.is_alive else failed_flags,
+        software=info.get("server_name", "redis") if member.is_alive else "",
+        version=info.get("valkey_version") or info.get("redis_version", ""),
+        used_memory=int(info.get("used_memory", 0)),
+        maxmemory=int(info.get("maxmemory", 0)),
+    )

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What can be done to a cluster, one step at a time. Members are given by id."""
+"""The steps that change a cluster. Members are given by id."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Union
 
-from .slots import slots_text
+from .slots import describe_slots
 
 
 @dataclass(frozen=True)
@@ -104,7 +104,7 @@ class Forget:
 
 Step = Union[Reset, Meet, Assign, Replicate, Promote, Announce, Move, Close, Merge, CopyFunctions, Forget]
 
-SENTENCES = {
+DESCRIPTIONS = {
     Reset: "{flush}reset {node}",
     Meet: "connect {nodes} to the cluster",
     Assign: "give {slots} to {node}",
@@ -124,8 +124,8 @@ FLAGS = {
 }
 
 
-def sentence(step: Step, names: Mapping[str, str]) -> str:
-    """What a step does, for people; ``names`` maps ids to names."""
+def describe_step(step: Step, names: Mapping[str, str]) -> str:
+    """Return what a step does, for the plan. ``names`` maps ids to names."""
     words = {}
     for key, value in vars(step).items():
         if key in FLAGS:
@@ -133,5 +133,5 @@ def sentence(step: Step, names: Mapping[str, str]) -> str:
         elif isinstance(value, tuple):
             words[key] = ", ".join(names.get(item, str(item)) for item in value)
         else:
-            words[key] = slots_text(value) if key == "slots" else names.get(value, "")
-    return SENTENCES[type(step)].format(**words)
+            words[key] = describe_slots(value) if key == "slots" else names.get(value, "")
+    return DESCRIPTIONS[type(step)].format(**words)

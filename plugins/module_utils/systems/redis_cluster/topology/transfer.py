@@ -11,25 +11,25 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from .parse import parse_fields
-from .resp import Access, Client, CommandError, Unreachable, Word
-from .slots import SLOTS, slot_of
+from ..replies import parse_fields
+from ..resp import Client, CommandError, Credentials, Unreachable, Word
+from .slots import SLOTS, compute_slot
 
 BATCH = 200
 READS_WHEN_DOWN = "cluster-allow-reads-when-down"
 
 
-class Failed(Exception):
-    """The data cannot be read, or the cluster does not take it; the text says why."""
+class TransferError(Exception):
+    """The data cannot be read, or the cluster does not accept it."""
 
 
-def connect(address: str, access: Access) -> Client:
+def connect(address: str, credentials: Credentials) -> Client:
     """Connect to host:port. Raises Unreachable, CommandError."""
     host, _colon, port = address.rpartition(":")
-    return Client(host, int(port), access)
+    return Client(host, int(port), credentials)
 
 
-def ask_all(client: Client, commands: Sequence[Sequence[Word]]) -> list[Any]:
+def call_all(client: Client, commands: Sequence[Sequence[Word]]) -> list[Any]:
     """Send several commands at once. Raises the first CommandError, Unreachable."""
     answers = client.pipeline(commands)
     for answer in answers:
@@ -38,8 +38,8 @@ def ask_all(client: Client, commands: Sequence[Sequence[Word]]) -> list[Any]:
     return answers
 
 
-def libraries(client: Client) -> dict[str, str]:
-    """Code of the function libraries by name. Servers before Redis 7 have none."""
+def read_libraries(client: Client) -> dict[str, str]:
+    """Return the code of the function libraries by name. Servers before Redis 7 have none."""
     answer = client.pipeline([["FUNCTION", "LIST", "WITHCODE"]])[0]
     rows = [] if isinstance(answer, CommandError) else [dict(zip(row[::2], row[1::2])) for row in answer]
     return {row["library_name"]: row["library_code"] for row in rows}
@@ -47,7 +47,7 @@ def libraries(client: Client) -> dict[str, str]:
 
 @dataclass
 class Copied:
-    """Keys that the source has, that were copied, and that the cluster had; names of the libraries that were loaded."""
+    """Numbers of keys: in the source, copied, and already in the cluster. Names of the libraries that were loaded."""
 
     keys: int = 0
     copied: int = 0
@@ -58,13 +58,13 @@ class Copied:
 class Target:
     """A running cluster, found by the first of ``seeds`` (host:port) that knows all slots. Raises Failed."""
 
-    def __init__(self, seeds: Sequence[str], access: Access, *, replaces: bool = False) -> None:
-        self._access, self._replaces = access, replaces
+    def __init__(self, seeds: Sequence[str], credentials: Credentials, *, replaces: bool = False) -> None:
+        self._access, self._replaces = credentials, replaces
         self._clients: dict[str, Client] = {}
         reasons = []
         for seed in seeds:
             try:
-                with connect(seed, access) as client:
+                with connect(seed, credentials) as client:
                     rows = client.call("CLUSTER", "SLOTS")
             except (Unreachable, CommandError) as error:
                 reasons.append(str(error))
@@ -77,53 +77,55 @@ class Target:
             if len(self._masters) == SLOTS:
                 return
             reasons.append(f"{seed}: the cluster serves {len(self._masters)} of {SLOTS} slots")
-        raise Failed(f"nothing was copied: {'; '.join(reasons)}")
+        raise TransferError(f"nothing was copied: {'; '.join(reasons)}")
 
     def close(self) -> None:
-        """End the connections."""
+        """Close the connections."""
         for client in self._clients.values():
             client.close()
 
     def copy(self, source: Client, *, is_check: bool = False) -> Copied:
         """Copy all keys and libraries of a server; with ``is_check`` only count. Raises Failed, Unreachable."""
         if others := sorted(set(parse_fields(source.call("INFO", "keyspace"))) - {"db0"}):
-            raise Failed(f"nothing was copied: there are keys in {', '.join(others)}, and a cluster has only db0")
-        found, cursor = Copied(libraries=self._load(libraries(source), is_check)), ""
+            raise TransferError(
+                f"nothing was copied: there are keys in {', '.join(others)}, and a cluster has only db0"
+            )
+        result, cursor = Copied(libraries=self._load_libraries(read_libraries(source), is_check)), ""
         before = source.call("CONFIG", "GET", READS_WHEN_DOWN)
         while cursor != "0":
             cursor, keys = source.call("SCAN", cursor or "0", "COUNT", BATCH)
-            found.keys += len(keys)
+            result.keys += len(keys)
             # An instance that has lost its cluster refuses reads. The setting is put back in the same request.
             reads = [[word, key] for key in keys for word in ("PTTL", "DUMP")]
-            answers = ask_all(source, [["CONFIG", "SET", READS_WHEN_DOWN, "yes"], *reads, ["CONFIG", "SET", *before]])
+            answers = call_all(source, [["CONFIG", "SET", READS_WHEN_DOWN, "yes"], *reads, ["CONFIG", "SET", *before]])
             by_master: dict[str, list[list[Word]]] = {}
             for key, ttl, value in zip(keys, answers[1::2], answers[2::2]):
                 if value is not None and ttl != 0:  # else it has just expired
                     restore = ["RESTORE", key, max(0, ttl), value, *(["REPLACE"] if self._replaces else [])]
-                    by_master.setdefault(self._masters[slot_of(key)], []).append(
+                    by_master.setdefault(self._masters[compute_slot(key)], []).append(
                         ["EXISTS", key] if is_check else restore
                     )
             for address, commands in by_master.items():
-                for answer in self._client(address).pipeline(commands):
+                for answer in self._get_client(address).pipeline(commands):
                     if isinstance(answer, CommandError) and answer.code != "BUSYKEY":
-                        raise Failed(f"{address} does not take a key: {answer}")
+                        raise TransferError(f"{address} does not accept a key: {answer}")
                     is_kept = answer not in ("OK", 0) and not self._replaces
-                    found.present += is_kept
-                    found.copied += not is_kept
-        return found
+                    result.present += is_kept
+                    result.copied += not is_kept
+        return result
 
-    def _load(self, wanted: dict[str, str], is_check: bool) -> list[str]:
+    def _load_libraries(self, wanted: dict[str, str], is_check: bool) -> list[str]:
         loaded = set()
-        for client in map(self._client, set(self._masters.values())):
-            has = libraries(client)
+        for client in map(self._get_client, set(self._masters.values())):
+            loaded_code = read_libraries(client)
             for name, code in wanted.items():
-                if name not in has or (self._replaces and has[name] != code):
+                if name not in loaded_code or (self._replaces and loaded_code[name] != code):
                     loaded.add(name)
                     if not is_check:
                         client.call("FUNCTION", "LOAD", "REPLACE", code)
         return sorted(loaded)
 
-    def _client(self, address: str) -> Client:
+    def _get_client(self, address: str) -> Client:
         if address not in self._clients:
             self._clients[address] = connect(address, self._access)
         return self._clients[address]

@@ -10,13 +10,25 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import pytest
-from redis_cluster.declare import Declaration, Instance, declare
-from redis_cluster.model import Picture, View
-from redis_cluster.observe import observe
-from redis_cluster.parse import NodeLine, parse_nodes
-from redis_cluster.planner import Plan, plan_present
-from redis_cluster.slots import SLOTS, ranges_text
-from redis_cluster.steps import Announce, Assign, Close, Forget, Meet, Merge, Move, Promote, Replicate, Reset, Step
+from module_utils.systems.redis_cluster.replies import NodeLine, parse_nodes
+from module_utils.systems.redis_cluster.topology.desired import DesiredTopology, Instance, build_desired_topology
+from module_utils.systems.redis_cluster.topology.discovery import build_topology
+from module_utils.systems.redis_cluster.topology.model import Topology, View
+from module_utils.systems.redis_cluster.topology.planner import Plan, plan_present
+from module_utils.systems.redis_cluster.topology.slots import SLOTS, format_ranges
+from module_utils.systems.redis_cluster.topology.steps import (
+    Announce,
+    Assign,
+    Close,
+    Forget,
+    Meet,
+    Merge,
+    Move,
+    Promote,
+    Replicate,
+    Reset,
+    Step,
+)
 
 ROUNDS = 6
 
@@ -28,7 +40,7 @@ def read(line: str) -> NodeLine:
 
 @functools.lru_cache(maxsize=4096)
 def write(slots: frozenset[int]) -> str:
-    return ranges_text(slots)
+    return format_ranges(slots)
 
 
 @dataclass
@@ -116,8 +128,8 @@ class World:
             words += [f"[{slot}-<-{other}]" for slot, other in node.importing.items()]
         return " ".join(words)
 
-    def views(self, declared: Declaration) -> list[View]:
-        by_address: dict[str, Instance] = {instance.address: instance for instance in declared.instances}
+    def views(self, desired: DesiredTopology) -> list[View]:
+        by_address: dict[str, Instance] = {instance.address: instance for instance in desired.instances}
         alive = {node.address: node for node in self.nodes.values() if node.alive}
         known = {
             self.nodes[other].address for node in alive.values() if node.address in by_address for other in node.knows
@@ -139,39 +151,39 @@ class World:
             views.append(View(address, name, instance, "", False, info, cluster, self.lines(node), keys, {}, misplaced))
         return views
 
-    def picture(self, declared: Declaration) -> Picture:
-        return observe(self.views(declared))
+    def topology(self, desired: DesiredTopology) -> Topology:
+        return build_topology(self.views(desired))
 
-    def populate(self, declared: Declaration) -> None:
-        for instance in declared.instances:
+    def populate(self, desired: DesiredTopology) -> None:
+        for instance in desired.instances:
             self.add(instance.host, instance.port, instance.machine)
 
-    def reconcile(self, declared: Declaration, *, may_lose: bool = False, is_exact: bool = False) -> None:
+    def reconcile(self, desired: DesiredTopology, *, may_lose: bool = False, is_exact: bool = False) -> None:
         """Plan and carry out until nothing is left to do, as the module does."""
         for _round in range(ROUNDS):
-            plan = plan_present(declared, self.picture(declared), is_exact=is_exact)
+            plan = plan_present(desired, self.topology(desired), is_exact=is_exact)
             if not plan.steps:
                 break
             self.run(plan, may_lose=may_lose)
-        assert not plan_present(declared, self.picture(declared), is_exact=is_exact).steps
-        self.holds(declared)
+        assert not plan_present(desired, self.topology(desired), is_exact=is_exact).steps
+        self.holds(desired)
 
-    def holds(self, declared: Declaration) -> None:
+    def holds(self, desired: DesiredTopology) -> None:
         """The world is as it was declared."""
-        picture = self.picture(declared)
-        leaders = picture.leaders()
-        assert len(leaders) == declared.masters
+        topology = self.topology(desired)
+        leaders = topology.serving_masters()
+        assert len(leaders) == desired.masters
         assert sum(len(leader.slots) for leader in leaders) == SLOTS
         assert all(leader.instance is not None for leader in leaders)
-        assert len(picture.members) == len(declared.instances)
+        assert len(topology.members) == len(desired.instances)
         for leader in leaders:
-            replicas = picture.replicas_of(leader.id)
-            assert len(replicas) >= declared.replicas
-            if declared.needs_anti_affinity:
-                assert len({replica.machine for replica in replicas} - {leader.machine}) >= declared.replicas
-        for member in picture.members.values():
-            assert member.is_met
-            assert member.leads or member.master in {leader.id for leader in leaders}
+            replicas = topology.replicas_of(leader.id)
+            assert len(replicas) >= desired.replicas
+            if desired.needs_anti_affinity:
+                assert len({replica.machine for replica in replicas} - {leader.machine}) >= desired.replicas
+        for member in topology.members.values():
+            assert member.is_joined
+            assert member.serves_slots or member.master in {leader.id for leader in leaders}
 
     def run(self, plan: Plan, *, may_lose: bool = False) -> None:
         for step in plan.steps[: plan.certain]:
@@ -289,11 +301,11 @@ def worlds() -> Callable[..., World]:
 
 
 @pytest.fixture
-def declared() -> Callable[..., Declaration]:
+def desired() -> Callable[..., DesiredTopology]:
     """``declared("aabbcc")``: one instance per letter, the letter is its machine; a capital may not lead."""
 
-    def make(letters: str, **more: Any) -> Declaration:
-        return declare(rows(letters), **more)
+    def make(letters: str, **more: Any) -> DesiredTopology:
+        return build_desired_topology(rows(letters), **more)
 
     return make
 

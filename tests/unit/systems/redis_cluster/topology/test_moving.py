@@ -8,11 +8,11 @@ from collections.abc import Sequence
 from typing import Any, Optional
 
 import pytest
-from redis_cluster.declare import Declaration, Instance
-from redis_cluster.migrate import MIGRATE_SECONDS, End, Pace, Progress, move_slot
-from redis_cluster.model import View
-from redis_cluster.operate import failures
-from redis_cluster.resp import Access, CommandError
+from module_utils.systems.redis_cluster.resp import CommandError, Credentials
+from module_utils.systems.redis_cluster.topology.desired import DesiredTopology, Instance
+from module_utils.systems.redis_cluster.topology.migrate import MIGRATE_SECONDS, End, Pace, Progress, move_slot
+from module_utils.systems.redis_cluster.topology.model import View
+from module_utils.systems.redis_cluster.topology.reconcile import find_connection_errors
 
 NODE = ("CLUSTER", "SETSLOT", 7, "NODE", "b")
 
@@ -22,7 +22,7 @@ class Master:
 
     def __init__(self, name: str, log: list[tuple[Any, ...]], keys: Sequence[str] = (), error: str = "") -> None:
         self.name, self.log, self.keys, self.error = name, log, list(keys), error
-        self.access, self.where = Access(), "192.0.2.2:7000"
+        self.credentials, self.address = Credentials(), "192.0.2.2:7000"
 
     def call(self, *words: Any, **_more: Any) -> Any:
         self.log.append((self.name, *words))
@@ -33,7 +33,7 @@ class Master:
             raise CommandError(self.error)
         return "OK"
 
-    def wait_longer(self, seconds: float) -> None:
+    def set_timeout(self, seconds: float) -> None:
         assert seconds > 2 * MIGRATE_SECONDS
 
 
@@ -85,14 +85,16 @@ def test_a_copy_that_an_interrupted_move_left_is_replaced() -> None:
     ],
 )
 def test_who_does_not_answer_stops_a_run_unless_that_is_known(
-    declared: Any, is_down: bool, is_absent: bool, absent_is_fine: bool, stops: bool
+    desired: Any, is_down: bool, is_absent: bool, absent_is_fine: bool, stops: bool
 ) -> None:
-    wanted: Declaration = declared("aabbcc")
+    wanted: DesiredTopology = desired("aabbcc")
     first = wanted.instances[0]
     instance = Instance(**{**vars(first), "is_down": is_down})
 
     def view(of: Optional[Instance]) -> View:
         return View(first.address, first.name, of, error="connection refused", is_absent=is_absent)
 
-    assert failures([view(instance)], absent_is_fine=absent_is_fine) == (["connection refused"] if stops else [])
-    assert failures([view(None)], absent_is_fine=absent_is_fine) == []
+    assert find_connection_errors([view(instance)], absent_is_fine=absent_is_fine) == (
+        ["connection refused"] if stops else []
+    )
+    assert find_connection_errors([view(None)], absent_is_fine=absent_is_fine) == []

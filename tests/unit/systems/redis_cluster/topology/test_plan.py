@@ -11,12 +11,13 @@ from typing import Any
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from redis_cluster.declare import Declaration, DeclarationError, declare
-from redis_cluster.planner import Refused, plan_present
-from redis_cluster.slots import SLOTS
-from redis_cluster.steps import Move, Replicate
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.redis_cluster.topology.desired import DesiredTopology, build_desired_topology
+from module_utils.systems.redis_cluster.topology.planner import plan_present
+from module_utils.systems.redis_cluster.topology.slots import SLOTS
+from module_utils.systems.redis_cluster.topology.steps import Move, Replicate
 
-Declare = Callable[..., Declaration]
+Declare = Callable[..., DesiredTopology]
 World = Any
 
 TOPOLOGIES: list[tuple[str, dict[str, Any]]] = [
@@ -63,25 +64,23 @@ def test_there_are_enough_topologies() -> None:
 
 
 @pytest.mark.parametrize(("letters", "more"), TOPOLOGIES, ids=[f"{t[0]}-{t[1]}" for t in TOPOLOGIES])
-def test_a_new_cluster_is_what_was_declared(
-    world: World, declared: Declare, letters: str, more: dict[str, Any]
-) -> None:
-    wanted = declared(letters, **more)
+def test_a_new_cluster_is_what_was_declared(world: World, desired: Declare, letters: str, more: dict[str, Any]) -> None:
+    wanted = desired(letters, **more)
     world.populate(wanted)
     world.reconcile(wanted)
-    held = Counter(leader.machine for leader in world.picture(wanted).leaders())
-    leading = {instance.machine for instance in wanted.instances if instance.may_lead}
+    held = Counter(leader.machine for leader in world.topology(wanted).serving_masters())
+    leading = {instance.machine for instance in wanted.instances if instance.may_be_master}
     if len(leading) >= 3 and all(letters.lower().count(m) <= wanted.masters for m in leading):
         assert max(held.values()) * 2 < wanted.masters + 1, held
-    counts = [len(leader.slots) for leader in world.picture(wanted).leaders()]
+    counts = [len(leader.slots) for leader in world.topology(wanted).serving_masters()]
     assert max(counts) - min(counts) <= 1
 
 
 @pytest.mark.parametrize(("letters", "more"), TOPOLOGIES, ids=[f"{t[0]}-{t[1]}" for t in TOPOLOGIES])
 def test_after_any_single_failover_there_is_nothing_to_do(
-    worlds: Callable[..., World], declared: Declare, letters: str, more: dict[str, Any]
+    worlds: Callable[..., World], desired: Declare, letters: str, more: dict[str, Any]
 ) -> None:
-    wanted = declared(letters, **more)
+    wanted = desired(letters, **more)
     world = worlds()
     world.populate(wanted)
     world.reconcile(wanted)
@@ -90,7 +89,7 @@ def test_after_any_single_failover_there_is_nothing_to_do(
     for node in leaders if wanted.replicas else ():
         heir = next(other for other in world.nodes.values() if other.master == node.id)
         world.hand_over(node, heir)
-        plan = plan_present(wanted, world.picture(wanted))
+        plan = plan_present(wanted, world.topology(wanted))
         assert plan.steps == ()
 
 
@@ -112,10 +111,10 @@ def test_after_any_single_failover_there_is_nothing_to_do(
     ],
 )
 def test_growing_shrinking_and_exchanging(
-    worlds: Callable[..., World], declared: Declare, before: str, after: str, follows: bool
+    worlds: Callable[..., World], desired: Declare, before: str, after: str, follows: bool
 ) -> None:
     world = worlds(follows_last_slot=follows)
-    first, then = declared(before), declared(after, allow=["remove"])
+    first, then = desired(before), desired(after, allowed_repairs=["remove"])
     world.populate(first)
     world.reconcile(first)
     for leader in [node for node in world.nodes.values() if node.slots]:
@@ -131,13 +130,13 @@ def test_growing_shrinking_and_exchanging(
     assert world.count_keys() == SLOTS
 
 
-def test_growth_moves_no_more_slots_than_the_new_shard_gets(world: World, declared: Declare) -> None:
-    world.populate(declared("aabbcc"))
-    world.reconcile(declared("aabbcc"))
-    wanted = declared("aaabbbcc")
+def test_growth_moves_no_more_slots_than_the_new_shard_gets(world: World, desired: Declare) -> None:
+    world.populate(desired("aabbcc"))
+    world.reconcile(desired("aabbcc"))
+    wanted = desired("aaabbbcc", allow_data_move=True)
     for address in ("10.0.0.1:7002", "10.0.0.2:7002"):
         world.add(*address.split(":")[:1], int(address.split(":")[1]))
-    plan = plan_present(wanted, world.picture(wanted))
+    plan = plan_present(wanted, world.topology(wanted))
     moved = [step for step in plan.steps if isinstance(step, Move)]
     assert sum(len(step.slots) for step in moved) == SLOTS // 4
     assert {plan.names[step.target] for step in moved} <= {"a2", "b2"}
@@ -158,26 +157,26 @@ def test_weights_are_shares_of_slots_and_a_failover_does_not_change_them(world: 
         for at, m in enumerate("abc", 1)
         for p in range(2)
     ]
-    wanted = declare(nodes)
+    wanted = build_desired_topology(nodes)
     world.populate(wanted)
     world.reconcile(wanted)
     sizes = sorted(len(node.slots) for node in world.nodes.values() if node.slots)
     assert sizes == [4096, 4096, 8192]
     heavy = next(node for node in world.nodes.values() if len(node.slots) == 8192)
     world.hand_over(heavy, next(node for node in world.nodes.values() if node.master == heavy.id))
-    assert plan_present(wanted, world.picture(wanted)).steps == ()
+    assert plan_present(wanted, world.topology(wanted)).steps == ()
 
 
-def test_a_small_imbalance_is_left_alone_unless_balance_is_asked_for(world: World, declared: Declare) -> None:
-    wanted = declared("aabbcc")
+def test_a_small_imbalance_is_left_alone_unless_balance_is_asked_for(world: World, desired: Declare) -> None:
+    wanted = desired("aabbcc")
     world.populate(wanted)
     world.reconcile(wanted)
     leaders = [node for node in world.nodes.values() if node.slots]
     moved = set(sorted(leaders[0].slots)[:100])
     leaders[0].slots -= moved
     leaders[1].slots |= moved
-    assert plan_present(wanted, world.picture(wanted)).steps == ()
-    plan = plan_present(wanted, world.picture(wanted), is_exact=True)
+    assert plan_present(wanted, world.topology(wanted)).steps == ()
+    plan = plan_present(wanted, world.topology(wanted), is_exact=True)
     assert sum(len(step.slots) for step in plan.steps if isinstance(step, Move)) in (99, 100)
     world.reconcile(wanted, is_exact=True)
 
@@ -206,8 +205,8 @@ def test_every_journey_ends_as_declared_and_leaves_no_slot_uncovered(
     for wish, copies in [(letters, replicas), *changes]:
         nodes = rows(wish)
         try:
-            wanted = declare(nodes, replicas=copies, allow=["remove"])
-        except DeclarationError:
+            wanted = build_desired_topology(nodes, replicas=copies, allowed_repairs=["remove"])
+        except ValidationError:
             continue
         present = {node.address for node in world.nodes.values()}
         for instance in wanted.instances:
@@ -215,9 +214,9 @@ def test_every_journey_ends_as_declared_and_leaves_no_slot_uncovered(
                 world.add(instance.host, instance.port, instance.machine)
         try:
             world.reconcile(wanted)
-        except Refused as refused:
+        except ValidationError as refused:
             # Only where the masters that are there leave no room for replicas apart from them.
-            if not all("on other machines" in reason or "another machine" in reason for reason in refused.reasons):
+            if not all("on other machines" in reason or "another machine" in reason for reason in refused.messages):
                 raise
             return
         leaders = [node for node in world.nodes.values() if node.slots]

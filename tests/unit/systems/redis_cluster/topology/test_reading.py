@@ -13,12 +13,25 @@ from typing import Any
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from redis_cluster.checks import concerns, majority_machine, problems, restart_order, shards, uneven
-from redis_cluster.observe import observe
-from redis_cluster.parse import parse_fields, parse_nodes
-from redis_cluster.resp import Access, Client, CommandError, Unreachable
-from redis_cluster.slots import SLOTS, as_ranges, from_ranges, ranges_text, shares
-from redis_cluster.survey import key_in
+from module_utils.systems.redis_cluster.replies import parse_fields, parse_nodes
+from module_utils.systems.redis_cluster.resp import Client, CommandError, Credentials, Unreachable
+from module_utils.systems.redis_cluster.topology.checks import (
+    find_majority_machine,
+    find_majority_risk,
+    find_problems,
+    find_warnings,
+    list_shards,
+    order_restarts,
+)
+from module_utils.systems.redis_cluster.topology.discovery import build_topology
+from module_utils.systems.redis_cluster.topology.report import find_key_in
+from module_utils.systems.redis_cluster.topology.slots import (
+    SLOTS,
+    divide_slots,
+    format_ranges,
+    group_ranges,
+    parse_ranges,
+)
 
 ONE, TWO, THREE = "07c37dfeb235213a872192d90877d0cd55635b91", "67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1", "e" * 40
 
@@ -51,7 +64,7 @@ def test_nodes_of_valkey_8() -> None:
 
 
 def test_what_cannot_be_read_is_shown() -> None:
-    with pytest.raises(ValueError, match="not a line of CLUSTER NODES: 'nonsense"):
+    with pytest.raises(ValueError, match="invalid line of CLUSTER NODES: 'nonsense"):
         parse_nodes("nonsense here\n")
 
 
@@ -64,37 +77,37 @@ def test_fields_are_read_and_headings_left_out() -> None:
 
 @given(st.sets(st.integers(0, SLOTS - 1), max_size=200))
 def test_ranges_there_and_back(slots: set[int]) -> None:
-    assert from_ranges(ranges_text(slots)) == slots
-    ranges = as_ranges(slots)
+    assert parse_ranges(format_ranges(slots)) == slots
+    ranges = group_ranges(slots)
     assert all(low[1] + 1 < high[0] for low, high in zip(ranges, ranges[1:]))
 
 
 def test_a_range_that_is_none_is_refused() -> None:
     for text in ("16384", "5-3", "-1"):
-        with pytest.raises(ValueError, match=r"range of slots|invalid literal"):
-            from_ranges(text)
+        with pytest.raises(ValueError, match=r"invalid slot range|invalid literal"):
+            parse_ranges(text)
 
 
 @given(st.lists(st.floats(0.1, 10), min_size=1, max_size=12))
 def test_shares_give_out_every_slot_by_weight(weights: list[float]) -> None:
-    found = shares(weights, {})
+    found = divide_slots(weights, {})
     assert sum(found) == SLOTS
     for weight, share in zip(weights, found):
         assert abs(share - SLOTS * weight / sum(weights)) < 1
     # Who has what it should have keeps it.
-    assert shares(weights, dict(enumerate(found))) == found
+    assert divide_slots(weights, dict(enumerate(found))) == found
 
 
 def test_rounding_moves_nothing() -> None:
-    assert shares([1, 1, 1], {}) == [5462, 5461, 5461]
-    assert shares([1, 1, 1], {0: 5461, 1: 5462, 2: 5461}) == [5461, 5462, 5461]
+    assert divide_slots([1, 1, 1], {}) == [5462, 5461, 5461]
+    assert divide_slots([1, 1, 1], {0: 5461, 1: 5462, 2: 5461}) == [5461, 5462, 5461]
 
 
 @given(st.sets(st.integers(0, SLOTS - 1), min_size=1, max_size=3))
 def test_a_key_for_a_slot_is_found(slots: set[int]) -> None:
     import binascii
 
-    assert binascii.crc_hqx(key_in(slots, "x").encode(), 0) % SLOTS in slots
+    assert binascii.crc_hqx(find_key_in(slots, "x").encode(), 0) % SLOTS in slots
 
 
 ANSWERS = [
@@ -155,15 +168,15 @@ def test_nobody_there_is_told_apart(speaker: Any) -> None:
     with socket.create_server(("127.0.0.1", 0)) as listener:
         port = listener.getsockname()[1]
     with pytest.raises(Unreachable) as caught:
-        Client("127.0.0.1", port, Access(timeout=1))
+        Client("127.0.0.1", port, Credentials(timeout=1))
     assert caught.value.is_refused
     with pytest.raises(Unreachable) as caught:
         Client(path="/nonexistent/redis.sock")
     assert caught.value.is_refused
 
 
-def whole(world: Any, declared: Any, letters: str = "aabbcc") -> Any:
-    wanted = declared(letters)
+def whole(world: Any, desired: Any, letters: str = "aabbcc") -> Any:
+    wanted = desired(letters)
     for instance in wanted.instances:
         world.add(instance.host, instance.port, instance.machine)
     names = {instance.name: instance.address for instance in wanted.instances}
@@ -173,24 +186,24 @@ def whole(world: Any, declared: Any, letters: str = "aabbcc") -> Any:
 
 def said(world: Any, wanted: Any) -> list[str]:
     views = world.views(wanted)
-    found: list[str] = problems(wanted, observe(views), views)
+    found: list[str] = find_problems(wanted, build_topology(views), views)
     return found
 
 
-def test_a_whole_cluster_has_no_problems(world: Any, declared: Any) -> None:
-    wanted = whole(world, declared)
+def test_a_whole_cluster_has_no_problems(world: Any, desired: Any) -> None:
+    wanted = whole(world, desired)
     assert said(world, wanted) == []
-    assert concerns(wanted, world.picture(wanted)) == []
-    assert restart_order(world.picture(wanted)) == ["a1", "b1", "c1", "a0", "b0", "c0"]
-    assert [(shard["master"], shard["replicas"]) for shard in shards(world.picture(wanted))] == [
+    assert find_warnings(wanted, world.topology(wanted)) == []
+    assert order_restarts(world.topology(wanted)) == ["a1", "b1", "c1", "a0", "b0", "c0"]
+    assert [(shard["master"], shard["replicas"]) for shard in list_shards(world.topology(wanted))] == [
         ("a0", ["b1"]),
         ("b0", ["c1"]),
         ("c0", ["a1"]),
     ]
 
 
-def test_each_thing_that_is_wrong_is_named(world: Any, declared: Any) -> None:
-    wanted = whole(world, declared)
+def test_each_thing_that_is_wrong_is_named(world: Any, desired: Any) -> None:
+    wanted = whole(world, desired)
     a0, b1 = world.at("10.0.0.1:7000"), world.at("10.0.0.2:7001")
     b1.link = "down"
     assert said(world, wanted) == [
@@ -212,42 +225,42 @@ def test_each_thing_that_is_wrong_is_named(world: Any, declared: Any) -> None:
     assert "c0 has 0 replica(s) on other machines, 1 are declared" in found
 
 
-def test_who_is_declared_as_down_is_no_problem(world: Any, declared: Any) -> None:
-    wanted = whole(world, declared)
+def test_who_is_declared_as_down_is_no_problem(world: Any, desired: Any) -> None:
+    wanted = whole(world, desired)
     world.kill("10.0.0.1:7001")
     instances = tuple(
         replace(instance, is_down=True) if instance.name == "a1" else instance for instance in wanted.instances
     )
     away = replace(wanted, instances=instances)
     assert said(world, away) == []
-    assert "a1 is declared as down" in concerns(away, world.picture(away))
+    assert "a1 is declared as down" in find_warnings(away, world.topology(away))
 
 
-def test_a_machine_with_half_of_the_masters_is_named_where_others_could_take_one(world: Any, declared: Any) -> None:
+def test_a_machine_with_half_of_the_masters_is_named_where_others_could_take_one(world: Any, desired: Any) -> None:
     """Two of four masters are no majority, so nobody could vote for the heirs of the other two."""
-    wanted = declared("aabbccdd")
+    wanted = desired("aabbccdd")
     world.populate(wanted)
     world.reconcile(wanted)
-    assert uneven(wanted, world.picture(wanted)) == []
+    assert find_majority_risk(wanted, world.topology(wanted)) == []
     leader = next(node for node in world.nodes.values() if node.slots)
     world.hand_over(leader, next(node for node in world.nodes.values() if node.master == leader.id))
-    (told,) = uneven(wanted, world.picture(wanted))
+    (told,) = find_majority_risk(wanted, world.topology(wanted))
     assert "holds 2 of 4 masters: its loss would stop the cluster" in told
 
 
-def test_a_machine_with_no_more_than_its_share_of_masters_is_not_named(world: Any, declared: Any) -> None:
-    wanted = declared("aaabbbcc")
+def test_a_machine_with_no_more_than_its_share_of_masters_is_not_named(world: Any, desired: Any) -> None:
+    wanted = desired("aaabbbcc")
     world.populate(wanted)
     world.reconcile(wanted)
-    assert max(world.picture(wanted).masters_by_machine().values()) == 2
-    assert uneven(wanted, world.picture(wanted)) == []
+    assert max(world.topology(wanted).masters_by_machine().values()) == 2
+    assert find_majority_risk(wanted, world.topology(wanted)) == []
 
 
-def test_a_machine_with_the_majority_of_masters_is_named(world: Any, declared: Any) -> None:
-    wanted = whole(world, declared)
+def test_a_machine_with_the_majority_of_masters_is_named(world: Any, desired: Any) -> None:
+    wanted = whole(world, desired)
     world.hand_over(world.at("10.0.0.1:7000"), world.at("10.0.0.2:7001"))
-    assert majority_machine(wanted, world.picture(wanted)) == "b"
+    assert find_majority_machine(wanted, world.topology(wanted)) == "b"
     assert said(world, wanted) == []
-    assert uneven(wanted, world.picture(wanted)) == [
+    assert find_majority_risk(wanted, world.topology(wanted)) == [
         "b holds 2 of 3 masters: its loss would stop the cluster (run the playbook redis_cluster_spread)"
     ]

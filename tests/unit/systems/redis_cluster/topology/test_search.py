@@ -13,12 +13,13 @@ from typing import Any
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from redis_cluster.checks import problems
-from redis_cluster.declare import ALLOWED
-from redis_cluster.observe import observe
-from redis_cluster.planner import Refused, plan_failover, plan_present
-from redis_cluster.slots import SLOTS
-from redis_cluster.steps import CopyFunctions, Meet, Move, Replicate, Reset
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.redis_cluster.topology.checks import find_problems
+from module_utils.systems.redis_cluster.topology.desired import REPAIRS
+from module_utils.systems.redis_cluster.topology.discovery import build_topology
+from module_utils.systems.redis_cluster.topology.planner import plan_failover, plan_present
+from module_utils.systems.redis_cluster.topology.slots import SLOTS
+from module_utils.systems.redis_cluster.topology.steps import CopyFunctions, Meet, Move, Replicate, Reset
 
 SHARDS = [(0, 3), (2, 5), (4, 1)]
 SUBSETS = [
@@ -29,9 +30,9 @@ SUBSETS = [
 
 
 @pytest.fixture
-def healthy(worlds: Any, declared: Any) -> Any:
+def healthy(worlds: Any, desired: Any) -> Any:
     def make() -> Any:
-        world, wanted = worlds(follows_last_slot=False), declared("aabbcc")
+        world, wanted = worlds(follows_last_slot=False), desired("aabbcc")
         world.populate(wanted)
         nodes = list(world.nodes.values())
         world.build(*([nodes[at].address for at in shard] for shard in SHARDS))
@@ -45,14 +46,14 @@ def follow_advice(world: Any, wanted: Any) -> set[str]:
     """Run, and allow the first word that each refusal names, until the cluster serves. Returns these words."""
     for _run in range(8):
         try:
-            plan = plan_present(wanted, world.picture(wanted))
-        except Refused as refused:
-            words = {re.findall(r"allow: \[(\w+)\]", reason)[0] for reason in refused.reasons}
-            wanted = replace(wanted, allow=wanted.allow | words)
+            plan = plan_present(wanted, world.topology(wanted))
+        except ValidationError as refused:
+            words = {re.findall(r"allowed_repairs: \[(\w+)\]", reason)[0] for reason in refused.messages}
+            wanted = replace(wanted, allowed_repairs=wanted.allowed_repairs | words)
             continue
         if not plan.steps:
             assert sum(len(node.slots) for node in world.nodes.values() if node.alive) == SLOTS
-            return set(wanted.allow)
+            return set(wanted.allowed_repairs)
         world.run(plan, may_lose=True)
     raise AssertionError("the gate does not open")
 
@@ -113,11 +114,11 @@ def test_wherever_marks_and_keys_are_left_every_key_is_served_again(healthy: Any
         else:
             nodes[0].slots.discard(slot)
     keys = world.count_keys()
-    assert problems(wanted, world.picture(wanted), [])
-    assert plan_present(replace(wanted, allow=frozenset(ALLOWED)), world.picture(wanted)).unfinished
+    assert find_problems(wanted, world.topology(wanted), [])
+    assert plan_present(replace(wanted, allowed_repairs=frozenset(REPAIRS)), world.topology(wanted)).unfinished
     assert "lose_data" not in follow_advice(world, wanted)
     assert served(world) == keys
-    assert problems(wanted, world.picture(wanted), []) == []
+    assert find_problems(wanted, world.topology(wanted), []) == []
 
 
 @pytest.mark.parametrize(
@@ -132,7 +133,10 @@ def test_whoever_has_lost_whom_is_connected_or_named(healthy: Any, news: Any) ->
         if news is not None:
             lines[line.id] = replace(line, flags=line.flags | {"fail?"}, **news)
         views[one] = replace(views[one], nodes=tuple(lines.values()))
-        first, steps = problems(wanted, observe(views), views)[0], plan_present(wanted, observe(views)).steps
+        first, steps = (
+            find_problems(wanted, build_topology(views), views)[0],
+            plan_present(wanted, build_topology(views)).steps,
+        )
         if news == {}:
             assert first.startswith(f"{views[one].name} cannot reach {views[other].name} on port 1700")
         else:
@@ -145,14 +149,14 @@ def test_a_replica_that_uses_an_old_address_of_its_master_is_redirected(healthy:
     for host, port, count in (("10.9.9.9", "7000", 1), ("10.0.0.1", "9", 1), ("10.0.0.1", "7000", 0)):
         views = world.views(wanted)
         views[3] = replace(views[3], info={"master_link_status": "down", "master_host": host, "master_port": port})
-        assert plan_present(wanted, observe(views)).steps == (Replicate(nodes[3].id, nodes[0].id),) * count
+        assert plan_present(wanted, build_topology(views)).steps == (Replicate(nodes[3].id, nodes[0].id),) * count
 
 
 def test_whichever_ports_an_absent_member_announced_it_stays(healthy: Any) -> None:
     for at, port, bus in itertools.product((1, 3, 5), (7001, 9), (17001, 19)):
         world, wanted, nodes = healthy()
         dead = world.kill(nodes[at].address).id
-        wanted = replace(down(wanted, {at}), allow=frozenset(ALLOWED))
+        wanted = replace(down(wanted, {at}), allowed_repairs=frozenset(REPAIRS))
         views = [
             replace(
                 view,
@@ -160,69 +164,74 @@ def test_whichever_ports_an_absent_member_announced_it_stays(healthy: Any) -> No
             )
             for view in world.views(wanted)
         ]
-        assert (plan_present(wanted, observe(views)).steps, problems(wanted, observe(views), views)) == ((), [])
+        assert (
+            plan_present(wanted, build_topology(views)).steps,
+            find_problems(wanted, build_topology(views), views),
+        ) == ((), [])
 
 
-def test_whoever_was_copied_only_the_copy_is_reset(healthy: Any, declared: Any) -> None:
+def test_whoever_was_copied_only_the_copy_is_reset(healthy: Any, desired: Any) -> None:
     world, six, nodes = healthy()
-    wanted = declared("aabbccd")
+    wanted = desired("aabbccd")
     new, views = wanted.instances[6], [replace(one, info={"uptime_in_seconds": "9"}) for one in world.views(six)]
     for at, keys, order in itertools.product(range(6), (0, 99), (1, -1)):
-        copy = replace(views[at], name="d0", address=new.address, declared=new, keys=keys, info={})
-        picture = observe([*views, copy][::order])
-        with pytest.raises(Refused, match=f"d0 has the same id as {views[at].name}.*reset_copy") as caught:
-            plan_present(wanted, picture)
+        copy = replace(views[at], name="d0", address=new.address, instance=new, keys=keys, info={})
+        topology = build_topology([*views, copy][::order])
+        with pytest.raises(ValidationError, match=f"d0 has the same id as {views[at].name}.*reset_copy") as caught:
+            plan_present(wanted, topology)
         assert ("lose_data" in str(caught.value)) == bool(keys and nodes[at].slots)
-        assert plan_present(replace(wanted, allow=frozenset(ALLOWED)), picture).steps == (
+        assert plan_present(replace(wanted, allowed_repairs=frozenset(REPAIRS)), topology).steps == (
             Reset(new.address, True, True),
         )
 
 
-def test_whichever_master_has_a_library_all_have_it_before_they_get_keys(healthy: Any, declared: Any) -> None:
+def test_whichever_master_has_a_library_all_have_it_before_they_get_keys(healthy: Any, desired: Any) -> None:
     world, _six, _nodes = healthy()
     world.add("10.0.0.4", 7000), world.add("10.0.0.5", 7000)
-    wanted = declared("aabbccde")
+    wanted = desired("aabbccde", allow_data_move=True)
     for sets in itertools.product(("", "x", "xy"), repeat=3):
         views = world.views(wanted)
         for at, names in zip((0, 2, 4), sets):
             views[at] = replace(views[at], libraries=dict.fromkeys(names, "code"))
-        assert ("lacks the function" in str(problems(wanted, observe(views), views))) == (len(set(sets)) > 1)
+        assert ("lacks the function" in str(find_problems(wanted, build_topology(views), views))) == (
+            len(set(sets)) > 1
+        )
         has = {view.myself.id: set(view.libraries) for view in views}
-        for step in plan_present(wanted, observe(views)).steps:
+        for step in plan_present(wanted, build_topology(views)).steps:
             if isinstance(step, CopyFunctions):
                 has[step.target] |= set(step.libraries) & has[step.source]
             elif isinstance(step, Move):
                 assert has[step.source] == has[step.target] == set("".join(sets))
 
 
-def test_wherever_a_growth_broke_off_the_next_run_says_so(healthy: Any, declared: Any) -> None:
-    wanted = declared("aabbccde")
+def test_wherever_a_growth_broke_off_the_next_run_says_so(healthy: Any, desired: Any) -> None:
+    wanted = desired("aabbccde", allow_data_move=True)
     for count in range(6):
         world, _six, _nodes = healthy()
         world.add("10.0.0.4", 7000), world.add("10.0.0.5", 7000)
-        steps = plan_present(wanted, world.picture(wanted)).steps
+        steps = plan_present(wanted, world.topology(wanted)).steps
         for step in steps[:count]:
             world.apply(step)
-        assert bool(plan_present(wanted, world.picture(wanted)).unfinished) == (0 < count < len(steps))
+        assert bool(plan_present(wanted, world.topology(wanted)).unfinished) == (0 < count < len(steps))
 
 
-def test_a_forgotten_master_does_not_win_its_slots_back(healthy: Any, declared: Any) -> None:
+def test_a_forgotten_master_does_not_win_its_slots_back(healthy: Any, desired: Any) -> None:
     world, _six, nodes = healthy()
-    old, wanted = world.add("10.0.0.4", 7000), declared("aabbccd")
+    old, wanted = world.add("10.0.0.4", 7000), desired("aabbccd")
     old.slots, old.epoch, old.knows = set(nodes[0].slots), 99, {node.id for node in nodes}
-    with pytest.raises(Refused, match=r"d0 claims 5461 slots.*deletes the keys of a0"):
-        plan_present(wanted, world.picture(wanted))
+    with pytest.raises(ValidationError, match=r"d0 claims 5461 slots.*deletes the keys of a0"):
+        plan_present(wanted, world.topology(wanted))
 
 
 def test_a_master_in_the_middle_of_a_move_is_not_handed_over(healthy: Any) -> None:
     world, wanted, nodes = healthy()
     nodes[0].migrating[0] = nodes[2].id
-    with pytest.raises(Refused, match="middle of the move of slot 0"):
-        plan_failover(wanted, world.picture(wanted), ["a0"], to_master=False)
-    assert plan_failover(wanted, world.picture(wanted), ["c0"], to_master=False).steps
+    with pytest.raises(ValidationError, match="middle of the move of slot 0"):
+        plan_failover(wanted, world.topology(wanted), ["a0"], to_master=False)
+    assert plan_failover(wanted, world.topology(wanted), ["c0"], to_master=False).steps
 
 
-@pytest.mark.parametrize("word", ALLOWED)
+@pytest.mark.parametrize("word", REPAIRS)
 def test_every_word_is_in_the_table_of_gates(word: str) -> None:
-    page = (Path(__file__).parents[3] / "docs/redis-cluster-repair.md").read_text()
+    page = (Path(__file__).parents[5] / "docs/redis-cluster-repair.md").read_text()
     assert f"`{word}`" in page.partition("## Open a gate")[2]

@@ -5,10 +5,11 @@
 - name: Write snapshots of the masters
   steadfast.ha.redis_instance:
     state: saved
-    ports: "{{ __redis_cluster_state.instances | dict2items | selectattr('value.slots') | map(attribute='key') | list }}"
+    config: "{{ __redis_cluster_config }}"
+    ports: "{{ __redis_cluster_plan.details.snapshots[inventory_hostname] }}"
   register: __redis_cluster_saved
 
-- name: Create the folder of the backup
+- name: Create the backup directory
   ansible.builtin.file:
     path: "{{ redis_cluster_backup_dir }}"
     state: directory
@@ -25,7 +26,7 @@
     flat: true
   loop: "{{ __redis_cluster_saved.snapshots | list }}"
 
-- name: Make them readable for their owner only
+- name: Make the snapshots readable for their owner only
   ansible.builtin.file:
     path: "{{ redis_cluster_backup_dir }}/{{ inventory_hostname }}-{{ item }}.rdb"
     mode: "0600"
@@ -33,10 +34,10 @@
   delegate_to: localhost
   become: false
 
-# Last, because a restore takes only the snapshots that this file names. A folder that is used again may have older ones.
+# Last, because a restore takes only the snapshots that this file names. A directory that is used again may have older ones.
 - name: Write the list of shards
   ansible.builtin.copy:
-    content: "{{ {'shards': __redis_cluster_plan.shards} | to_nice_json }}\n"
+    content: "{{ {'shards': __redis_cluster_plan.details.shards} | to_nice_json }}\n"
     dest: "{{ redis_cluster_backup_dir }}/shards.json"
     mode: "0600"
   delegate_to: localhost

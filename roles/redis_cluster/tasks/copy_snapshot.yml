@@ -3,8 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Copy a snapshot into the cluster
+  module_defaults:
+    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_config.connection }}"
   block:
-    - name: Bring the snapshot to this host
+    - name: Upload the snapshot
       ansible.builtin.copy:
         src: "{{ __redis_cluster_snapshot }}"
         dest: "{{ redis_cluster_data_dir }}/restore.rdb"
@@ -15,12 +17,12 @@
     - name: Copy its keys into the cluster
       steadfast.ha.redis_restore:
         file: "{{ redis_cluster_data_dir }}/restore.rdb"
-        binary: "{{ __redis_cluster_own.instances.draft.binary }}"
-        user: "{{ redis_cluster_flavour }}"
+        binary: "{{ redis_cluster_binary }}"
+        user: "{{ redis_cluster_service_user }}"
         replace: "{{ redis_cluster_restore_replaces | default(false) }}"
       register: __redis_cluster_restored
 
-    - name: Say how many
+    - name: Show the number of copied keys
       ansible.builtin.debug:
         msg: >-
           {{ __redis_cluster_snapshot | basename }}: {{ __redis_cluster_restored.copied }} of {{ __redis_cluster_restored['keys'] }} keys copied,

@@ -5,14 +5,20 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from redis_cluster.declare import DeclarationError, declare, reservations
-from redis_cluster.placement import Place, attach, deal, elect
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.redis_cluster.topology.desired import build_desired_topology, find_design_warnings
+from module_utils.systems.redis_cluster.topology.placement import (
+    Place,
+    assign_replicas,
+    choose_masters,
+    distribute_instances,
+)
 
 
 def refused(nodes: list[dict[str, Any]], **more: Any) -> str:
-    with pytest.raises(DeclarationError) as caught:
-        declare(nodes, **more)
-    return "\n".join(caught.value.reasons)
+    with pytest.raises(ValidationError) as caught:
+        build_desired_topology(nodes, **more)
+    return "\n".join(caught.value.messages)
 
 
 def nodes(*machines: str) -> list[dict[str, Any]]:
@@ -26,15 +32,15 @@ def test_fewer_than_three_masters_are_refused() -> None:
 
 
 def test_an_even_number_of_masters_is_only_worth_a_warning() -> None:
-    found = declare(nodes(*"aabbccdd"))
-    assert reservations(found) == ["4 masters are an even number: they survive no more losses than 3 would"]
-    assert reservations(declare(nodes(*"aabbcc"))) == []
+    found = build_desired_topology(nodes(*"aabbccdd"))
+    assert find_design_warnings(found) == ["4 masters tolerate no more failures than 3. Use an odd number"]
+    assert find_design_warnings(build_desired_topology(nodes(*"aabbcc"))) == []
 
 
 def test_one_machine_is_refused_unless_it_is_meant() -> None:
     assert "cannot be kept on different machines (a: 6)" in refused(nodes(*"aaaaaa"))
-    found = declare(nodes(*"aaaaaa"), needs_anti_affinity=False)
-    assert [text.split(":")[0] for text in reservations(found)] == [
+    found = build_desired_topology(nodes(*"aaaaaa"), needs_anti_affinity=False)
+    assert [text.split(":")[0] for text in find_design_warnings(found)] == [
         "1 machine(s) cannot keep a majority of masters when the wrong one is lost",
         "3 masters and their 1 replica(s) each cannot be kept on different machines",
     ]
@@ -42,7 +48,7 @@ def test_one_machine_is_refused_unless_it_is_meant() -> None:
 
 def test_more_instances_on_a_machine_than_shards_do_not_help() -> None:
     assert "cannot be kept" in refused(nodes(*"aaaabb"))
-    assert declare(nodes(*"aaabbb")).masters == 3
+    assert build_desired_topology(nodes(*"aaabbb")).masters == 3
 
 
 def test_every_mistake_is_named_at_once() -> None:
@@ -79,26 +85,28 @@ def test_nobody_is_declared_and_leaving() -> None:
 
 def test_hands_are_of_different_machines() -> None:
     places = [Place(str(at), machine) for at, machine in enumerate("aaabbbcccd")]
-    hands = deal(places, 3)
+    hands = distribute_instances(places, 3)
     assert sorted(place.id for hand in hands for place in hand) == sorted(place.id for place in places)
     assert [len({place.machine for place in hand}) for hand in hands] == [4, 3, 3]
 
 
 def test_leaders_stay_where_they_are_when_that_is_fair() -> None:
     shards = [[Place("a0", "a"), Place("b1", "b")], [Place("b0", "b"), Place("a1", "a")]]
-    assert elect(shards, ["b1", "a1"]) == ["b1", "a1"]
-    assert sorted(elect(shards, ["a0", "a1"])) in (["a0", "b0"], ["a1", "b1"])
+    assert choose_masters(shards, ["b1", "a1"]) == ["b1", "a1"]
+    assert sorted(choose_masters(shards, ["a0", "a1"])) in (["a0", "b0"], ["a1", "b1"])
 
 
 def test_replicas_are_exchanged_only_as_far_as_needed() -> None:
     leaders = {"a0": "a", "b0": "b", "c0": "c"}
     places = [Place("a1", "a"), Place("b1", "b"), Place("c1", "c")]
     # a1 sits beside its own master; one exchange puts that right and leaves the third alone.
-    follows, short = attach(leaders, places, {"a1": "a0", "b1": "c0", "c1": "b0"}, 1, is_strict=True)
+    follows, short = assign_replicas(leaders, places, {"a1": "a0", "b1": "c0", "c1": "b0"}, 1, is_strict=True)
     assert short == []
     assert sum(follows[node] != now for node, now in {"a1": "a0", "b1": "c0", "c1": "b0"}.items()) == 2
 
 
 def test_a_master_without_a_possible_replica_is_named() -> None:
-    _follows, short = attach({"a0": "a", "a1": "a"}, [Place("a2", "a"), Place("b0", "b")], {}, 1, is_strict=True)
+    _follows, short = assign_replicas(
+        {"a0": "a", "a1": "a"}, [Place("a2", "a"), Place("b0", "b")], {}, 1, is_strict=True
+    )
     assert len(short) == 1

@@ -1,0 +1,40 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Carries out what the plan has decided for the instances of this node."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from ...host.process import Run
+from .arguments import build_credentials
+from .instance.change import InstanceChange
+from .instance.local import LocalInstance, load_wanted_files
+from .instance.sandbox import run_test_server
+from .instance.tls import switch_tls
+from .types import NodeConfig, TlsSwitch
+
+
+def apply_action(run: Run, node: NodeConfig, port: int, action: str) -> None:
+    """Change one instance. Raises HostError, Rejected, CommandError, OSError.
+
+    ``restart`` only sets what the running instance accepts. ``restarted`` follows in its turn, and restarts it.
+    """
+    instance = next(instance for instance in node["instances"] if instance["port"] == port)
+    change = InstanceChange(run, node, instance)
+    if action == "start":
+        change.start()
+    elif action == "reset":
+        change.reset()
+    elif action == "restarted":
+        change.restart()
+    else:
+        change.reload(run_test_server(node["server"]["binary"], node["server"]["user"], load_wanted_files(instance)))
+
+
+def switch_cluster_tls(node: NodeConfig, local: LocalInstance, switches: Mapping[str, TlsSwitch]) -> None:
+    """Switch TLS in the instances of all nodes, with the login of a local one. Raises HostError, CommandError."""
+    current = local.read_peer_credentials()
+    wanted = replace(build_credentials(node["connection"], current.password), renamed=current.renamed)
+    switch_tls(switches, wanted if wanted.uses_tls else current)

@@ -1,0 +1,114 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Renders the files of one host, and collects what the node needs to validate and apply them."""
+
+from __future__ import annotations
+
+from ...host.files import FileEntry
+from ...host.packages import OsFamily
+from ...host.systemd import add_revision
+from ...pipeline.templates import NoValues, Render, Template
+from ...pipeline.types import Host
+from . import memory
+from .params import get_client_port
+from .parser import parse_config
+from .topology.desired import BUS_OFFSET
+from .types import InstanceConfig, InstanceValues, NodeConfig, Params, Server, State, Values
+
+ROLE = "redis_cluster"
+CONFIG = Template(ROLE, "redis.conf.j2", InstanceValues, "redis_cluster_config_template")
+ACL = Template(ROLE, "users.acl.j2", InstanceValues, "redis_cluster_acl_template", comment_style="none")
+UNIT = Template(ROLE, "steadfast-redis@.service.j2", InstanceValues, "redis_cluster_unit_template")
+TMPFILES = Template(ROLE, "tmpfiles.conf.j2", NoValues, "redis_cluster_tmpfiles_template")
+
+RedisHost = Host[Params, State, Values]
+
+
+def render_config(host: RedisHost, render: Render) -> NodeConfig:
+    """Return the files of all instances of a host. Raises ValidationError if a template fails."""
+    params, values = host.params, host.values
+    instances = [_render_instance(host, render, instance["port"]) for instance in params["instances"]]
+    tmpfiles = render(TMPFILES, NoValues(), params["tmpfiles_path"])
+    renamed = parse_config(instances[0]["config"]["text"]).renamed_commands if instances else {}
+    return NodeConfig(
+        instances=instances,
+        server=_describe_server(params, host.state["os_family"]),
+        layout=params["layout"],
+        support_files=[
+            FileEntry(path=[params["config_dir"], params["data_dir"]], state="directory"),
+            FileEntry(path=[tmpfiles["path"]], content=tmpfiles["content"]),
+        ],
+        password_file=f"{params['config_dir']}/password",
+        passwords=[values["password"], *params["former_passwords"]],
+        address=params["address"],
+        enabled=params["enabled"],
+        manages_instances=values["manages_instances"],
+        is_coordinator=params["host"] == values["coordinator"],
+        connection={**values["connection"], "renamed": renamed},
+        goal=values["goal"],
+        stopped=values["stopped"],
+    )
+
+
+def list_secrets(host: RedisHost) -> list[str]:
+    """Return all passwords that a host knows."""
+    params = host.params
+    return [host.values["password"], params["stored_password"], *params["former_passwords"], *params["user_passwords"]]
+
+
+def _render_instance(host: RedisHost, render: Render, port: int) -> InstanceConfig:
+    params, layout = host.params, host.params["layout"]
+    computed = InstanceValues(port=port, password=host.values["password"], maxmemory=_compute_maxmemory(host))
+    # Each instance has its own unit file, so that it can change in its own turn.
+    unit = render(UNIT, computed, f"{layout['unit_dir']}/{layout['service_name']}@{port}.service")
+    unit["content"] = add_revision(unit["content"])
+    return InstanceConfig(
+        port=port,
+        config=render(CONFIG, computed, f"{params['config_dir']}/{port}.conf"),
+        acl=render(ACL, computed, f"{params['config_dir']}/{port}.acl"),
+        unit=unit,
+        required=_list_required_directives(params, port, host.values["password"]),
+    )
+
+
+def _compute_maxmemory(host: RedisHost) -> int:
+    total, percent = host.state["memory"]["bytes"], host.params["memory_percent"]
+    share = memory.compute_share(total, percent, len(host.params["instances"]))
+    limit = memory.parse_unit_limit(host.params["memory_max"], total)
+    return min(share, memory.compute_share(limit, percent, 1)) if limit else share
+
+
+def _list_required_directives(params: Params, port: int, password: str) -> dict[str, str]:
+    """Return the directives by which the role and the other members find an instance, and log in."""
+    required = {
+        "port": str(port if params["keep_clear_port"] or not params["tls_enabled"] else 0),
+        "dir": f"{params['data_dir']}/{port}",
+        "aclfile": f"{params['config_dir']}/{port}.acl",
+        "unixsocket": f"{params['layout']['runtime_dir']}/{port}/socket",
+        "masterauth": password,
+    }
+    if params["tls_enabled"]:
+        required.update({"tls-port": str(get_client_port(params, port)), "tls-replication": "yes"})
+    if params["mode"] == "cluster":
+        required.update({"cluster-enabled": "yes", "cluster-port": str(port + BUS_OFFSET)})
+        required["cluster-announce-ip"] = params["address"]
+        if params["tls_enabled"]:
+            required["tls-cluster"] = "yes"
+    return required
+
+
+def _describe_server(params: Params, os_family: OsFamily) -> Server:
+    flavour, is_debian = params["flavour"], os_family == "Debian"
+    default_packages = [f"{flavour}-server", f"{flavour}-tools"] if is_debian else [flavour]
+    packages = [] if params["source"] else params["packages"] or default_packages
+    version = params["source"].get("version") or params["version"]
+    separator = "=" if is_debian else "-"
+    return Server(
+        flavour=flavour,
+        binary=params["binary"],
+        user=params["service_user"],
+        version=version,
+        package=next(iter(packages), ""),
+        packages=[f"{name}{separator}{version}" if version else name for name in packages],
+        package_unit=f"{default_packages[0]}.service",
+    )

@@ -1,0 +1,166 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Refuses changes that would lose keys or lock clients out. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from ...pipeline.errors import group_by_message
+from ...pipeline.plan import shorten_reasons
+from ...pipeline.types import Action
+from .health import get_cluster_problems
+from .instance.formats import can_read_format, get_server_format
+from .types import InstanceState, InstanceValidation, Params, Preview, RedisCluster
+
+
+@dataclass(frozen=True)
+class PlannedInstance:
+    """One instance: what it is now, and what it needs."""
+
+    host: str
+    port: int
+    state: InstanceState
+    validation: InstanceValidation
+    #: the server that it will run, such as 'valkey 8.0.1'
+    server: str
+
+    @property
+    def name(self) -> str:
+        """HOST:PORT."""
+        return f"{self.host}:{self.port}"
+
+    @property
+    def action(self) -> Action:
+        """What it needs."""
+        return self.validation["action"]
+
+    @property
+    def reason(self) -> str:
+        """Why it needs that."""
+        return shorten_reasons(self.validation["reasons"])
+
+    @property
+    def starts_with_data(self) -> bool:
+        """Whether it is started, and has run before."""
+        return self.action == "start" and bool(self.validation["id"] or self.validation["data_format"])
+
+
+def list_instances(cluster: RedisCluster) -> list[PlannedInstance]:
+    """Return the instances whose files this run manages."""
+    return [
+        PlannedInstance(host, int(port), cluster.states[host]["instances"][port], instance, validation["server"])
+        for host, validation in cluster.validations.items()
+        for port, instance in validation["instances"].items()
+    ]
+
+
+def has_failover(params: Params) -> bool:
+    """Tell whether a replica can take over from a master."""
+    return params["mode"] == "cluster" and params["replicas"] > 0
+
+
+def find_copies(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> dict[str, str]:
+    """Return each instance that would start with the id of another one -> that one.
+
+    A copy that already runs is left to the repair of the topology.
+    """
+
+    def rank_original(instance: PlannedInstance) -> tuple[bool, bool]:
+        has_moved = instance.validation["known_address"] != cluster.params[instance.host]["address"]
+        return has_moved, instance.action == "start"
+
+    originals: dict[str, str] = {}
+    for instance in sorted(instances, key=rank_original):
+        originals.setdefault(instance.validation["id"], instance.name)
+    return {
+        instance.name: originals[node_id]
+        for instance in instances
+        if (node_id := instance.validation["id"]) and instance.action == "start" and originals[node_id] != instance.name
+    }
+
+
+def check_change(cluster: RedisCluster, instances: Sequence[PlannedInstance], preview: Preview) -> list[str]:
+    """Return every reason against the change."""
+    params, copies = cluster.shared_params, find_copies(cluster, instances)
+    by_instance = {}
+    for instance in instances:
+        unsafe = [] if params["allow_unsafe_change"] else list(_find_unsafe(params, instance))
+        by_instance[instance.name] = list(_find_impossible(params, instance, copies.get(instance.name, ""))) or [
+            f"{message}. To accept this, set redis_cluster_allow_unsafe_change=true" for message in unsafe
+        ]
+    errors = [*group_by_message(by_instance), *_check_tls_ports(cluster)]
+    errors += [
+        f"{instance.name} would start empty or with an old snapshot, and its replica would copy that and lose its "
+        f"keys. First run redis_cluster_fix on the other members, with {instance.host} in redis_cluster_absent_members "
+        "and redis_cluster_allowed_repairs: [takeover]. Or send CLUSTER FAILOVER TAKEOVER to the replica"
+        for instance in instances
+        if instance.name in preview["awaited_masters"] and "lose_data" not in params["allowed_repairs"]
+        if instance.action == "start" and (instance.name in copies or not instance.validation["has_aof"])
+    ]
+    states = cluster.states.values()
+    if any(instance.validation["tls_switch"] for instance in instances):
+        errors += _check_all_switch(cluster, instances)
+    elif any(state["running"] for state in states) and not any(get_cluster_problems(state) for state in states):
+        # In an outage the cluster may look different after the starts, so the repair decides then.
+        errors += preview["errors"]
+    return errors
+
+
+def _find_impossible(params: Params, instance: PlannedInstance, original: str) -> Iterator[str]:
+    current = instance.state["server"]
+    data_format = instance.validation["data_format"] or get_server_format(current)
+    if instance.action in ("start", "restart") and not can_read_format(instance.server, data_format):
+        yield (
+            f"{instance.server} can neither load nor replicate the data of {current or 'this instance'} (RDB "
+            f"format {data_format}). Set redis_cluster_flavour and the version back. To undo an upgrade, see "
+            "'Roll back' in docs/roles/redis_cluster.md"
+        )
+    if original and "reset_copy" not in params["allowed_repairs"]:
+        yield (
+            f"its nodes.conf is a copy of that of {original}, so both would have one identity. "
+            "To set its data aside and start it empty, add reset_copy to redis_cluster_allowed_repairs"
+        )
+    if params["state"] and (instance.action == "restart" or instance.validation["tls_switch"]):
+        yield f"the variables ask for a restart ({instance.reason}). Run the playbook redis_cluster instead"
+
+
+def _find_unsafe(params: Params, instance: PlannedInstance) -> Iterator[str]:
+    state, switch = instance.state, instance.validation["tls_switch"]
+    yield from instance.validation["unsafe"]
+    if switch and switch["locked_out"]:
+        yield (
+            f"the change of TLS would lock out the clients at {', '.join(switch['locked_out'])}. To give them time to "
+            "move, offer both: set redis_cluster_tls_port_offset and redis_cluster_keep_clear_port=true"
+        )
+    if instance.action in ("start", "restart") and state["is_master"]:
+        fails_over = instance.action == "restart" and has_failover(params)
+        if not fails_over and instance.validation["is_volatile"]:
+            yield "it has to restart without a failover, and loses its keys: it has no AOF and saves no snapshot"
+        elif fails_over and state["slots"] and not state["replicas"] and params["absent_members"]:
+            yield "it has to restart, but no replica can take over. Bring the absent members back first"
+
+
+def _check_tls_ports(cluster: RedisCluster) -> list[str]:
+    """The role node opens the ports of the variables before the instances change, and closes all others."""
+    return [
+        f"{host}: TLS runs on port {instance['tls_port']}, which the firewall would close before the switch. Keep "
+        "redis_cluster_tls_port_offset as it was. To move TLS to another port, keep this one open "
+        "yourself and set redis_cluster_allow_unsafe_change=true"
+        for host, params in cluster.params.items()
+        for port, instance in cluster.states[host]["instances"].items()
+        if instance["tls_port"] not in (0, int(port), int(port) + params["tls_port_offset"])
+        and not params["allow_unsafe_change"]
+    ]
+
+
+def _check_all_switch(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> list[str]:
+    reports = [state["cluster"] for state in cluster.states.values() if state["cluster"]]
+    members = max((sum(node["reachable"] for node in report["nodes"].values()) for report in reports), default=0)
+    if members <= sum(instance.state["running"] for instance in instances):
+        return []
+    return [
+        "A change of TLS would cut off running members of the cluster that are not in this run, or that are to "
+        "leave. Remove them in a run before, or declare them"
+    ]

@@ -1,0 +1,196 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Finds out what one instance needs in order to run its rendered files. Changes nothing."""
+
+from __future__ import annotations
+
+import errno
+import glob
+import os
+import re
+import socket
+from dataclasses import dataclass, field, replace
+from typing import Optional
+
+from ..parser import Config
+from ..replies import parse_nodes
+from ..resp import CommandError, Unreachable
+from ..rules import check_instance, format_errors
+from ..types import InstanceConfig, InstanceValidation, NodeConfig, TlsSwitch
+from . import compare
+from .compare import InstanceFiles, RunningInstance, ServerSettings
+from .formats import read_data_format
+from .includes import read_include
+from .local import LocalInstance, load_wanted_files, read_saved_nodes
+from .sandbox import Rejected, run_test_server
+
+_PORT_DIRECTIVES = ("port", "tls-port", "cluster-port")
+
+
+@dataclass
+class InstanceResult:
+    """What the instance needs, and why it cannot get it."""
+
+    validation: InstanceValidation
+    errors: list[str] = field(default_factory=list)
+    #: addresses in ``bind`` that the node does not have
+    missing_addresses: list[str] = field(default_factory=list)
+
+
+def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installed: bool) -> InstanceResult:
+    """Apply the rules with the included files, test the files with the real server, and compare with what runs."""
+    wanted = load_wanted_files(instance)
+    result = InstanceResult(_describe_start(wanted.config))
+    result.errors = check_instance(node, instance, read_include)
+    if result.errors:
+        return result
+    try:
+        tested = run_test_server(node["server"]["binary"], node["server"]["user"], wanted) if is_installed else None
+    except Rejected as rejected:
+        error = replace(rejected.error, message=f"the server refuses the configuration: {rejected.error.message}")
+        result.errors = format_errors(instance, [error])
+        return result
+
+    local = LocalInstance(node["layout"], instance["port"], node["passwords"])
+    try:
+        running = local.read_if_running()
+        if running:
+            _compare_running(node, local, running, result, wanted=wanted, tested=tested)
+    except (CommandError, Unreachable) as error:
+        result.validation["action"], result.validation["reasons"] = "start", [str(error)]
+        result.validation["unsafe"] = [f"{error}. It would be restarted without a failover"]
+        return result
+    if running is None:
+        _inspect_stopped(local, wanted.config, result.validation)
+    result.errors += _check_ports(wanted.config, running)
+    result.errors = [f"instance {local.port}: {message}" for message in result.errors]
+    result.missing_addresses = [
+        address for address in wanted.config.get("bind").split() if _try_bind(address, 0) == errno.EADDRNOTAVAIL
+    ]
+    return result
+
+
+def _try_bind(address: str, port: int) -> int:
+    """Return the error number of an attempt to use a port, or 0 if it is free."""
+    try:
+        with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET) as probe:
+            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            probe.bind((address, port))
+    except OSError as error:
+        return error.errno or 0
+    return 0
+
+
+def _describe_start(wanted: Config) -> InstanceValidation:
+    myself = next((line for line in read_saved_nodes(wanted.get("dir")) if line.is_myself), None)
+    on_stop = wanted.get("shutdown-on-sigterm").lower().split()
+    saves_on_stop = "save" in on_stop or (wanted.has_save_points and "nosave" not in on_stop)
+    return InstanceValidation(
+        action="start",
+        reasons=["it does not run"],
+        unsafe=[],
+        is_volatile=wanted.get("appendonly") != "yes" and not saves_on_stop,
+        id=myself.id if myself else "",
+        known_address=myself.host if myself else "",
+        data_format=0,
+        has_aof=False,
+        tls_switch=None,
+    )
+
+
+def _inspect_stopped(local: LocalInstance, wanted: Config, validation: InstanceValidation) -> None:
+    data_dir, before = wanted.get("dir"), local.written.config
+    aof_dir, aof_file = (wanted.get(name, compare.STORAGE[name][0]) for name in ("appenddirname", "appendfilename"))
+    has_aof_file = bool(glob.glob(f"{data_dir}/{aof_dir}/*.manifest")) or os.path.exists(f"{data_dir}/{aof_file}")
+    validation["has_aof"] = has_aof_file and wanted.get("appendonly") == "yes"
+    validation["data_format"] = read_data_format(data_dir)
+    if os.path.isdir(before.get("dir")):
+        validation["unsafe"] = [
+            f"{label} changes, so it would start without its files. Move them, or start it with the former value"
+            for label in compare.find_storage_changes(wanted, before, can_enable_aof=False)
+            if label != "redis_cluster_data_dir" or not os.path.isdir(data_dir)
+        ]
+
+
+def _check_ports(wanted: Config, running: Optional[RunningInstance]) -> list[str]:
+    ports = {wanted.get(name, "0") for name in _PORT_DIRECTIVES} - {"0"}
+    if running:
+        ports -= {running.settings.values.get(name, running.started.config.get(name)) for name in _PORT_DIRECTIVES}
+    return [
+        f"port {port} of {address} is used by another program. See 'ss -ltnp'"
+        for port in sorted(filter(str.isdigit, ports))
+        for address in wanted.bind_addresses
+        if _try_bind(address, int(port)) == errno.EADDRINUSE
+    ]
+
+
+def _compare_running(
+    node: NodeConfig,
+    local: LocalInstance,
+    running: RunningInstance,
+    result: InstanceResult,
+    *,
+    wanted: InstanceFiles,
+    tested: Optional[ServerSettings],
+) -> None:
+    difference, validation = compare.compare_instance(wanted, tested, running), result.validation
+    reasons = [*difference.restart_reasons, *(f"{name} changes" for name in difference.settings)]
+    if difference.loads_users and not difference.replaces_server:
+        reasons.append("users change")
+    if local.is_enabled != node["enabled"]:
+        reasons.append("start at boot changes")
+    if not reasons and local.written != wanted:
+        reasons.append("its files differ")
+    validation["action"] = "restart" if difference.restart_reasons else "reload" if reasons else "none"
+    validation["reasons"] = reasons
+    validation["unsafe"] = list(compare.find_exceeded_limits(tested, running.settings))
+    result.errors += compare.find_obstacles(wanted, running, difference)
+    if difference.restart_reasons and running.settings.info["cluster_enabled"] == "1":
+        _inspect_member_restart(node["address"], local, wanted.config, running, result)
+    if difference.switches_tls:
+        validation["tls_switch"] = _describe_tls_switch(node["address"], local, wanted.config, running.settings)
+
+
+def _inspect_member_restart(
+    address: str,
+    local: LocalInstance,
+    wanted: Config,
+    running: RunningInstance,
+    result: InstanceResult,
+) -> None:
+    """Find the cases in which a member of a cluster cannot simply be restarted in its turn."""
+    with local.connect() as client:
+        lines = parse_nodes(client.call("CLUSTER", "NODES"))
+    myself, validation = next(line for line in lines if line.is_myself), result.validation
+    if address in wanted.bind_addresses and {address, "0.0.0.0", "::"}.isdisjoint(local.started.config.bind_addresses):
+        if _try_bind(myself.host, 0) == errno.EADDRNOTAVAIL:
+            validation["action"], validation["reasons"] = "start", [f"its address {myself.host} is gone"]
+            return
+        result.errors.append(
+            f"it does not listen on {address} yet. Add that to redis_cluster_bind in one run, "
+            "and change redis_cluster_address in the next"
+        )
+    # It may need the restart to follow its master, so it cannot wait for a healthy cluster.
+    has_master = any(line.id == myself.master and line.is_connected and not line.is_failing for line in lines)
+    if has_master and running.settings.info.get("master_link_status") == "down":
+        validation["action"] = "start"
+
+
+def _describe_tls_switch(address: str, local: LocalInstance, wanted: Config, settings: ServerSettings) -> TlsSwitch:
+    current = {name: settings.values.get(name, off) for name, off in compare.TRANSPORT.items()}
+    names = [*compare.TRANSPORT, *wanted.tls_file_directives]
+    after = {name: wanted.get(name, compare.TRANSPORT.get(name, "")) for name in names}
+    closed = [current[name] for name in ("port", "tls-port") if current[name] not in ("0", after[name])]
+    with local.connect() as client:
+        replies = client.pipeline([["CLIENT", "LIST", "TYPE", kind] for kind in ("normal", "pubsub")])
+    # Young connections of the user default are those of this run.
+    lines = [line for line in "".join(map(str, replies)).splitlines() if not re.search(r"age=\d .*=default", line)]
+    connections = re.findall(r" addr=(\S+):\d+ laddr=\S+:(\d+)", "\n".join(lines))
+    return TlsSwitch(
+        port=local.port,
+        address=address,
+        current=current,
+        wanted=after,
+        closed_ports=closed,
+        locked_out=sorted({peer for peer, port in connections if port in closed}),
+    )

@@ -1,0 +1,41 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Redis Cluster in the table of systems."""
+
+from __future__ import annotations
+
+from ...pipeline.system import System
+from ...pipeline.types import Arguments, StateQuery
+from . import config
+from .health import check_health, list_served
+from .params import parse_params
+from .plan import plan_change
+from .rules import check_configs
+from .types import Layout, NodeConfig, Params, State, Validation, Values
+from .values import compute_values
+
+
+def build_state_arguments(query: StateQuery[Params]) -> Arguments:
+    """Return the arguments of redis_cluster_info. A drill has no params, and reads all instances of a node."""
+    if query.params is None:
+        layout = {name: query.get_variable(query.host, f"redis_cluster_{name}") for name in Layout.__annotations__}
+        return {"absent": list(query.absent), **{name: value for name, value in layout.items() if value}}
+    ports = [instance["port"] for instance in query.params["instances"]]
+    return {"absent": list(query.absent), "ports": ports, "write_test": True, **query.params["layout"]}
+
+
+REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
+    name="redis_cluster",
+    templates=[config.CONFIG, config.ACL, config.UNIT, config.TMPFILES],
+    parse_params=parse_params,
+    build_state_arguments=build_state_arguments,
+    compute_values=compute_values,
+    render_config=config.render_config,
+    check_configs=check_configs,
+    plan_change=plan_change,
+    check_health=check_health,
+    list_served=list_served,
+    list_secrets=config.list_secrets,
+    logs="the journal of the instances (by default: journalctl -u 'steadfast-redis@*')",
+    facts=["network"],
+)

@@ -1,0 +1,379 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The data between the steps of the pipeline. Ports are strings where they are keys, as in JSON."""
+
+from __future__ import annotations
+
+from typing import Literal, Optional, TypedDict
+
+from ...host.files import FileEntry
+from ...host.packages import OsFamily
+from ...pipeline.templates import RenderedFile
+from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation
+
+#: What a run does. The empty string is the main playbook; the others are the playbooks for a running cluster.
+Operation = Literal["", "present", "spread", "balanced", "failover", "backup", "restore"]
+
+
+class Layout(TypedDict):
+    """Where the instances of a node are found. The unit of an instance is ``SERVICE_NAME@PORT.service``."""
+
+    service_name: str
+    unit_dir: str
+    #: has a directory for each running instance, with its Unix socket and copies of the files that it has loaded
+    runtime_dir: str
+
+
+class _Port(TypedDict):
+    port: int
+
+
+class InstanceParams(_Port, total=False):
+    """The keys of an entry of ``redis_cluster_instances`` that decide its place in the cluster."""
+
+    weight: float
+    role: str
+    machine: str
+
+
+class Source(TypedDict, total=False):
+    """``redis_cluster_source``."""
+
+    url: str
+    checksum: str
+    version: str
+
+
+class Params(CommonParams):
+    """The variables of one host that are needed outside of the templates."""
+
+    state: Operation
+    targets: list[str]
+    target_role: str
+    backup_dir: str
+    mode: str
+    #: the instances that stay
+    instances: list[InstanceParams]
+    #: the ports of this host that ``redis_cluster_leaving`` names
+    leaving_ports: list[int]
+    leaving: list[str]
+    failed_nodes: list[str]
+    replicas: int
+    masters: int
+    anti_affinity: str
+    machine: str
+    address: str
+    allowed_repairs: list[str]
+    allow_data_move: bool
+    allow_unsafe_change: bool
+    flavour: str
+    packages: list[str]
+    version: str
+    source: Source
+    binary: str
+    service_user: str
+    layout: Layout
+    config_dir: str
+    data_dir: str
+    tmpfiles_path: str
+    enabled: bool
+    memory_percent: float
+    memory_max: str
+    password: str
+    former_passwords: list[str]
+    user_passwords: list[str]
+    #: the content of the password file of the node, or ''
+    stored_password: str
+    tls_enabled: bool
+    tls_cert_file: str
+    tls_key_file: str
+    tls_ca_file: str
+    tls_port_offset: int
+    keep_clear_port: bool
+    warnings: list[str]
+
+
+class NodeArgument(TypedDict, total=False):
+    """An entry of the module option ``nodes``."""
+
+    host: str
+    port: int
+    name: Optional[str]
+    machine: Optional[str]
+    weight: Optional[float]
+    role: str
+    is_down: bool
+
+
+class TlsArgument(TypedDict, total=False):
+    """The module option ``tls``."""
+
+    ca_file: Optional[str]
+    cert_file: Optional[str]
+    key_file: Optional[str]
+    verify: bool
+
+
+class Connection(TypedDict, total=False):
+    """The options that the public modules share; see the documentation fragment ``redis_cluster``."""
+
+    nodes: list[NodeArgument]
+    masters: Optional[int]
+    replicas: int
+    anti_affinity: str
+    username: str
+    password: Optional[str]
+    password_file: Optional[str]
+    tls: Optional[TlsArgument]
+    renamed: dict[str, str]
+    connect_timeout: float
+    timeout: float
+
+
+class InfoArguments(Connection, total=False):
+    """The options of the module redis_cluster_info."""
+
+    service_name: str
+    unit_dir: str
+    runtime_dir: str
+    ports: Optional[list[int]]
+    absent: list[str]
+    write_test: bool
+    check_majority: bool
+
+
+class Goal(TypedDict):
+    """The options of the module redis_cluster that say what to do."""
+
+    state: str
+    targets: list[str]
+    target_role: str
+    allowed_repairs: list[str]
+    allow_data_move: bool
+    #: ADDRESS:PORT of the members that may be removed
+    leaving: list[str]
+
+
+class Shard(TypedDict):
+    """A master with its replicas and slots."""
+
+    master: str
+    replicas: list[str]
+    slots: int
+    ranges: str
+
+
+class _DeclaredNode(TypedDict):
+    host: str
+    port: int
+    machine: str
+    reachable: bool
+
+
+class NodeReport(_DeclaredNode, total=False):
+    """One instance of a cluster. The keys of this class are missing if no member knows the instance."""
+
+    id: str
+    role: str
+    master: str
+    slots: int
+    link: str
+    lag_bytes: int
+    flags: list[str]
+    software: str
+    version: str
+    used_memory: int
+    maxmemory: int
+
+
+class ClusterReport(TypedDict):
+    """The whole cluster, as one node sees it. The module redis_cluster_info documents the keys."""
+
+    created: bool
+    state: str
+    slots_covered: int
+    problems: list[str]
+    warnings: list[str]
+    majority_machine: str
+    masters_by_machine: dict[str, int]
+    shards: list[Shard]
+    restart_order: list[str]
+    nodes: dict[str, NodeReport]
+
+
+class InstanceState(TypedDict):
+    """One instance of a node."""
+
+    #: it answers
+    running: bool
+    #: Nothing listens on its socket. An instance that hangs or rejects the password is neither running nor stopped.
+    stopped: bool
+    #: such as 'redis 7.0.15'; empty unless it runs
+    server: str
+    tls_port: int
+    #: its id in the cluster, or ''
+    id: str
+    #: the ids of the other members that it knows
+    peers: list[str]
+    is_master: bool
+    #: it runs, and if it is a replica it is connected to its master
+    is_linked: bool
+    replicas: int
+    slots: int
+    ranges: str
+    has_slot_0: bool
+    has_keys: bool
+
+
+class MemoryState(TypedDict):
+    """The memory that the processes of a node may use."""
+
+    bytes: int
+    #: the file that has this limit
+    source: str
+
+
+class State(CommonState):
+    """What the module redis_cluster_info returns. ``problems`` includes those of the cluster."""
+
+    #: the instances that should run here, by port
+    instances: dict[str, InstanceState]
+    #: the other instances that have a unit on this node, by port
+    other_instances: dict[str, InstanceState]
+    cluster: Optional[ClusterReport]
+    memory: MemoryState
+    os_family: OsFamily
+
+
+class Values(TypedDict):
+    """What one host needs from the others."""
+
+    password: str
+    connection: Connection
+    goal: Goal
+    #: the host that reads and changes the topology
+    coordinator: str
+    #: HOST:PORT of the instances that are known to be stopped, or do not exist yet
+    stopped: list[str]
+    #: whether the run compares and changes the files of the instances
+    manages_instances: bool
+    rollback_dir: str
+
+
+class InstanceValues(TypedDict):
+    """``computed`` in the templates of an instance."""
+
+    #: the port of the instance, as in `redis_cluster_instances`
+    port: int
+    #: `redis_cluster_password`; without it, the password that the members have, or a new one
+    password: str
+    #: the instance's share of the memory of the node in bytes, by `redis_cluster_memory_percent`
+    maxmemory: int
+
+
+class InstanceConfig(TypedDict):
+    """The files of one instance, and what the role relies on in them."""
+
+    port: int
+    config: RenderedFile
+    acl: RenderedFile
+    unit: RenderedFile
+    #: directive -> the value that redis.conf has to set
+    required: dict[str, str]
+
+
+class Server(TypedDict):
+    """The program that the instances of a node run."""
+
+    flavour: str
+    binary: str
+    user: str
+    version: str
+    #: the package that ``version`` refers to; empty for a build from source
+    package: str
+    #: as the package manager takes them, with their version
+    packages: list[str]
+    #: the unit of the instance that comes with the package
+    package_unit: str
+
+
+class NodeConfig(TypedDict):
+    """All that a node needs to validate and apply its files. Contains secrets."""
+
+    instances: list[InstanceConfig]
+    server: Server
+    layout: Layout
+    support_files: list[FileEntry]
+    password_file: str
+    #: the wanted password, then the former ones
+    passwords: list[str]
+    address: str
+    enabled: bool
+    manages_instances: bool
+    is_coordinator: bool
+    connection: Connection
+    goal: Goal
+    stopped: list[str]
+
+
+class TlsSwitch(TypedDict):
+    """The change of one instance from or to TLS."""
+
+    port: int
+    address: str
+    #: directive -> value, for ports and protocols
+    current: dict[str, str]
+    #: the same, and the files of the certificate
+    wanted: dict[str, str]
+    closed_ports: list[str]
+    #: the addresses of the clients that use a closed port
+    locked_out: list[str]
+
+
+class InstanceValidation(TypedDict):
+    """What the change of one instance takes."""
+
+    action: Action
+    reasons: list[str]
+    #: what speaks against the change, unless ``redis_cluster_allow_unsafe_change`` is set
+    unsafe: list[str]
+    #: with the new files it keeps no data over a restart
+    is_volatile: bool
+    #: its id and its address in nodes.conf, or ''
+    id: str
+    known_address: str
+    #: only for a stopped instance: the RDB format of its files (0 without any), and whether it would load an AOF
+    data_format: int
+    has_aof: bool
+    tls_switch: Optional[TlsSwitch]
+
+
+class Preview(TypedDict):
+    """What the module redis_cluster would do now."""
+
+    steps: list[str]
+    errors: list[str]
+    warnings: list[str]
+    #: what an earlier change has left half done
+    unfinished: list[str]
+    #: stopped masters whose replicas would copy them after their start
+    awaited_masters: list[str]
+    cluster_problems: list[str]
+
+
+class Validation(CommonValidation):
+    """What the module redis_cluster_validate returns."""
+
+    is_installed: bool
+    #: the server that the instances will run, such as 'redis 7.0.15'; only the flavour if the version is not known yet
+    server: str
+    #: the support files that differ
+    support_files: list[str]
+    disables_package_unit: bool
+    writes_password: bool
+    instances: dict[str, InstanceValidation]
+    #: empty except on the coordinator
+    preview: Preview
+
+
+RedisCluster = Cluster[Params, State, Values, NodeConfig, Validation]

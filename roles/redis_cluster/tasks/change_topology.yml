@@ -1,0 +1,27 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# Not run_once: its failure would end the play without a rescue on the other hosts.
+- name: Change masters, replicas and slots
+  module_defaults:
+    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_config.connection }}"
+  steadfast.ha.redis_cluster:
+    state: "{{ __redis_cluster_config.goal.state }}"
+    targets: "{{ __redis_cluster_config.goal.targets }}"
+    target_role: "{{ __redis_cluster_config.goal.target_role }}"
+    leaving: "{{ __redis_cluster_config.goal.leaving }}"
+    allowed_repairs: "{{ __redis_cluster_config.goal.allowed_repairs }}"
+    allow_data_move: "{{ __redis_cluster_config.goal.allow_data_move }}"
+    batch_keys: "{{ redis_cluster_move_batch }}"
+    pause_ms: "{{ redis_cluster_move_pause }}"
+    progress_file: "{{ redis_cluster_runtime_dir }}/progress.json"
+  register: __redis_cluster_topology
+  when: __redis_cluster_config.is_coordinator
+  # The restarts may be what the cluster needs. The run still ends with the health check.
+  failed_when: __redis_cluster_topology is failed and not __redis_cluster_plan.details.tolerates_failed_repair
+
+- name: Show the changes of the topology
+  ansible.builtin.debug:
+    msg: "{{ __redis_cluster_topology.done }}"
+  when: __redis_cluster_topology.done | default([]) | length > 0

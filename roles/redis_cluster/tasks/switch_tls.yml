@@ -1,0 +1,11 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Switch TLS in all instances at once
+  steadfast.ha.redis_instance:
+    state: switched
+    config: "{{ __redis_cluster_config }}"
+    tls_switches: "{{ __redis_cluster_plan.details.tls_switches }}"
+    ports: ["{{ __redis_cluster_plan.details.tls_port }}"]
+  when: inventory_hostname == __redis_cluster_plan.details.tls_host

@@ -1,0 +1,10 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# In place of wait_healthy, with redis_cluster_allow_unsafe_change: the next turn follows even if problems remain.
+- name: Wait for the cluster to settle
+  steadfast.ha.cluster_state:
+    system: redis_cluster
+    wait: "{{ redis_cluster_settle_timeout }}"
+    expected: "{{ cluster_turn.expected }}"
