@@ -12,7 +12,7 @@ from typing import Any
 
 from ..common import network, systemd
 from ..common.files import text_of
-from ..node.memory import available
+from ..host.memory import read_memory_limit
 from . import allocation, disk, health, shards
 from .api import ApiError, Client, Unreachable
 from .local import ARGUMENTS, JOINED, PACKAGE_DATA, UNIT_FILE, Node, listeners, version_in
@@ -77,7 +77,7 @@ def view(client: Client) -> dict[str, Any]:
 
 def _machine(node: Node) -> dict[str, Any]:
     data = disk.identities([*node.data_dirs, PACKAGE_DATA])
-    memory = available(text_of)
+    memory = read_memory_limit(text_of)
     return {
         "is_listening": node.unit.get("UID") in listeners(node.port),
         "version": version_in(node.home),

@@ -9,8 +9,8 @@ from dataclasses import replace
 from typing import Optional
 
 from ...host.files import read_text
+from ...host.memory import read_memory_limit
 from ...host.packages import detect_os_family
-from ...node.memory import available
 from ...pipeline.types import select_keys
 from .arguments import build_credentials, parse_desired_topology
 from .instance.local import LocalInstance, list_ports, read_saved_nodes
@@ -48,7 +48,7 @@ def read_state(arguments: InfoArguments) -> State:
         cluster = _read_cluster(arguments, member)
     except (CommandError, OSError) as error:
         problems.append(f"cannot read the cluster: {error}")
-    memory = available(read_text)
+    memory = read_memory_limit(read_text)
     return State(
         running=any(instance["running"] for instance in instances.values())
         or (not ports and cluster is not None and any(node["reachable"] for node in cluster["nodes"].values())),

@@ -25,27 +25,27 @@ class Memory:
     source: str
 
 
-def _own_paths(text: str | None, controller: str) -> list[str]:
+def _list_cgroup_paths(text: str | None, controller: str) -> list[str]:
     """The control group of the first process and those above it, from /proc/1/cgroup."""
-    found = ["/"]
+    paths = ["/"]
     for row in (text or "").splitlines():
         _number, controllers, path = [*row.split(":", 2), "", ""][:3]
         if controller in controllers.split(","):
             while path not in ("/", ""):
-                found.append(path)
+                paths.append(path)
                 path = posixpath.dirname(path)
-    return found
+    return paths
 
 
-def available(read: Read) -> Memory:
+def read_memory_limit(read: Read) -> Memory:
     """Return the smallest of: the host's memory, and the limits of the control groups that the first process is in."""
     total = re.search(r"^MemTotal:\s+([0-9]+) kB", read("/proc/meminfo") or "", re.MULTILINE)
     best = Memory(int(total.group(1)) * 1024 if total else 0, "/proc/meminfo")
     groups = read("/proc/1/cgroup")
-    candidates = [posixpath.join("/sys/fs/cgroup", path.strip("/"), "memory.max") for path in _own_paths(groups, "")]
+    candidates = [posixpath.join("/sys/fs/cgroup", path.strip("/"), "memory.max") for path in _list_cgroup_paths(groups, "")]
     candidates += [
         posixpath.join("/sys/fs/cgroup/memory", path.strip("/"), "memory.limit_in_bytes")
-        for path in _own_paths(groups, "memory")
+        for path in _list_cgroup_paths(groups, "memory")
     ]
     for path in candidates:
         text = (read(path) or "").strip()
