@@ -42,7 +42,9 @@ def read_memory_limit(read: Read) -> Memory:
     total = re.search(r"^MemTotal:\s+([0-9]+) kB", read("/proc/meminfo") or "", re.MULTILINE)
     best = Memory(int(total.group(1)) * 1024 if total else 0, "/proc/meminfo")
     groups = read("/proc/1/cgroup")
-    candidates = [posixpath.join("/sys/fs/cgroup", path.strip("/"), "memory.max") for path in _list_cgroup_paths(groups, "")]
+    candidates = [
+        posixpath.join("/sys/fs/cgroup", path.strip("/"), "memory.max") for path in _list_cgroup_paths(groups, "")
+    ]
     candidates += [
         posixpath.join("/sys/fs/cgroup/memory", path.strip("/"), "memory.limit_in_bytes")
         for path in _list_cgroup_paths(groups, "memory")

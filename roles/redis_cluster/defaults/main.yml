@@ -18,9 +18,9 @@ redis_cluster_machine: "{{ inventory_hostname }}"
 redis_cluster_allowed_repairs: []
 
 # Network
-redis_cluster_use_cluster_network: false
+redis_cluster_cluster_network_enabled: false
 redis_cluster_address: >-
-  {{ (node_cluster_address | default('') | split('/') | first) if redis_cluster_use_cluster_network | bool
+  {{ (node_cluster_address | default('') | split('/') | first) if redis_cluster_cluster_network_enabled | bool
   else (ansible_facts | steadfast.ha.node_own_addresses(node_cluster_address | default('')) | first) | default('') }}
 redis_cluster_bind: "{{ [redis_cluster_address, '127.0.0.1'] }}"
 redis_cluster_protected_mode: true

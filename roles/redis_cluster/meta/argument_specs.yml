@@ -113,14 +113,14 @@ argument_specs:
             of a lost master and assigns its slots to other masters. V(takeover) promotes a replica when most masters are down.
             V(reset_copy) empties an instance that has a copy of the C(nodes.conf) of another one. V(merge_keys) copies keys into the
             cluster from an instance that has lost its C(nodes.conf).
-      redis_cluster_use_cluster_network:
+      redis_cluster_cluster_network_enabled:
         type: bool
         default: false
         description: Take C(node_cluster_address) as the default of O(redis_cluster_address)? Clients have to reach that network, too.
       redis_cluster_address:
         type: str
         default: >-
-          {{ (node_cluster_address | default('') | split('/') | first) if redis_cluster_use_cluster_network | bool
+          {{ (node_cluster_address | default('') | split('/') | first) if redis_cluster_cluster_network_enabled | bool
           else (ansible_facts | steadfast.ha.node_own_addresses(node_cluster_address | default('')) | first) | default('') }}
         description: Address that the instances of this machine announce. Clients and all members have to reach it.
       redis_cluster_bind:

@@ -204,7 +204,7 @@ ELSEWHERE = """group members absent_members instances leaving failed_nodes repli
     allowed_repairs allow_data_move service_name unit_dir runtime_dir tmpfiles_path flavour
     config_template acl_template unit_template tmpfiles_template
     packages version source source_prefix client_sources sysctl transparent_hugepages manage_selinux firewall_openings
-    use_cluster_network move_batch move_pause allow_unsafe_change settle_timeout"""
+    cluster_network_enabled move_batch move_pause allow_unsafe_change settle_timeout"""
 
 
 def test_every_variable_is_changed_without_a_loss_or_refused(machine: Machine) -> None:
