@@ -22,7 +22,7 @@ LOADING_SECONDS = 600.0
 
 @contextlib.contextmanager
 def serve_snapshot(binary: str, user: str, file: str) -> Iterator[Client]:
-    """Serve a snapshot on a Unix socket in a temporary directory. Raises Failed."""
+    """Serve a snapshot on a Unix socket in a temporary directory. Raises TransferError."""
     account = pwd.getpwnam(user)
     directory = tempfile.mkdtemp(prefix="steadfast-redis-")
     process = None

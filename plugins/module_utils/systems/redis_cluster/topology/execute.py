@@ -49,7 +49,7 @@ class Executor:
     _addresses: dict[str, str] = field(default_factory=dict)
 
     def run(self, plan: Plan, topology: Topology) -> bool:
-        """Carry out the certain steps of a plan. Return False if the limit of slots stopped it. Raises Stuck."""
+        """Carry out the certain steps of a plan. Return False at the limit of slots. Raises ExecutionError."""
         managed = [*topology.running(), *(member for member in topology.not_joined() if member.instance)]
         self._addresses = {member.id: member.address for member in managed}
         moves = [step for step in plan.steps if isinstance(step, steps.Move)]
@@ -70,7 +70,10 @@ class Executor:
         every: float = 0,
         at_least: float = 0,
     ) -> Topology:
-        """Wait until no condition reports a problem. Meanwhile call ``act`` at intervals of ``every``. Raises Stuck."""
+        """Wait until no condition reports a problem. Raises ExecutionError.
+
+        Meanwhile ``act`` is called at intervals of ``every`` seconds.
+        """
         seconds = max(self.timeout, at_least)
         deadline, acted, most_copied = time.monotonic() + seconds, float("-inf"), 0
         while True:

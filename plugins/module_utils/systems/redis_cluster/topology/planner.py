@@ -43,12 +43,12 @@ def plan_present(desired: DesiredTopology, topology: Topology, *, is_exact: bool
             reshape(builder, is_exact=is_exact)
             if not is_exact:
                 _require_consent(builder)
-        except ValidationError as refused:
+        except ValidationError as error:
             if not builder.certain:
                 raise
             # A shape that is impossible must not keep the cluster down. It is refused after the repair.
             del builder.steps[builder.certain :]
-            builder.warnings += refused.messages
+            builder.warnings += error.messages
     return builder.plan()
 
 

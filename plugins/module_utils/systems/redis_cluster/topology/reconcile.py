@@ -106,8 +106,8 @@ def preview_changes(desired: DesiredTopology, credentials: Credentials, timeout:
             result["steps"] = [f"plan the repair of the cluster after the start of {', '.join(stopped)}"]
             return result
         plan = plan_present(desired, topology)
-    except ValidationError as refused:
-        result["errors"] = refused.messages
+    except ValidationError as error:
+        result["errors"] = error.messages
         return result
     result["steps"], result["unfinished"] = plan.descriptions, list(plan.unfinished)
     result["warnings"] = list(plan.warnings)
@@ -130,7 +130,7 @@ def reconcile(
     """Carry out the plans of ``planner`` until it has no more steps.
 
     With ``is_whole`` the planner covers the whole cluster, which has to be healthy in the end. Otherwise it only has to
-    serve. Raises ValidationError before the first change of a round, and Stuck.
+    serve. Raises ValidationError before the first change of a round, and ExecutionError.
     """
     outcome, progress = Outcome(done=executor.done), executor.progress
 

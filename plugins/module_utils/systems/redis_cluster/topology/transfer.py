@@ -56,7 +56,7 @@ class Copied:
 
 
 class Target:
-    """A running cluster, found by the first of ``seeds`` (host:port) that knows all slots. Raises Failed."""
+    """A running cluster, found by the first of ``seeds`` (host:port) that knows all slots. Raises TransferError."""
 
     def __init__(self, seeds: Sequence[str], credentials: Credentials, *, replaces: bool = False) -> None:
         self._access, self._replaces = credentials, replaces
@@ -85,7 +85,7 @@ class Target:
             client.close()
 
     def copy(self, source: Client, *, is_check: bool = False) -> Copied:
-        """Copy all keys and libraries of a server; with ``is_check`` only count. Raises Failed, Unreachable."""
+        """Copy all keys and libraries of a server; with ``is_check`` only count. Raises TransferError, Unreachable."""
         if others := sorted(set(parse_fields(source.call("INFO", "keyspace"))) - {"db0"}):
             raise TransferError(
                 f"nothing was copied: there are keys in {', '.join(others)}, and a cluster has only db0"
