@@ -109,7 +109,8 @@ argument_specs:
           - reset_copy
           - merge_keys
         description:
-          - Repairs that can lose data, and that this run may make. V(remove) drains and removes members that are not in the inventory. V(lose_data) gives up the keys
+          - Repairs that can lose data, and that this run may make. V(remove) drains and removes members that are not in the inventory.
+            V(lose_data) gives up the keys
             of a lost master and assigns its slots to other masters. V(takeover) promotes a replica when most masters are down.
             V(reset_copy) empties an instance that has a copy of the C(nodes.conf) of another one. V(merge_keys) copies keys into the
             cluster from an instance that has lost its C(nodes.conf).
