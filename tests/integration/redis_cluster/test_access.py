@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.resp import CommandError, Credentials
-from module_utils.systems.redis_cluster.topology.discovery import read
+from module_utils.systems.redis_cluster.topology.discovery import read_view
 from module_utils.systems.redis_cluster.topology.reconcile import read_settled_topology
 from module_utils.systems.redis_cluster.topology.report import check_writes
 
@@ -50,9 +50,9 @@ def test_clusters_that_speak_tls_alone(servers: Any, tmp_path: Path) -> None:
     with servers.client(target.address) as two:
         assert two.call("GET", name) == "kept"
     without = Credentials(password=servers.credentials.password, timeout=2)
-    assert read(desired.instances[0].address, "a0", without).error != ""
+    assert read_view(desired.instances[0].address, "a0", without).error != ""
     stranger = replace(servers.credentials, ca_file="")
-    assert "certificate verify failed" in read(desired.instances[0].address, "a0", stranger).error
+    assert "certificate verify failed" in read_view(desired.instances[0].address, "a0", stranger).error
 
     secret = tmp_path / "password"
     secret.write_text(servers.credentials.password)
