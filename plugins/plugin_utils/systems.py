@@ -11,6 +11,7 @@ from ..module_utils.systems.heartbeat.system import HEARTBEAT
 from ..module_utils.systems.keepalived.system import KEEPALIVED
 from ..module_utils.systems.node.system import NODE
 from ..module_utils.systems.pacemaker.system import PACEMAKER
+from ..module_utils.systems.redis_cluster.system import REDIS_CLUSTER
 
 #: A system of any type. The actions pass the data between its steps without looking at the system's own keys.
 AnySystem = System[Any, Any, Any, Any, Any]
@@ -20,6 +21,7 @@ _ALL: list[AnySystem] = [
     KEEPALIVED,
     NODE,
     PACEMAKER,
+    REDIS_CLUSTER,
 ]
 
 SYSTEMS = {system.name: system for system in _ALL}

@@ -1,0 +1,302 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Plans the change of the whole cluster. Pure.
+
+Order: install, snapshots, TLS switch, starts and reloads, topology, rolling restart, stop of former members, spread.
+No gate stands before starts and repairs, so that a run can end an outage.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import TypedDict
+
+from ...pipeline.errors import ValidationError, raise_errors
+from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
+from ...pipeline.types import Arguments
+from .gates import PlannedInstance, check_change, find_copies, has_failover, list_instances
+from .health import check_health
+from .instance.formats import get_server_format
+from .topology.slots import SLOTS
+from .types import NodeArgument, Preview, RedisCluster, TlsSwitch, Values
+
+
+class BackupShard(TypedDict):
+    """An entry of shards.json."""
+
+    master: str
+    slots: int
+    ranges: str
+
+
+class Details(TypedDict, total=False):
+    """What the role's task files read."""
+
+    coordinator: str
+    #: host -> port -> start, reset, reload or restart
+    actions: dict[str, dict[str, str]]
+    #: host -> the ports to take a snapshot of
+    snapshots: dict[str, list[int]]
+    #: host -> the ports to stop for good
+    retired: dict[str, list[int]]
+    #: how to undo the change
+    rollback: str
+    tls_switches: dict[str, TlsSwitch]
+    #: the host and the port from which TLS is switched
+    tls_host: str
+    tls_port: int
+    #: whether the run goes on to the restarts if the topology cannot be repaired
+    tolerates_failed_repair: bool
+    shards: list[BackupShard]
+
+
+@dataclass
+class _Sequence:
+    """Task files with their rows of the plan, in order."""
+
+    steps: list[Step] = field(default_factory=list)
+    tasks: list[str] = field(default_factory=list)
+
+    def add(self, task: str, steps: Sequence[Step]) -> None:
+        """Add a task file, unless it has no steps."""
+        self.steps += steps
+        self.tasks += [task] if steps else []
+
+
+def plan_change(cluster: RedisCluster) -> Plan:
+    """Return what the run does. Raises ValidationError with every reason against it."""
+    params = cluster.shared_params
+    coordinator = cluster.values[params["host"]]["coordinator"]
+    expected = {host: _build_health_arguments(values) for host, values in cluster.values.items()}
+    if params["state"] == "restore":
+        steps = [Step("cluster", "restore", params["backup_dir"])]
+        return Plan(steps=steps, tasks=["copy_snapshots"], details=Details(coordinator=coordinator), expected=expected)
+    if params["state"] == "backup":
+        return _plan_backup(cluster, expected)
+
+    instances, preview = list_instances(cluster), cluster.validations[coordinator]["preview"]
+    raise_errors(check_change(cluster, instances, preview))
+    install, change = _plan_install(cluster), _Sequence()
+    details = Details(coordinator=coordinator)
+    report = _plan_snapshots(cluster, instances, change, details)
+    writers = [host for host, validation in cluster.validations.items() if validation["writes_password"]]
+    change.add("write_password", [Step(host, "write the password file", "it differs") for host in writers])
+    _plan_tls_switch(instances, change, details)
+    _plan_starts_and_reloads(cluster, instances, change, details)
+
+    # Replicas first: an old server cannot follow a new one.
+    restarts = [instance for instance in instances if instance.action == "restart"]
+    restarts.sort(key=lambda instance: instance.state["is_master"])
+    details["retired"] = _find_retired(cluster)
+    retired = [f"{host}:{port}" for host, ports in details["retired"].items() for port in ports]
+    details["tolerates_failed_repair"] = params["allow_unsafe_change"] and bool(restarts)
+    is_healthy = not preview["cluster_problems"] and not check_health(cluster.states).problems
+    if params["mode"] == "cluster":
+        change.steps += _describe_topology_steps(instances, preview)
+        if change.steps or restarts or retired or preview["errors"] or not is_healthy:
+            change.tasks.append("change_topology")
+    change.add("rolling", [_describe_restart(cluster, instance) for instance in restarts])
+    change.add("retire", [Step(name, "stop", "it leaves") for name in retired])
+    change.add("spread", _plan_spread(cluster, instances))
+    return Plan(
+        install_steps=install.steps,
+        install_tasks=install.tasks,
+        steps=change.steps,
+        tasks=change.tasks,
+        turns=[_plan_turn(cluster, instance) for instance in restarts],
+        details=details,
+        warnings=_list_warnings(cluster, preview, is_healthy=is_healthy),
+        report=report,
+        expected=expected,
+    )
+
+
+def _build_health_arguments(values: Values) -> Arguments:
+    # A run does not move masters after a failover. So only verify fails for a machine with the majority of them.
+    return {**values["connection"], "check_majority": False}
+
+
+def _plan_backup(cluster: RedisCluster, expected: Mapping[str, Arguments]) -> Plan:
+    """A cluster that is not healthy needs its backup most. So it is enough that all slots are served."""
+    shards, snapshots = [], {}
+    for host, state in cluster.states.items():
+        masters = {port: instance for port, instance in state["instances"].items() if instance["slots"]}
+        snapshots[host] = [int(port) for port in masters]
+        shards += [
+            BackupShard(master=f"{host}:{port}", slots=master["slots"], ranges=master["ranges"])
+            for port, master in masters.items()
+        ]
+    served = sum(shard["slots"] for shard in shards)
+    if served != SLOTS:
+        raise ValidationError(
+            f"The running masters have {served} slots, not {SLOTS}. Run the playbook redis_cluster_fix first"
+        )
+    reason = f"backup to {cluster.shared_params['backup_dir']}"
+    return Plan(
+        steps=[Step(shard["master"], "take a snapshot", reason) for shard in shards],
+        tasks=["fetch_snapshots"],
+        details=Details(shards=shards, snapshots=snapshots),
+        expected=expected,
+    )
+
+
+def _plan_install(cluster: RedisCluster) -> _Sequence:
+    installs, preparations = [], []
+    for host, validation in cluster.validations.items():
+        if not validation["is_installed"]:
+            installs.append(Step(host, f"install {validation['server']}", "it is not installed"))
+        if validation["support_files"]:
+            preparations.append(Step(host, "write support files", shorten_reasons(validation["support_files"])))
+        if validation["disables_package_unit"]:
+            unit = cluster.configs[host]["server"]["package_unit"]
+            preparations.append(Step(host, f"disable {unit}", "it would start at boot"))
+    sequence = _Sequence()
+    sequence.add("install", installs)
+    sequence.add("prepare", preparations)
+    if installs:
+        sequence.tasks.append("replan")
+    return sequence
+
+
+def _plan_snapshots(
+    cluster: RedisCluster, instances: Sequence[PlannedInstance], change: _Sequence, details: Details
+) -> str:
+    """Add snapshots before a change that is hard to undo. Return the reason for the operator, or ''."""
+    running = [instance for instance in instances if instance.state["server"]]
+    upgraded = [
+        instance for instance in running if _get_data_kind(instance.state["server"]) != _get_data_kind(instance.server)
+    ]
+    params = cluster.shared_params
+    directory = cluster.values[params["host"]]["rollback_dir"]
+    if upgraded:
+        reason = f"{upgraded[0].state['server']} may not read what {upgraded[0].server} writes"
+        earlier = " If an earlier run started this change, use its directory." if len(upgraded) < len(running) else ""
+        details["rollback"] = (
+            f"To roll back, run \"systemctl stop '{params['layout']['service_name']}@*'\" on all members. Then run "
+            f"this playbook with the former variables and redis_cluster_data_dir={directory}. "
+            f"Later writes are lost.{earlier}"
+        )
+    elif any(instance.validation["tls_switch"] for instance in running):
+        reason = "TLS changes in all instances at once"
+        details["rollback"] = (
+            "To roll back, run this playbook with the former redis_cluster_tls_enabled and "
+            f"redis_cluster_keep_clear_port. The snapshots are in {directory}."
+        )
+    else:
+        return ""
+    details["snapshots"] = {
+        host: [instance.port for instance in running if instance.host == host] for host in cluster.params
+    }
+    change.add("snapshot", [Step("all", "take snapshots", "for a rollback")])
+    return f"Snapshots are taken first, because {reason}. After them, the run prints how to roll back."
+
+
+def _get_data_kind(server: str) -> tuple[str, int]:
+    return server.split(maxsplit=1)[0], get_server_format(server)
+
+
+def _plan_tls_switch(instances: Sequence[PlannedInstance], change: _Sequence, details: Details) -> None:
+    switches = {instance.name: switch for instance in instances if (switch := instance.validation["tls_switch"])}
+    if not switches:
+        return
+    first = next(instance for instance in instances if instance.name in switches)
+    details["tls_switches"], details["tls_host"], details["tls_port"] = switches, first.host, first.port
+    closed = ", ".join(sorted({port for switch in switches.values() for port in switch["closed_ports"]}))
+    notice = f"port {closed} stops accepting its present protocol" if closed else "nothing"
+    change.add("switch_tls", [Step("all", "switch TLS, all at once", "the cluster bus has one protocol", notice)])
+
+
+def _plan_starts_and_reloads(
+    cluster: RedisCluster, instances: Sequence[PlannedInstance], change: _Sequence, details: Details
+) -> None:
+    copies = find_copies(cluster, instances)
+    changed = [instance for instance in instances if instance.action != "none"]
+    details["actions"] = {host: {} for host in cluster.params}
+    for instance in changed:
+        details["actions"][instance.host][str(instance.port)] = "reset" if instance.name in copies else instance.action
+    change.steps += [Step(name, "set its data aside", f"it is a copy of {other}") for name, other in copies.items()]
+    change.steps += [
+        Step(instance.name, instance.action, instance.reason) for instance in changed if instance.action != "restart"
+    ]
+    # An instance that restarts later gets its new settings now, such as the password for its master.
+    change.tasks += ["apply"] if changed else []
+
+
+def _describe_topology_steps(instances: Sequence[PlannedInstance], preview: Preview) -> list[Step]:
+    # The preview takes an instance that does not listen on its wanted port for a new one.
+    if any(instance.validation["tls_switch"] or instance.starts_with_data for instance in instances):
+        return [Step("cluster", "repair", "if that is needed then")]
+    return [
+        Step("cluster", "change", description, "redirects" if description.startswith("move ") else "nothing")
+        for description in preview["steps"]
+    ]
+
+
+def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Step:
+    params = cluster.shared_params
+    if not instance.state["is_master"]:
+        return Step(instance.name, "restart", instance.reason)
+    if not has_failover(params) or (params["absent_members"] and not instance.state["replicas"]):
+        return Step(instance.name, "restart", instance.reason, "no answers until it is back")
+    return Step(instance.name, "fail over, restart", instance.reason, "they reconnect")
+
+
+def _plan_turn(cluster: RedisCluster, instance: PlannedInstance) -> Turn:
+    params, values = cluster.shared_params, cluster.values[instance.host]
+    # For the time of the restart, an instance with "role: replica" may take over, too.
+    nodes: list[NodeArgument] = [{**node, "role": "any"} for node in values["connection"]["nodes"]]
+    expected = {**_build_health_arguments(values), "ports": [instance.port], "write_test": False}
+    # Also a replica fails over: it may have become a master since the plan.
+    tasks = ["fail_over"] if has_failover(params) else []
+    tasks += ["restart", "wait_unchecked" if params["allow_unsafe_change"] else "wait_healthy"]
+    arguments = {"name": instance.name, "port": instance.port, "nodes": nodes, "expected": expected}
+    return Turn(instance.name, {instance.host: arguments}, tasks)
+
+
+def _find_retired(cluster: RedisCluster) -> dict[str, list[int]]:
+    """Return the instances to stop once the cluster has forgotten them. Those of other clusters are left alone."""
+    member_ids = {
+        peer
+        for state in cluster.states.values()
+        for instance in state["instances"].values()
+        for peer in instance["peers"]
+    }
+    shared = cluster.shared_params
+    retired: dict[str, list[int]] = {host: [] for host in cluster.params}
+    for host, params in cluster.params.items():
+        for port, instance in cluster.states[host]["other_instances"].items():
+            # An interrupted run may have removed it from the cluster, and not stopped it.
+            is_idle = bool(instance["running"] and instance["id"]) and not (
+                instance["peers"] or instance["slots"] or instance["has_keys"]
+            )
+            is_removed = instance["id"] in member_ids or (is_idle and shared["allow_data_move"])
+            is_leaving = int(port) in params["leaving_ports"] or (shared["mode"] == "cluster" and is_removed)
+            if is_leaving and not shared["state"]:
+                retired[host].append(int(port))
+    return retired
+
+
+def _plan_spread(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> list[Step]:
+    """Restarts and the loss of a machine leave its masters with other machines."""
+    has_masters = any(instance.state["slots"] for instance in instances)
+    has_new = any(instance.action == "start" and not instance.starts_with_data for instance in instances)
+    has_restarts = any(instance.action == "restart" for instance in instances)
+    if not has_failover(cluster.shared_params) or not (has_restarts or (has_masters and has_new)):
+        return []
+    return [Step("cluster", "spread the masters", "if a machine has more than its share then", "they reconnect")]
+
+
+def _list_warnings(cluster: RedisCluster, preview: Preview, *, is_healthy: bool) -> list[str]:
+    shared = cluster.shared_params
+    warnings = [*shared["warnings"], *preview["unfinished"], *preview["warnings"]]
+    warnings += [f"The run stops if this is still so after the starts: {error}" for error in preview["errors"]]
+    leaving = [f"{host}:{port}" for host, params in cluster.params.items() for port in params["leaving_ports"]]
+    warnings += [
+        f"redis_cluster_leaving: {name} is not in this run" for name in shared["leaving"] if name not in leaving
+    ]
+    if preview["steps"] and not is_healthy and any(state["running"] for state in cluster.states.values()):
+        warnings.append("The cluster is planned again after these steps. More steps may follow")
+        if "lose_data" in shared["allowed_repairs"]:
+            warnings.append("lose_data is allowed: keys without a running copy are lost")
+    return warnings

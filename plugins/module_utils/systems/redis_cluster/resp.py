@@ -1,0 +1,191 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A client for one instance: RESP2 over TCP, TLS or a Unix socket. Standard library only.
+
+Source: the Redis serialization protocol specification (RESP2).
+"""
+
+from __future__ import annotations
+
+import socket
+import ssl
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from types import TracebackType
+from typing import Any, Optional, Union
+
+Word = Union[str, bytes, int, float]
+LARGEST_LINE = 64 * 1024
+
+
+class Unreachable(OSError):
+    """The instance did not reply. ``is_refused`` means that nothing listens at its address."""
+
+    def __init__(self, text: str, *, is_refused: bool = False) -> None:
+        super().__init__(text)
+        self.is_refused = is_refused
+
+
+class CommandError(RuntimeError):
+    """The instance replied with an error. ``text`` is the message, ``code`` its first word."""
+
+    def __init__(self, text: str) -> None:
+        super().__init__(text)
+        self.text = text
+        self.code = text.split(" ", 1)[0]
+
+
+@dataclass(frozen=True)
+class Credentials:
+    """Login, TLS files (PEM) and timeout (seconds) of a connection."""
+
+    username: str = "default"
+    password: str = ""
+    uses_tls: bool = False
+    ca_file: str = ""
+    cert_file: str = ""
+    key_file: str = ""
+    verifies_certificate: bool = True
+    timeout: float = 5.0
+    renamed: Mapping[str, str] = field(default_factory=dict)
+    """Command -> its name by ``rename-command``; empty if it is disabled."""
+
+    def create_tls_context(self) -> Optional[ssl.SSLContext]:
+        """Return the TLS context, or None for plain TCP. Raises OSError if a file cannot be read."""
+        if not self.uses_tls:
+            return None
+        context = ssl.create_default_context(cafile=self.ca_file or None)
+        # Instances are addressed by IP; the chain of trust is checked, the name is not.
+        context.check_hostname = False
+        if not self.verifies_certificate:
+            context.verify_mode = ssl.CERT_NONE
+        if self.cert_file:
+            context.load_cert_chain(self.cert_file, self.key_file or None)
+        return context
+
+
+class Client:
+    """One connection. Use it in a ``with`` statement, or call ``close``."""
+
+    def __init__(
+        self, host: str = "", port: int = 0, credentials: Optional[Credentials] = None, *, path: str = ""
+    ) -> None:
+        """Connect and log in. ``path``: of a Unix socket, instead of host and port.
+
+        Raises Unreachable, or CommandError when the password is not accepted.
+        """
+        self.credentials = credentials or Credentials()
+        self.address = path or f"{host}:{port}"
+        self._buffer = bytearray()
+        try:
+            self._socket = self._open_socket(host, port, path)
+        except ConnectionRefusedError:
+            raise Unreachable(f"{self.address}: connection refused", is_refused=True) from None
+        except FileNotFoundError:
+            raise Unreachable(f"{self.address}: there is no such socket or file", is_refused=bool(path)) from None
+        except OSError as error:
+            raise Unreachable(f"{self.address}: {error}") from None
+        try:
+            if self.credentials.password:
+                # Instances without named users understand only the short form.
+                named = [] if self.credentials.username in ("", "default") else [self.credentials.username]
+                self.call("AUTH", *named, self.credentials.password)
+        except BaseException:
+            self.close()
+            raise
+
+    def _open_socket(self, host: str, port: int, path: str) -> socket.socket:
+        context = None if path else self.credentials.create_tls_context()
+        connection = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) if path else None
+        try:
+            if connection is None:
+                connection = socket.create_connection((host, port), self.credentials.timeout)
+            else:
+                connection.settimeout(self.credentials.timeout)
+                connection.connect(path)
+            return context.wrap_socket(connection, server_hostname=host) if context else connection
+        except BaseException:
+            if connection is not None:
+                connection.close()
+            raise
+
+    def __enter__(self) -> Client:
+        return self
+
+    def __exit__(
+        self, kind: Optional[type[BaseException]], error: Optional[BaseException], trace: Optional[TracebackType]
+    ) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """Close the connection."""
+        self._socket.close()
+
+    def call(self, *words: Word) -> Any:
+        """Send a command and return its reply: str, int, None or a list of these. Raises CommandError, Unreachable."""
+        answer = self.pipeline([words])[0]
+        if isinstance(answer, CommandError):
+            raise answer
+        return answer
+
+    def pipeline(self, commands: Sequence[Sequence[Word]]) -> list[Any]:
+        """Send several commands at once. An error is returned as a CommandError in the list. Raises Unreachable."""
+        named = [[self.credentials.renamed.get(str(command)) or command, *rest] for command, *rest in commands]
+        try:
+            self._socket.sendall(b"".join(_encode_command(words) for words in named))
+            return [self._read_reply() for _command in commands]
+        except OSError as error:
+            if isinstance(error, Unreachable):
+                raise
+            raise Unreachable(f"{self.address}: {error}") from None
+
+    def set_timeout(self, seconds: float) -> None:
+        """Set the timeout for each of the following replies."""
+        self._socket.settimeout(seconds)
+
+    def _receive(self) -> None:
+        chunk = self._socket.recv(65536)
+        if not chunk:
+            raise Unreachable(f"{self.address}: the connection was closed")
+        self._buffer += chunk
+
+    def _read_line(self) -> str:
+        while (end := self._buffer.find(b"\r\n", 0, LARGEST_LINE)) < 0:
+            if len(self._buffer) > LARGEST_LINE:
+                raise Unreachable(f"{self.address}: does not speak the Redis protocol")
+            self._receive()
+        line = bytes(self._buffer[:end])
+        del self._buffer[: end + 2]
+        return line.decode("utf-8", "surrogateescape")
+
+    def _read_reply(self) -> Any:
+        line = self._read_line()
+        kind, rest = line[:1], line[1:]
+        if kind == "+":
+            return rest
+        if kind == "-":
+            return CommandError(rest)
+        if kind == ":":
+            return int(rest)
+        if kind == "$":
+            return self._read_bulk(int(rest))
+        if kind == "*":
+            return None if int(rest) < 0 else [self._read_reply() for _item in range(int(rest))]
+        raise Unreachable(f"{self.address}: does not speak the Redis protocol")
+
+    def _read_bulk(self, length: int) -> Optional[str]:
+        if length < 0:
+            return None
+        while len(self._buffer) < length + 2:
+            self._receive()
+        data = bytes(self._buffer[:length])
+        del self._buffer[: length + 2]
+        return data.decode("utf-8", "surrogateescape")
+
+
+def _encode_command(words: Sequence[Word]) -> bytes:
+    parts = [f"*{len(words)}\r\n".encode()]
+    for word in words:
+        data = word if isinstance(word, bytes) else str(word).encode("utf-8", "surrogateescape")
+        parts += [f"${len(data)}\r\n".encode(), data, b"\r\n"]
+    return b"".join(parts)

@@ -1,0 +1,116 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Builds a plan. Each step is applied to a copy of the topology, so that the next one is planned on its result."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Optional
+
+from .desired import DesiredTopology
+from .model import Member, Topology
+from .steps import Assign, Forget, Meet, Move, Promote, Replicate, Reset, Step, describe_step
+
+
+@dataclass(frozen=True)
+class Plan:
+    """The steps that change the topology, in order."""
+
+    steps: tuple[Step, ...]
+    names: dict[str, str]
+    warnings: tuple[str, ...] = ()
+    unfinished: tuple[str, ...] = ()
+    """What an earlier change has left half done."""
+    certain: Optional[int] = None
+    """Number of steps after which the cluster is read and planned again. None means all steps."""
+
+    @property
+    def descriptions(self) -> list[str]:
+        """A description of each step."""
+        return [describe_step(step, self.names) for step in self.steps]
+
+
+class Builder:
+    """Collects steps, and keeps the topology that results from them."""
+
+    def __init__(self, desired: DesiredTopology, topology: Topology) -> None:
+        self.desired = desired
+        self.topology = replace(topology, members={node: replace(member) for node, member in topology.members.items()})
+        for instance in topology.absent:
+            if not instance.is_down:
+                # Check mode plans with instances that are about to be started.
+                self.topology.members[instance.name] = Member(
+                    instance.name, instance.name, instance.machine, instance.address, instance, is_joined=False
+                )
+        self.names = {node: member.name for node, member in self.topology.members.items()}
+        self.steps: list[Step] = []
+        self.warnings: list[str] = []
+        self.unfinished: list[str] = []
+        self.certain: Optional[int] = None
+
+    def plan(self) -> Plan:
+        """Return the plan so far."""
+        return Plan(tuple(self.steps), self.names, tuple(self.warnings), tuple(self.unfinished), self.certain)
+
+    def read_again(self) -> None:
+        """Have the cluster read again after the steps so far, because their result is not fully known."""
+        self.certain = self.certain or len(self.steps) or None
+
+    def member(self, node: str) -> Member:
+        """Return a member by its id."""
+        return self.topology.members[node]
+
+    def reset(self, member: Member, *, flush: bool = False, is_hard: bool = False) -> None:
+        """Add a Reset step."""
+        member.slots, member.master, member.is_joined = frozenset(), "", False
+        self.steps.append(Reset(member.id, flush, is_hard))
+
+    def meet(self, members: Sequence[Member]) -> None:
+        """Add a Meet step."""
+        if nodes := tuple(member.id for member in members):
+            self.steps.append(
+                Meet(nodes, tuple(other.id for other in self.topology.running() if other.id not in nodes))
+            )
+        for member in members:
+            member.is_joined = True
+
+    def assign(self, node: str, slots: Collection[int]) -> None:
+        """Add an Assign step."""
+        if slots:
+            self.member(node).slots |= frozenset(slots)
+            self.steps.append(Assign(node, frozenset(slots)))
+
+    def cover(self, counts: Mapping[str, int]) -> None:
+        """Give the slots without a master to the masters that have fewer than their count."""
+        left = sorted(self.topology.uncovered())
+        # In the order of the slots that they have, so that ranges stay in one piece.
+        for node in sorted(counts, key=lambda node: min(self.member(node).slots, default=left[0])) if left else ():
+            lacking = max(0, counts[node] - len(self.member(node).slots))
+            self.assign(node, left[:lacking])
+            del left[:lacking]
+
+    def replicate(self, node: str, master: str) -> None:
+        """Add a Replicate step."""
+        self.member(node).master, self.member(node).link_up = master, True
+        self.steps.append(Replicate(node, master))
+
+    def promote(self, node: str, *, is_forced: bool = False) -> None:
+        """Add a Promote step. The whole shard follows the new master."""
+        new = self.member(node)
+        old = self.member(new.master)
+        for member in self.topology.shard(old):
+            member.master = node
+        new.master, new.slots, old.slots = "", old.slots, frozenset()
+        self.steps.append(Promote(node, is_forced))
+
+    def move(self, source: str, target: str, slots: Collection[int], *, is_resumed: bool = False) -> None:
+        """Add a Move step."""
+        self.member(source).slots -= frozenset(slots)
+        self.member(target).slots |= frozenset(slots)
+        self.steps.append(Move(source, target, frozenset(slots), is_resumed))
+
+    def forget(self, member: Member) -> None:
+        """Add a Forget step."""
+        del self.topology.members[member.id]
+        self.steps.append(Forget(member.id))

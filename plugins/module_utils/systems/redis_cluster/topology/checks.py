@@ -1,0 +1,204 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules over a topology. Each returns one message per problem."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from ..types import Shard
+from .desired import DesiredTopology, find_design_warnings
+from .model import Member, Topology, View
+from .placement import compute_fair_limit
+from .slots import describe_slots, format_ranges
+
+RUN_FIX = "Run the playbook redis_cluster_fix"
+MACHINES_FOR_MAJORITY = 3
+"""With fewer machines some machine always has half of the masters."""
+
+
+def find_problems(desired: DesiredTopology, topology: Topology, views: Sequence[View]) -> list[str]:
+    """Return all problems, causes before their symptoms. The spread of masters is a rule of its own."""
+    errors = [view.error for view in views if view.error and not (view.instance and view.instance.is_down)]
+    errors += [describe_copy(topology, view) for view in topology.copies]
+    errors += [
+        f"{master.name} is down, and no replica has taken over its {describe_slots(master.slots)}"
+        for master in topology.serving_masters()
+        if not master.is_alive
+    ]
+    errors += find_bus_problems(topology) + find_unfinished_changes(topology)
+    errors += [f"{member.name} is not in the cluster" for member in topology.not_joined()]
+    errors += _check_members(desired, topology)
+    return errors + find_disagreements(topology) + find_down_members(topology)
+
+
+def describe_copy(topology: Topology, copy: View) -> str:
+    """Describe an instance that has the id of another one."""
+    original = topology.members[copy.myself.id]
+    return f"{copy.name} has the same id as {original.name} ({original.id[:8]}): nodes.conf was copied"
+
+
+def describe_bus_problem(sources: Sequence[Member], target: Member) -> str:
+    """Describe a bus port that cannot be reached."""
+    return (
+        f"{', '.join(source.name for source in sources)} cannot reach {target.name} on port {target.bus_port} of "
+        f"{target.address.rpartition(':')[0]} (the cluster bus). Check the firewall of {target.machine}"
+    )
+
+
+def knows_address(view: View, other: View) -> bool:
+    """Tell whether an instance knows another one by the address that it announces now."""
+    own = other.myself
+    hosts = (own.host, other.address.rpartition(":")[0])
+    return any(
+        # Behind address translation neither host fits. Then a link that works is the proof.
+        line.bus_port == own.bus_port and (line.host in hosts or (line.is_connected and not line.is_failing))
+        for line in view.nodes
+        if line.id == own.id
+    )
+
+
+def find_bus_problems(topology: Topology) -> list[str]:
+    """Report running members that other members do not know or cannot reach."""
+    errors, running = [], topology.running()
+    for member in running:
+        lost = [other.name for other in running if not knows_address(other.view, member.view)]
+        cut = [other for other in running for line in other.view.nodes if line.id == member.id and line.is_failing]
+        if lost:
+            errors.append(f"{member.name} is not known at {member.address} to {', '.join(lost)}. {RUN_FIX}")
+        elif cut:
+            errors.append(describe_bus_problem(cut, member))
+    return errors
+
+
+def find_unfinished_changes(topology: Topology) -> list[str]:
+    """Report what an interrupted change has left in the cluster."""
+    messages = [f"the move of {describe_slots(topology.open_slots)} is half done"] if topology.open_slots else []
+    for member in topology.running():
+        if not member.master and member.view.misplaced:
+            messages.append(
+                f"{member.name} holds keys of {describe_slots(member.view.misplaced)}, which it does not serve"
+            )
+        elif not member.master and not member.slots and topology.serving_masters():
+            messages.append(f"{member.name} has joined, but has neither slots nor a master")
+    if missing := topology.uncovered():
+        messages.append(f"no master serves {describe_slots(missing)}")
+    return messages
+
+
+def find_disagreements(topology: Topology) -> list[str]:
+    """Report members with outdated slots or role of another member. Gossip ends that, except for open slots."""
+    running = {member.id: member for member in topology.running()}
+    return [
+        f"{member.name} and {other.name} disagree about the role or the slots of {other.name}"
+        for member in running.values()
+        for line in member.view.nodes
+        if (other := running.get(line.id))
+        and (
+            line.master != other.master
+            or (line.slots != other.slots and not line.slots ^ other.slots <= topology.open_slots)
+        )
+    ]
+
+
+def find_down_members(topology: Topology) -> list[str]:
+    """Report members that refuse commands."""
+    names = [member.name for member in topology.running() if member.view.cluster.get("cluster_state") != "ok"]
+    return [f"the cluster is down (cluster_state:fail) on {', '.join(names)}"] if names else []
+
+
+def find_unsynced_replicas(topology: Topology, nodes: Collection[str]) -> list[str]:
+    """Report those of ``nodes`` that have no link to their running master, with the cause."""
+    return [
+        f"{member.name} is not in sync with its master {master.name}: {member.view.link_error}".rstrip(": ")
+        for master in topology.running()
+        for member in topology.replicas_of(master.id)
+        if not member.link_up and member.id in nodes
+    ]
+
+
+def find_majority_risk(desired: DesiredTopology, topology: Topology) -> list[str]:
+    """Report a machine with so many masters that the others could not replace them by a vote."""
+    machine = find_majority_machine(desired, topology)
+    if not machine:
+        return []
+    count = topology.masters_by_machine()[machine]
+    return [
+        f"{machine} holds {count} of {len(topology.serving_masters())} masters: its loss would stop the cluster "
+        "(run the playbook redis_cluster_spread)"
+    ]
+
+
+def _check_members(desired: DesiredTopology, topology: Topology) -> list[str]:
+    errors = [
+        f"{member.name} is a member but is not declared" for member in topology.joined() if member.instance is None
+    ]
+    errors += find_unsynced_replicas(topology, topology.members)
+    masters = [master for master in topology.serving_masters() if master.is_alive]
+    libraries = {name for master in masters for name in master.view.libraries}
+    for master in masters:
+        if missing := sorted(libraries - set(master.view.libraries)):
+            errors.append(f"{master.name} lacks the function library {', '.join(missing)} of other masters. {RUN_FIX}")
+    if not any(instance.is_down for instance in desired.instances):
+        if masters and len(topology.serving_masters()) != desired.masters:
+            errors.append(f"{len(topology.serving_masters())} masters serve slots, {desired.masters} are declared")
+        errors += [
+            text
+            for master in masters
+            for text in _check_replica_count(desired, master, topology.replicas_of(master.id))
+        ]
+    return errors
+
+
+def _check_replica_count(desired: DesiredTopology, master: Member, replicas: Sequence[Member]) -> list[str]:
+    good = [member for member in replicas if member.link_up]
+    if desired.needs_anti_affinity:
+        apart = {member.machine for member in good} - {master.machine}
+        if len(apart) < desired.replicas:
+            return [f"{master.name} has {len(apart)} replica(s) on other machines, {desired.replicas} are declared"]
+    elif len(good) < desired.replicas:
+        return [f"{master.name} has {len(good)} replica(s), {desired.replicas} are declared"]
+    return []
+
+
+def find_warnings(desired: DesiredTopology, topology: Topology) -> list[str]:
+    """Return what deserves a warning, although the cluster is healthy."""
+    messages = find_design_warnings(desired)
+    messages += [f"{instance.name} is declared as down" for instance in desired.instances if instance.is_down]
+    for master in topology.serving_masters():
+        if master.instance is not None and not master.instance.may_be_master:
+            messages.append(f"{master.name} is a master, although it is declared as a replica")
+    return messages
+
+
+def find_majority_machine(desired: DesiredTopology, topology: Topology) -> str:
+    """Return the machine that has half of the masters or more, or an empty string. Its loss would stop the cluster.
+
+    Half is enough, because more than half of all masters have to agree on a failover. A machine with no more than its
+    fair share is not returned: four masters on three machines cannot be spread better.
+    """
+    if len(desired.machines) < MACHINES_FOR_MAJORITY:
+        return ""
+    held = topology.masters_by_machine()
+    total = sum(held.values())
+    share = compute_fair_limit(total, len(desired.machines))
+    return next((machine for machine, count in sorted(held.items()) if count * 2 >= total and count > share), "")
+
+
+def order_restarts(topology: Topology) -> list[str]:
+    """Return the names of the instances in the order for a rolling restart: replicas first."""
+    return [member.name for member in sorted(topology.running(), key=lambda member: (not member.master, member.name))]
+
+
+def list_shards(topology: Topology) -> list[Shard]:
+    """Return the shards in the order of their slots."""
+    masters = sorted(topology.serving_masters(), key=lambda master: min(master.slots))
+    return [
+        {
+            "master": master.name,
+            "replicas": sorted(member.name for member in topology.joined() if member.master == master.id),
+            "slots": len(master.slots),
+            "ranges": format_ranges(master.slots),
+        }
+        for master in masters
+    ]

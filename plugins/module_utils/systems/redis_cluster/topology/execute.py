@@ -1,0 +1,297 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Carries out steps on the real cluster, and waits until the members agree on the result."""
+
+from __future__ import annotations
+
+import contextlib
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from typing import Optional
+
+from ..resp import Client, CommandError, Credentials, Unreachable, Word
+from . import checks, steps
+from .builder import Plan
+from .desired import Instance
+from .discovery import build_topology, read_views
+from .migrate import End, Pace, Progress, move_slot
+from .model import Member, Topology, View
+from .transfer import Target, TransferError, connect, read_libraries
+
+POLL_SECONDS = 0.2
+MEET_AGAIN_SECONDS = 2.0
+BAN_SECONDS = 65.0
+"""Since Redis 7.2 a cluster keeps a member out for a minute after it has forgotten it."""
+FAILOVER_AGAIN_SECONDS = 6.0
+"""A manual failover gives up after five seconds (CLUSTER_MF_TIMEOUT)."""
+
+Check = Callable[[Topology], list[str]]
+
+
+class ExecutionError(RuntimeError):
+    """A step could not be completed, or the cluster is not healthy. The message has the reason."""
+
+
+@dataclass
+class Executor:
+    """Carries out plans. Times in seconds."""
+
+    instances: Sequence[Instance]
+    credentials: Credentials
+    timeout: float = 60.0
+    pace: Pace = field(default_factory=Pace)
+    progress: Progress = field(default_factory=Progress)
+    done: list[str] = field(default_factory=list)
+    """Descriptions of the steps that were carried out."""
+    views: list[View] = field(default_factory=list)
+    """The latest answers."""
+    _addresses: dict[str, str] = field(default_factory=dict)
+
+    def run(self, plan: Plan, topology: Topology) -> bool:
+        """Carry out the certain steps of a plan. Return False at the limit of slots. Raises ExecutionError."""
+        managed = [*topology.running(), *(member for member in topology.not_joined() if member.instance)]
+        self._addresses = {member.id: member.address for member in managed}
+        moves = [step for step in plan.steps if isinstance(step, steps.Move)]
+        self.progress.total = self.progress.moved + sum(len(step.slots) for step in moves)
+        for step, text in zip(plan.steps[: plan.certain], plan.descriptions):
+            try:
+                if not self._run_step(step):
+                    return False
+            except (CommandError, Unreachable, TransferError, ExecutionError) as error:
+                raise ExecutionError(f"cannot {text}: {error}") from None
+            self.done.append(text)
+        return True
+
+    def wait(
+        self,
+        *conditions: Check,
+        act: Optional[Callable[[Topology], None]] = None,
+        every: float = 0,
+        at_least: float = 0,
+    ) -> Topology:
+        """Wait until no condition reports a problem. Raises ExecutionError.
+
+        Meanwhile ``act`` is called at intervals of ``every`` seconds.
+        """
+        seconds = max(self.timeout, at_least)
+        deadline, acted, most_copied = time.monotonic() + seconds, float("-inf"), 0
+        while True:
+            is_last = time.monotonic() > deadline
+            self.views = read_views(self.instances, self.credentials, deep=is_last)
+            topology = build_topology(self.views)
+            problems = [view.error for view in self.views if view.error and view.address in self._addresses.values()]
+            alive = {node for node, member in topology.members.items() if member.is_alive}
+            problems = problems or [
+                f"{address} has gone away" for node, address in self._addresses.items() if node not in alive
+            ]
+            problems = problems or [text for condition in conditions for text in condition(topology)]
+            if not problems:
+                return topology
+            if is_last:
+                raise ExecutionError(f"{'; '.join(dict.fromkeys(problems))} (waited {seconds:g} s)")
+            # A large copy may take long. The timeout starts again while it makes progress.
+            copied = sum(int(view.info.get("master_sync_read_bytes", 0)) for view in self.views)
+            if copied > most_copied:
+                most_copied, deadline = copied, time.monotonic() + seconds
+            if act and time.monotonic() - acted > every:
+                act(topology)
+                acted = time.monotonic()
+            time.sleep(POLL_SECONDS)
+
+    def _run_step(self, step: steps.Step) -> bool:
+        if isinstance(step, steps.Move):
+            return self._move(step)
+        if isinstance(step, steps.Meet):
+            self._meet(step)
+        elif isinstance(step, steps.Assign):
+            self._assign(step)
+        elif isinstance(step, steps.Replicate):
+            self._replicate(step)
+        elif isinstance(step, steps.Promote):
+            self._promote(step)
+        elif isinstance(step, steps.Announce):
+            self._announce(step)
+        elif isinstance(step, steps.Close):
+            self._close(step)
+        elif isinstance(step, steps.Merge):
+            self._merge(step)
+        elif isinstance(step, steps.CopyFunctions):
+            self._copy_functions(step)
+        elif isinstance(step, steps.Forget):
+            self._forget(step)
+        else:
+            self._reset(step)
+        return True
+
+    def _meet(self, step: steps.Meet) -> None:
+        def find_missing(topology: Topology) -> dict[str, list[str]]:
+            views = {node: topology.members[node].view for node in (*step.members, *step.nodes)}
+            return {
+                node: [other for other in views if not checks.knows_address(views[other], views[node])]
+                for node in views
+            }
+
+        def introduce(topology: Topology) -> None:
+            for node, others in find_missing(topology).items():
+                host, _colon, port = self._addresses[node].rpartition(":")
+                for other in others:
+                    self._call(other, "CLUSTER", "MEET", host, port, topology.members[node].bus_port)
+
+        def check_known(topology: Topology) -> list[str]:
+            return [
+                checks.describe_bus_problem([topology.members[other] for other in others], topology.members[node])
+                for node, others in find_missing(topology).items()
+                if others
+            ]
+
+        # An instance that has been in the cluster may have been forgotten a moment ago.
+        is_banned = any(member.id in step.nodes and len(member.view.nodes) > 1 for member in self.wait().running())
+        self.wait(check_known, act=introduce, every=MEET_AGAIN_SECONDS, at_least=BAN_SECONDS * is_banned)
+
+    def _assign(self, step: steps.Assign) -> None:
+        topology = self.wait()
+        if any(step.slots & member.slots for member in topology.running()):
+            raise ExecutionError("another master has taken them meanwhile")
+        # It may still list an owner that has given them up.
+        stale = [slot for line in topology.members[step.node].view.nodes for slot in line.slots & step.slots]
+        if stale:
+            self._call(step.node, "CLUSTER", "DELSLOTS", *stale)
+        self._call(step.node, "CLUSTER", "BUMPEPOCH")
+        self._call(step.node, "CLUSTER", "ADDSLOTS", *sorted(step.slots))
+
+    def _replicate(self, step: steps.Replicate) -> None:
+        self.wait(
+            checks.find_bus_problems, _check_not_needed(step.node), _check_known_as_master(step.node, step.master)
+        )
+        self._call(step.node, "CLUSTER", "REPLICATE", step.master)
+        self.wait(_check_in_sync(step.node))
+
+    def _promote(self, step: steps.Promote) -> None:
+        def check_promoted(topology: Topology) -> list[str]:
+            return (
+                ["it is still a replica", *checks.find_bus_problems(topology)]
+                if topology.members[step.node].master
+                else []
+            )
+
+        def ask(_topology: Topology) -> None:
+            self._call(step.node, "CLUSTER", "FAILOVER", *(["TAKEOVER"] if step.is_forced else []))
+
+        if not step.is_forced:
+            self.wait(checks.find_disagreements, _check_in_sync(step.node))
+        # The old master's link is not waited for: in an upgrade it may be unable to read the new master's data.
+        self.wait(check_promoted, act=ask, every=FAILOVER_AGAIN_SECONDS)
+
+    def _announce(self, step: steps.Announce) -> None:
+        for member in self.wait().running():
+            if not member.master and member.id != step.node:
+                for slot in step.slots & member.view.myself.marked:
+                    self._call(member.id, "CLUSTER", "SETSLOT", slot, "NODE", step.node)
+
+    def _close(self, step: steps.Close) -> None:
+        for member in self.wait(checks.find_disagreements).running():
+            for slot in () if member.master else step.slots & member.view.myself.marked:
+                self._call(member.id, "CLUSTER", "SETSLOT", slot, "STABLE")
+
+    def _move(self, step: steps.Move) -> bool:
+        # Keys move only to a master whose replicas are in sync. A resumed move does not wait: clients miss its keys.
+        replicas = [] if step.is_resumed else [replica.id for replica in self.wait().replicas_of(step.target)]
+        topology = self.wait(
+            checks.find_bus_problems,
+            checks.find_disagreements,
+            _check_epochs,
+            checks.find_down_members,
+            _check_in_sync(*replicas),
+        )
+        where = f"{topology.members[step.source].name} to {topology.members[step.target].name}"
+        slots = sorted(step.slots)[: self.pace.max_slots - self.progress.moved if self.pace.max_slots else None]
+        with self._connect(step.source) as source, self._connect(step.target) as target:
+            for slot in slots:
+                move_slot(slot, End(step.source, source), End(step.target, target), self.pace, self.progress)
+                self.progress.moved += 1
+                self.progress.report(where)
+        self.progress.report(where, is_last=True)
+        self.wait(checks.find_disagreements)
+        return len(slots) == len(step.slots)
+
+    def _merge(self, step: steps.Merge) -> None:
+        self.wait(checks.find_bus_problems, checks.find_disagreements, checks.find_down_members)
+        with (
+            contextlib.closing(Target([self._addresses[step.member]], self.credentials)) as cluster,
+            self._connect(step.node) as source,
+        ):
+            cluster.copy(source)
+
+    def _copy_functions(self, step: steps.CopyFunctions) -> None:
+        with self._connect(step.source) as source:
+            for name, code in read_libraries(source).items():
+                if name in step.libraries:
+                    self._call(step.target, "FUNCTION", "LOAD", "REPLACE", code)
+
+    def _forget(self, step: steps.Forget) -> None:
+        def find_knowing(topology: Topology) -> list[Member]:
+            return [other for other in topology.running() if any(line.id == step.node for line in other.view.nodes)]
+
+        def ask(topology: Topology) -> None:
+            for member in find_knowing(topology):
+                # A replica refuses until it has learnt of its new master by gossip.
+                with contextlib.suppress(CommandError):
+                    self._call(member.id, "CLUSTER", "FORGET", step.node)
+
+        self.wait(lambda topology: [f"{member.name} still knows it" for member in find_knowing(topology)], act=ask)
+
+    def _reset(self, step: steps.Reset) -> None:
+        if not step.flush:
+            self.wait(_check_not_needed(step.node))
+        with self._connect(step.node) as client:
+            # Both commands answer only when the data is gone. A replica refuses the first and needs only the second.
+            client.set_timeout(self.timeout)
+            reset = ["CLUSTER", "RESET", "HARD" if step.is_hard else "SOFT"]
+            answer = client.pipeline([["FLUSHALL"], reset] if step.flush else [reset])[-1]
+            if isinstance(answer, CommandError):
+                raise answer
+            # The reset of a replica is not logged: after a restart it would have its keys again.
+            client.pipeline([["FLUSHALL"]])
+        if step.is_hard:
+            self._addresses.pop(step.node, None)
+
+    def _connect(self, node: str) -> Client:
+        return connect(self._addresses.get(node, node), self.credentials)
+
+    def _call(self, node: str, *words: Word) -> None:
+        with self._connect(node) as client:
+            client.call(*words)
+
+
+def _check_in_sync(*nodes: str) -> Check:
+    return lambda topology: checks.find_unsynced_replicas(topology, nodes)
+
+
+def _check_known_as_master(node: str, master: str) -> Check:
+    def check(topology: Topology) -> list[str]:
+        lines = [*topology.members[node].view.nodes, topology.members[master].view.myself]
+        is_replica = any(line.is_replica for line in lines if line.id == master)
+        return [f"{topology.members[master].name} is not known as a master"] if is_replica else []
+
+    return check
+
+
+def _check_not_needed(node: str) -> Check:
+    """A failover since the plan was made may have left the only copy of a shard on this member."""
+
+    def check(topology: Topology) -> list[str]:
+        member = topology.members[node]
+        master = topology.members.get(member.master, member)
+        is_needed = member.is_joined and master.serves_slots and (master is member or not master.is_alive)
+        return [f"{member.name} is needed for slots after a failover"] if is_needed else []
+
+    return check
+
+
+def _check_epochs(topology: Topology) -> list[str]:
+    """The target of a move must know the highest epoch. Else it loses the slot again, and deletes the keys."""
+    masters = [member.view for member in topology.running() if not member.master]
+    is_known = len({view.cluster.get("cluster_current_epoch") for view in masters}) == 1
+    is_unique = len({view.myself.epoch for view in masters}) == len(masters)
+    return [] if is_known and is_unique else ["the masters do not agree on their configuration epochs"]

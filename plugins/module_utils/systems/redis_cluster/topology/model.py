@@ -1,0 +1,143 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The data that discovery, planning and execution share."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Optional
+
+from ..replies import NodeLine
+from .desired import Instance
+from .slots import ALL_SLOTS
+
+
+@dataclass(frozen=True)
+class View:
+    """The replies of one instance, or the error that prevented them."""
+
+    address: str
+    name: str
+    instance: Optional[Instance] = None
+    error: str = ""
+    is_absent: bool = False
+    """The connection was refused."""
+    info: Mapping[str, str] = field(default_factory=dict)
+    cluster: Mapping[str, str] = field(default_factory=dict)
+    nodes: tuple[NodeLine, ...] = ()
+    keys: int = 0
+    libraries: Mapping[str, str] = field(default_factory=dict)
+    """Code of its function libraries, by name."""
+    misplaced: frozenset[int] = frozenset()
+    """Slots in which it holds keys although its shard does not serve them."""
+    link_error: str = ""
+    """Why a replica cannot connect to its master, if the cause was found."""
+
+    @property
+    def myself(self) -> NodeLine:
+        """The instance's line about itself."""
+        return next(line for line in self.nodes if line.is_myself)
+
+
+@dataclass
+class Member:
+    """One member of the cluster, or an instance that is about to become one."""
+
+    id: str
+    name: str
+    machine: str
+    address: str
+    instance: Optional[Instance] = None
+    """None for a member that is not declared."""
+    view: View = field(default_factory=lambda: View("", ""))
+    """Its answer; empty if it gave none."""
+    bus_port: int = 0
+    master: str = ""
+    """Id of its master; empty for a master."""
+    slots: frozenset[int] = frozenset()
+    is_alive: bool = True
+    """It answered."""
+    is_failed: bool = False
+    """It did not answer, and the other members cannot reach it either."""
+    is_replaced: bool = False
+    """It did not answer, and an instance with another id has its address."""
+    is_joined: bool = True
+    """It belongs to the cluster."""
+    link_up: bool = True
+    """A replica is connected to its master."""
+
+    @property
+    def serves_slots(self) -> bool:
+        """Whether it is a master that serves slots."""
+        return not self.master and bool(self.slots)
+
+    @property
+    def may_be_master(self) -> bool:
+        """Whether it runs, and its declared role lets it be a master."""
+        return self.instance is not None and self.instance.may_be_master and self.is_alive
+
+    @property
+    def is_down(self) -> bool:
+        """Whether it is declared as down."""
+        return self.instance is not None and self.instance.is_down
+
+    @property
+    def offset(self) -> int:
+        """Its replication offset in bytes. A higher one means newer data."""
+        return int(self.view.info.get("slave_repl_offset") or self.view.info.get("master_repl_offset") or 0)
+
+
+@dataclass
+class Topology:
+    """The cluster as all instances together describe it."""
+
+    members: dict[str, Member]
+    open_slots: frozenset[int] = frozenset()
+    """Slots in the middle of a move: a master has marked them, or holds keys in them and does not serve them."""
+    copies: tuple[View, ...] = ()
+    """Instances that have the id of a member at another address."""
+    absent: tuple[Instance, ...] = ()
+    """Declared instances that do not answer and that no member knows."""
+
+    def joined(self) -> list[Member]:
+        """Return the members that have joined the cluster."""
+        return [member for member in self.members.values() if member.is_joined]
+
+    def running(self) -> list[Member]:
+        """Return the members of the cluster that answer."""
+        return [member for member in self.joined() if member.is_alive]
+
+    def not_joined(self) -> list[Member]:
+        """Return the instances that answer and are not in the cluster."""
+        return [member for member in self.members.values() if not member.is_joined]
+
+    def serving_masters(self) -> list[Member]:
+        """Return the masters that serve slots."""
+        return [member for member in self.joined() if member.serves_slots]
+
+    def replicas_of(self, master: str) -> list[Member]:
+        """Return the replicas of a master that answer."""
+        return [member for member in self.running() if member.master == master]
+
+    def shard(self, master: Member) -> list[Member]:
+        """Return a master and its replicas."""
+        return [master, *self.replicas_of(master.id)]
+
+    def owner(self, slot: int) -> Optional[Member]:
+        """Return the master that serves a slot."""
+        return next((master for master in self.serving_masters() if slot in master.slots), None)
+
+    def holders(self, slot: int) -> list[Member]:
+        """Return the masters that hold keys in a slot and do not serve it."""
+        masters = [member for member in self.running() if not member.master]
+        return [member for member in masters if slot in member.view.misplaced and slot not in member.slots]
+
+    def uncovered(self) -> frozenset[int]:
+        """Return the slots without a master."""
+        return ALL_SLOTS.difference(*(member.slots for member in self.joined()))
+
+    def masters_by_machine(self) -> dict[str, int]:
+        """Return the number of serving masters on each machine."""
+        return dict(Counter(member.machine for member in self.serving_masters()))

@@ -1,0 +1,176 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Brings a cluster to the desired topology: read, plan, carry out, repeat. Then checks its health."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+
+from ....pipeline.errors import ValidationError
+from ..resp import Credentials
+from ..types import Preview, Shard
+from . import checks
+from .builder import Plan
+from .desired import DesiredTopology, Instance
+from .discovery import build_topology, read_views
+from .execute import POLL_SECONDS, ExecutionError, Executor
+from .model import Topology, View
+from .planner import plan_present
+
+ROUNDS = 12
+"""Each repair takes a round, and a cluster also changes by itself."""
+GOSSIP_SECONDS = 10.0
+
+
+@dataclass
+class Outcome:
+    """The result of the module ``redis_cluster``."""
+
+    plan: list[str] = field(default_factory=list)
+    done: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+    unfinished: list[str] = field(default_factory=list)
+    moved_slots: int = 0
+    remaining_slots: int = 0
+    progress: str = ""
+    shards: list[Shard] = field(default_factory=list)
+    masters_by_machine: dict[str, int] = field(default_factory=dict)
+
+
+def find_connection_errors(views: Sequence[View], *, absent_is_fine: bool) -> list[str]:
+    """Return the errors of the declared instances that could not be asked."""
+    needed = [view for view in views if view.instance and not view.instance.is_down]
+    return [view.error for view in needed if view.error and not (absent_is_fine and view.is_absent)]
+
+
+def _choose_wait_seconds(topology: Topology, timeout: float) -> float:
+    """Return how long to wait for what ends by itself: the detection of a failure, an election, gossip."""
+    running, masters = topology.running(), topology.serving_masters()
+    if topology.copies or not all(
+        checks.knows_address(member.view, other.view) for member in running for other in running
+    ):
+        return 0
+    can_vote = sum(master.is_alive for master in masters) * 2 > len(masters)
+    suspected = {line.id for member in running for line in member.view.nodes if line.is_failing}
+    for member in topology.joined():
+        if not member.is_alive and (member.instance is None or (member.is_down and member.serves_slots)):
+            is_election = (
+                member.serves_slots and can_vote and member.id in suspected and topology.replicas_of(member.id)
+            )
+            if is_election or not member.is_failed:
+                return timeout
+    return (
+        min(GOSSIP_SECONDS, timeout) if checks.find_disagreements(topology) or checks.find_bus_problems(topology) else 0
+    )
+
+
+def read_settled_topology(
+    instances: Sequence[Instance], credentials: Credentials, timeout: float, *, absent_is_fine: bool = False
+) -> tuple[list[View], Topology]:
+    """Read the cluster once it has settled. Raises ValidationError if a declared instance cannot be asked."""
+    started, deep = time.monotonic(), True
+    while True:
+        views = read_views(instances, credentials, deep=deep)
+        errors, topology = find_connection_errors(views, absent_is_fine=absent_is_fine), build_topology(views)
+        is_loading = any("loading its data" in reason for reason in errors)
+        wait_seconds = timeout if is_loading else 0 if errors else _choose_wait_seconds(topology, timeout)
+        if time.monotonic() - started < wait_seconds:
+            deep = False
+            time.sleep(POLL_SECONDS)
+        elif errors:
+            raise ValidationError(*errors)
+        elif deep:
+            return views, topology
+        else:
+            deep = True
+
+
+def preview_changes(desired: DesiredTopology, credentials: Credentials, timeout: float) -> Preview:
+    """Return what ``plan_present`` would do. Changes nothing.
+
+    Instances that do not listen count as about to be started. ``awaited_masters`` names those of them that a replica
+    with keys still takes for its master. They must not start empty: the replica would copy that, and lose its keys.
+    """
+    result = create_empty_preview()
+    try:
+        views, topology = read_settled_topology(desired.instances, credentials, timeout, absent_is_fine=True)
+        stopped = [view.name for view in views if view.is_absent and view.instance and not view.instance.is_down]
+        result["awaited_masters"] = [
+            master.name
+            for master in topology.serving_masters()
+            if master.name in stopped and any(replica.view.keys for replica in topology.replicas_of(master.id))
+        ]
+        if stopped and any(not member.is_alive and not member.is_down for member in topology.joined()):
+            result["steps"] = [f"plan the repair of the cluster after the start of {', '.join(stopped)}"]
+            return result
+        plan = plan_present(desired, topology)
+    except ValidationError as error:
+        result["errors"] = error.messages
+        return result
+    result["steps"], result["unfinished"] = plan.descriptions, list(plan.unfinished)
+    result["warnings"] = list(plan.warnings)
+    return result
+
+
+def create_empty_preview() -> Preview:
+    """Return a preview with nothing to do."""
+    return Preview(steps=[], errors=[], unfinished=[], warnings=[], awaited_masters=[], cluster_problems=[])
+
+
+def reconcile(
+    desired: DesiredTopology,
+    executor: Executor,
+    planner: Callable[[Topology], Plan],
+    *,
+    is_check: bool,
+    is_whole: bool = True,
+) -> Outcome:
+    """Carry out the plans of ``planner`` until it has no more steps.
+
+    With ``is_whole`` the planner covers the whole cluster, which has to be healthy in the end. Otherwise it only has to
+    serve. Raises ValidationError before the first change of a round, and ExecutionError.
+    """
+    outcome, progress = Outcome(done=executor.done), executor.progress
+
+    def check_health(topology: Topology) -> list[str]:
+        if not is_whole:
+            return checks.find_down_members(topology)
+        problems = checks.find_problems(desired, topology, executor.views)
+        # If the cluster has changed meanwhile, there is more to do instead of waiting.
+        return [] if problems and _has_steps(planner, topology) else problems
+
+    rounds = 0
+    while True:
+        rounds += 1
+        views, topology = read_settled_topology(
+            desired.instances, executor.credentials, executor.timeout, absent_is_fine=is_whole and is_check
+        )
+        plan = planner(topology)
+        outcome.warnings = list(plan.warnings)
+        outcome.plan += plan.descriptions[: None if is_check else plan.certain]
+        if rounds == 1:
+            outcome.unfinished = list(plan.unfinished)
+        problems = (
+            checks.find_problems(desired, topology, views) if is_whole else outcome.done and check_health(topology)
+        )
+        if is_check or not (plan.steps or problems):
+            break
+        if rounds > ROUNDS:
+            raise ExecutionError(f"the cluster keeps changing: {'; '.join(problems + plan.descriptions)}")
+        if not plan.steps:
+            executor.wait(check_health)
+        elif not executor.run(plan, topology):
+            outcome.remaining_slots, topology = progress.total - progress.moved, executor.wait()
+            break
+    outcome.moved_slots, outcome.progress = progress.moved, progress.text
+    outcome.shards, outcome.masters_by_machine = checks.list_shards(topology), topology.masters_by_machine()
+    return outcome
+
+
+def _has_steps(planner: Callable[[Topology], Plan], topology: Topology) -> bool:
+    try:
+        return not checks.find_disagreements(topology) and bool(planner(topology).steps)
+    except ValidationError:
+        return False

@@ -1,0 +1,142 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compares this node with its rendered files, and lets the real server test them. Changes nothing."""
+
+from __future__ import annotations
+
+import os
+import pwd
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+
+from ...host.files import diff_entries, diff_texts, find_differing, read_text
+from ...host.packages import read_versions
+from ...host.process import Run
+from ...pipeline.errors import ValidationError
+from ...pipeline.types import Unmet
+from .arguments import build_credentials, parse_desired_topology
+from .instance.local import is_unit_enabled, list_ports
+from .instance.validate import validate_instance
+from .topology.discovery import read_views
+from .topology.planner import plan_goal
+from .topology.reconcile import GOSSIP_SECONDS, create_empty_preview, find_connection_errors, preview_changes
+from .topology.report import build_report
+from .types import NodeConfig, Preview, Server, Validation
+
+#: A diff hides what follows these words in redis.conf. Only the start has to fit, in case of a typing error.
+_SECRET_DIRECTIVES = (r"masterau\w*", r"primaryau\w*", r"requirep\w*", "rename-command", r"[\w-]*-pass\w*", "user")
+#: passwords and their hashes in an ACL file
+_ACL_SECRET = re.compile(r"(?<=[ \t][><#!])\S+")
+
+
+def validate_node(run: Run, config: NodeConfig) -> Validation:
+    """Return what the module redis_cluster_validate returns. Raises OSError."""
+    validation = Validation(
+        errors=[],
+        unmet=[],
+        warnings=[],
+        is_pending=False,
+        diffs=[],
+        is_installed=True,
+        server="",
+        support_files=[],
+        disables_package_unit=False,
+        writes_password=False,
+        instances={},
+        preview=create_empty_preview(),
+    )
+    if config["manages_instances"]:
+        _validate_node_files(run, config, validation)
+        _validate_instances(config, validation)
+    if config["is_coordinator"] and config["connection"]["nodes"] and not validation["errors"]:
+        validation["preview"] = preview_topology(config)
+    validation["is_pending"] = bool(
+        any(instance["action"] != "none" for instance in validation["instances"].values())
+        or validation["support_files"]
+        or validation["disables_package_unit"]
+        or validation["writes_password"]
+        or validation["preview"]["steps"]
+    )
+    return validation
+
+
+def is_server_installed(run: Run, server: Server) -> bool:
+    """Tell whether program and user exist, and the package has the wanted version."""
+    if not os.access(server["binary"], os.X_OK):
+        return False
+    try:
+        pwd.getpwnam(server["user"])
+    except KeyError:
+        return False
+    return not (server["package"] and server["version"]) or server["version"] in read_versions(run, server["package"])
+
+
+def preview_topology(config: NodeConfig) -> Preview:
+    """Return what is wrong with the cluster, and what the module redis_cluster would do."""
+    goal, preview = config["goal"], create_empty_preview()
+    desired = parse_desired_topology(config["connection"], goal)
+    # The firewall may still drop packets for a new instance, so those that are known to be stopped are not asked.
+    instances = [replace(instance, is_stopped=instance.name in config["stopped"]) for instance in desired.instances]
+    desired = replace(desired, instances=tuple(instances))
+    credentials = build_credentials(config["connection"], config["passwords"][0])
+    # These may answer once this run has given them their password, address or certificate.
+    preview["cluster_problems"] = find_connection_errors(read_views(instances, credentials), absent_is_fine=True)
+    if preview["cluster_problems"]:
+        return preview
+
+    report, topology = build_report(desired, credentials, check_majority=False)
+    if goal["state"] == "present":
+        preview = preview_changes(desired, credentials, GOSSIP_SECONDS)
+    elif goal["state"] in ("balanced", "spread", "failover"):
+        try:
+            preview["steps"] = plan_goal(desired, topology, goal).descriptions
+        except ValidationError as error:
+            preview["errors"] = error.messages
+    preview["cluster_problems"] = report["problems"]
+    preview["warnings"] = list(dict.fromkeys(preview["warnings"] + report["warnings"]))
+    return preview
+
+
+def _validate_node_files(run: Run, config: NodeConfig, validation: Validation) -> None:
+    server = config["server"]
+    validation["is_installed"] = is_server_installed(run, server)
+    output = run([server["binary"], "--version"])[1] if validation["is_installed"] else f"v={server['version']}"
+    validation["server"] = " ".join([server["flavour"], *re.findall(r"v=(?:\d+:)?([\d.]+)", output)])
+    validation["support_files"] = find_differing(config["support_files"])
+    validation["writes_password"] = read_text(config["password_file"]) != f"{config['passwords'][0]}\n"
+    validation["diffs"] = [
+        diff for diff in (*diff_entries(config["support_files"]), *diff_instance_files(config)) if diff
+    ]
+
+    is_enabled, is_new = is_unit_enabled(config["layout"], server["package_unit"]), not list_ports(config["layout"])
+    is_active = (is_enabled or is_new) and run(["systemctl", "is-active", server["package_unit"]])[0] == 0
+    validation["disables_package_unit"] = is_enabled and not is_active
+    if is_new and is_active:
+        validation["errors"].append(
+            f"{server['package_unit']} runs here, with data that this role does not manage. "
+            "Stop and disable it, or run the cluster on another machine"
+        )
+
+
+def _validate_instances(config: NodeConfig, validation: Validation) -> None:
+    for instance in config["instances"]:
+        result = validate_instance(config, instance, is_installed=validation["is_installed"])
+        validation["instances"][str(instance["port"])] = result.validation
+        validation["errors"] += result.errors
+        validation["unmet"] += [
+            Unmet(
+                prerequisites=["network"],
+                message=f"this node has no address {address}. Correct redis_cluster_address or redis_cluster_bind",
+            )
+            for address in result.missing_addresses
+        ]
+
+
+def diff_instance_files(config: NodeConfig) -> Iterator[str]:
+    """Yield a diff for each file of each instance, without secrets. It is empty for a file that stays."""
+    for instance in config["instances"]:
+        conf, acl, unit = instance["config"], instance["acl"], instance["unit"]
+        yield diff_texts(conf["path"], read_text(conf["path"]), conf["content"], _SECRET_DIRECTIVES)
+        yield _ACL_SECRET.sub("***", diff_texts(acl["path"], read_text(acl["path"]), acl["content"]))
+        yield diff_texts(unit["path"], read_text(unit["path"]), unit["content"])

@@ -1,0 +1,144 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Works out what depends on several hosts: the password, the list of all instances, and who changes the topology."""
+
+from __future__ import annotations
+
+import secrets
+import time
+
+from ...pipeline.errors import ValidationError, raise_errors
+from .arguments import parse_desired_topology
+from .params import get_client_port
+from .types import Connection, Goal, NodeArgument, Params, RedisCluster, TlsArgument, Values
+
+
+def compute_values(cluster: RedisCluster) -> dict[str, Values]:
+    """Return the values of each host. Raises ValidationError."""
+    raise_errors(_check_shared_variables(cluster))
+    password, date = _choose_password(cluster), time.strftime("%Y%m%dT%H%M%S")
+    is_cluster = cluster.shared_params["mode"] == "cluster"
+    nodes = [node for member in cluster.members for node in _list_nodes(cluster, member)] if is_cluster else []
+    goal = _build_goal(cluster)
+    if is_cluster:
+        try:
+            parse_desired_topology(_build_connection(cluster.shared_params, nodes), goal)
+        except ValidationError as error:
+            raise ValidationError(*(f"redis_cluster_instances: {message}" for message in error.messages)) from None
+
+    instances = {
+        f"{host}:{port}": instance
+        for host, state in cluster.states.items()
+        for port, instance in state["instances"].items()
+    }
+    # The playbooks for a running cluster leave the instances alone, unless a repair needs them.
+    operation = cluster.shared_params["state"]
+    needs_repair = operation == "present" and not all(instance["is_linked"] for instance in instances.values())
+    return {
+        host: Values(
+            password=password,
+            connection=_build_connection(params, nodes),
+            goal=goal,
+            coordinator=_choose_coordinator(cluster),
+            stopped=[name for name, instance in instances.items() if instance["stopped"]],
+            manages_instances=not operation or needs_repair,
+            rollback_dir=f"{params['data_dir']}/before-{date}",
+        )
+        for host, params in cluster.params.items()
+    }
+
+
+def _check_shared_variables(cluster: RedisCluster) -> list[str]:
+    first = _get_shared_variables(cluster.shared_params)
+    return [
+        f"redis_cluster_{name} differs between the members. Set it for the whole group"
+        for params in cluster.params.values()
+        for name, value in _get_shared_variables(params).items()
+        if value != first[name]
+    ]
+
+
+def _get_shared_variables(params: Params) -> dict[str, str]:
+    return {
+        "mode": params["mode"],
+        "tls_enabled": str(params["tls_enabled"]),
+        "keep_clear_port": str(params["keep_clear_port"]),
+        "password": params["password"],
+        "replicas": str(params["replicas"]),
+        "masters": str(params["masters"]),
+        "anti_affinity": params["anti_affinity"],
+    }
+
+
+def _choose_password(cluster: RedisCluster) -> str:
+    """Return the variable, or else the password that the members have, or else a new one."""
+    params = cluster.shared_params
+    stored = {host_params["stored_password"] for host_params in cluster.params.values()} - {""}
+    if len(stored) > 1 and not params["password"]:
+        raise ValidationError(
+            f"The members have {len(stored)} different passwords in {params['config_dir']}/password. "
+            "Set redis_cluster_password, and put the others into redis_cluster_former_passwords"
+        )
+    return params["password"] or next(iter(stored), "") or secrets.token_urlsafe(24)
+
+
+def _choose_coordinator(cluster: RedisCluster) -> str:
+    """Prefer a host with a running instance: the firewalls of the members may not let a new host in yet."""
+    hosts = [host for host, params in cluster.params.items() if params["instances"]] or list(cluster.params)
+    return next((host for host in hosts if cluster.states[host]["running"]), hosts[0])
+
+
+def _list_nodes(cluster: RedisCluster, member: str) -> list[NodeArgument]:
+    """Return the instances of a member. For an absent member they come from the inventory."""
+    params = cluster.params.get(member, cluster.shared_params)
+    address, machine, instances = params["address"], params["machine"], params["instances"]
+    if member not in cluster.params:
+        variables = cluster.inventory.get(member, {})
+        address = variables.get("address") or variables.get("ansible_host", "")
+        machine, instances = variables.get("machine", member), variables.get("instances", instances)
+    if not address:
+        raise ValidationError(
+            f"Ansible cannot read the address of {member}, which is down. Set redis_cluster_address for it"
+        )
+    return [
+        NodeArgument(
+            name=f"{member}:{instance['port']}",
+            host=address,
+            port=get_client_port(params, int(instance["port"])),
+            machine=str(instance.get("machine") or machine or member),
+            weight=float(instance.get("weight", 1)),
+            role=instance.get("role", "any"),
+            is_down=member not in cluster.params,
+        )
+        for instance in instances
+    ]
+
+
+def _build_goal(cluster: RedisCluster) -> Goal:
+    shared = cluster.shared_params
+    leaving = [
+        f"{params['address']}:{get_client_port(params, port)}"
+        for params in cluster.params.values()
+        for port in params["leaving_ports"]
+    ]
+    return Goal(
+        state=shared["state"] or "present",
+        targets=shared["targets"],
+        target_role=shared["target_role"],
+        allowed_repairs=shared["allowed_repairs"],
+        allow_data_move=shared["allow_data_move"],
+        leaving=[*leaving, *shared["failed_nodes"]],
+    )
+
+
+def _build_connection(params: Params, nodes: list[NodeArgument]) -> Connection:
+    tls = TlsArgument(ca_file=params["tls_ca_file"], cert_file=params["tls_cert_file"], key_file=params["tls_key_file"])
+    return Connection(
+        nodes=nodes,
+        masters=params["masters"] or None,
+        replicas=params["replicas"],
+        anti_affinity=params["anti_affinity"],
+        password_file=f"{params['config_dir']}/password",
+        tls=tls if params["tls_enabled"] else None,
+        timeout=params["settle_timeout"],
+    )
