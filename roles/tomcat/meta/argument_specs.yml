@@ -187,8 +187,8 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: Interceptors of the channel, before TcpFailureDetector and MessageDispatchInterceptor, which are there in any case. Names
-          of older tutorials are taken for what they are called today; your own are given by their full class name.
+        description: Interceptors of the channel, before TcpPingInterceptor, TcpFailureDetector and MessageDispatchInterceptor, which are there in any
+          case. Names of older tutorials are taken for what they are called today; your own are given by their full class name.
         options:
           class:
             type: str

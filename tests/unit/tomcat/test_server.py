@@ -128,7 +128,7 @@ def test_interceptors_of_old_tutorials_have_todays_names_and_none_twice(request_
     former = ["TcpFailureDetector", "MessageDispatch15Interceptor", "AsyncSocketSender"]
     request = request_of(interceptors=[{"class": name} for name in former])
     names = [(found.get("className") or "").rsplit(".", 1)[-1] for found in tree(request, hosts).iter("Interceptor")]
-    assert names == ["TcpFailureDetector", "MessageDispatchInterceptor"]
+    assert names == ["TcpPingInterceptor", "TcpFailureDetector", "MessageDispatchInterceptor"]
 
 
 def test_an_interceptor_may_be_somebodys_own(request_of: Make, hosts: Hosts) -> None:
@@ -138,8 +138,9 @@ def test_an_interceptor_may_be_somebodys_own(request_of: Make, hosts: Hosts) -> 
     assert found[0].attrib == {"className": "org.example.Own", "loud": "true"}
     # one of Tomcat's is the same by its full name, and there once
     names = [one.get("className") for one in found[1:]]
-    assert names == [f"{package}.TcpFailureDetector", f"{package}.MessageDispatchInterceptor"]
-    assert found[1].get("performReadTest") == "true"
+    expected = ("TcpPingInterceptor", "TcpFailureDetector", "MessageDispatchInterceptor")
+    assert names == [f"{package}.{name}" for name in expected]
+    assert found[2].get("performReadTest") == "true"
 
 
 def test_replication_and_failover_have_their_valves(request_of: Make, hosts: Hosts) -> None:

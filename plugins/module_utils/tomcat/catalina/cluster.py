@@ -42,7 +42,8 @@ STATIC = {
     "expirationTime": "3000",
 }
 # A frozen process still accepts connections and data; only an answer shows that somebody is there.
-DETECTOR = {"connectTimeout": "500", "performReadTest": "true", "readTestTimeout": "500"}
+# TcpPingInterceptor repeats this test every 5 s. One lost SYN or a short pause of Java must not fail it.
+DETECTOR = {"connectTimeout": "1500", "performReadTest": "true", "readTestTimeout": "2000"}
 # Relative ones are below the instance's own folder. An archive that came is renamed from tempDir to deployDir.
 FARM = {"deployDir": "webapps", "tempDir": "temp", "watchDir": "watch"}
 DOMAIN = "steadfast"
@@ -105,6 +106,10 @@ def _interceptors(channel: Element, request: Mapping[str, Any]) -> None:
     named = [entry["class"] for entry in wanted]
     if repeated := twice("tomcat_interceptors", filter(None, named)):
         raise Refused(*repeated)
+    # Without it, a restarted peer that misses one test of TcpFailureDetector is never added again.
+    if "TcpPingInterceptor" not in named:
+        detector = named.index("TcpFailureDetector") if "TcpFailureDetector" in named else len(wanted)
+        wanted.insert(detector, {"class": "TcpPingInterceptor"})
     # as in Tomcat's own default, behind the wanted ones
     wanted += [{"class": name} for name in ("TcpFailureDetector", "MessageDispatchInterceptor") if name not in named]
     for entry in wanted:
