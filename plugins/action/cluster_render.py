@@ -7,6 +7,9 @@ It must not run with ``run_once``: a template would then see the variables of th
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import ClassVar
+
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import ValidationError
@@ -16,15 +19,16 @@ from ..plugin_utils import prerequisites
 from ..plugin_utils.no_log import Result
 from ..plugin_utils.step import SKIPPED, StepAction
 from ..plugin_utils.templates import Renderer
-from ..plugin_utils.variables import to_builtin
+from ..plugin_utils.variables import Option, to_builtin
 
 
 class ActionModule(StepAction):
     _requires_connection = False
+    options: ClassVar[Mapping[str, Option]] = {"always": {"type": "bool", "default": False}}
 
     def run_step(self) -> Result:
         values = self.get_result("values").get("by_host", {})
-        if not self.may_change or self.host not in values:
+        if not (self.may_change or self.arguments["always"]) or self.host not in values:
             return SKIPPED
         params = to_builtin(self.get_result("params"))
         state = prerequisites.predict_state(self, self.host, to_builtin(self.get_result("state")))

@@ -24,6 +24,10 @@ options:
     description: Name of the system, which is that of its role.
     type: str
     required: true
+  always:
+    description: Whether to render also if the tags select no change. For a health check that depends on the files.
+    type: bool
+    default: false
 """
 
 EXAMPLES = r"""
