@@ -10,7 +10,9 @@ plugin_routing:
   modules:
     heartbeat_validate: {action_plugin: steadfast.ha.hide_arguments}
     node_apply: {action_plugin: steadfast.ha.hide_arguments}
+    mod_jk_config: {action_plugin: steadfast.ha.hide_arguments}
     node_files: {action_plugin: steadfast.ha.hide_arguments}
+    tomcat_instance: {action_plugin: steadfast.ha.hide_arguments}
 
 action_groups:
   elasticsearch:

@@ -19,7 +19,7 @@
         drain_seconds: 30
         idle_required: true
       check_mode: true
-      register: scenario_foretold
+      register: scenario_predicted
 
     - name: Stop it
       steadfast.ha.mod_jk_worker: *stop
@@ -29,15 +29,15 @@
       steadfast.ha.mod_jk_worker: *stop
       register: scenario_again
 
-    - name: Fail unless it was foretold, done and nothing to do any more
+    - name: Fail unless it was predicted, done and nothing to do any more
       ansible.builtin.assert:
         that:
-          - scenario_foretold is changed
-          - scenario_foretold.workers.app1.before == 'active'
+          - scenario_predicted is changed
+          - scenario_predicted.workers.app1.before == 'active'
           - scenario_stopped is changed
           - "scenario_stopped.workers.app1 == {'before': 'active', 'after': 'stopped', 'busy': 0}"
           - scenario_again is not changed
-        fail_msg: "{{ scenario_foretold }} {{ scenario_stopped }} {{ scenario_again }}"
+        fail_msg: "{{ scenario_predicted }} {{ scenario_stopped }} {{ scenario_again }}"
         quiet: true
 
     - name: Ask with a session of that worker

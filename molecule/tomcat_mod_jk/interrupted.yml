@@ -27,7 +27,7 @@
   gather_facts: false
   tasks:
     # the same version, since the archive has no other: what runs is replaced all the same
-    - name: Put the package in place anew
+    - name: Put the package in place again
       ansible.builtin.command:
         argv: [apt-get, install, --reinstall, --yes, "libtomcat{{ tomcat_version }}-java"]
       changed_when: true

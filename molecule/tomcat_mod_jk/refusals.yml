@@ -46,7 +46,7 @@
         # and what its configtest does not find
         - {words: Unrecognized VM option, given: {tomcat_environment: {JAVA_OPTS: "-XX:+NoSuchOption"}}}
         - {words: Tomcat does not accept.*Unable to start cluster, given: {tomcat_interceptors: [{class: EncryptInterceptor}]}}
-        - {words: it is no web application archive, given: {tomcat_application_files: {demo: "{{ demo_dir }}/torn.war"}}}
+        - {words: it is not a web application archive, given: {tomcat_application_files: {demo: "{{ demo_dir }}/torn.war"}}}
         - {words: "has no 'dmeo'; did you mean 'demo", given: {tomcat_application_files: {dmeo: "{{ demo_dir }}/demo-2.war"}}}
         - {words: "has no 'sticky_seesion'; did you mean 'sticky_session", given: {mod_jk_balancer_options: {sticky_seesion: false}}}
         - {words: "lbfactor is a whole number, not 'many'", given: {mod_jk_worker_options: {lbfactor: many}}}

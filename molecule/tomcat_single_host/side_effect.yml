@@ -13,11 +13,39 @@
 - name: Run the playbook again
   ansible.builtin.import_playbook: steadfast.ha.tomcat
 
-# The tutorial's own proof. Both Tomcats change at once, which is quicker.
+- name: Try a server.xml whose route no worker has
+  hosts: tomcat
+  gather_facts: false
+  tasks:
+    - name: Expect a refusal
+      block:
+        - name: Run the role
+          ansible.builtin.include_role:
+            name: steadfast.ha.mod_jk
+          vars:
+            tomcat_cluster_enabled: false
+            tomcat_config_template: my-server.xml.j2
+            scenario_route_suffix: -typo
+      rescue:
+        - name: Note the refusal
+          ansible.builtin.set_fact:
+            scenario_refusal: "{{ ansible_failed_result.msg }}"
+
+    - name: Check that the refusal names host, file and line
+      ansible.builtin.assert:
+        that: "'no worker has the route worker1-typo of node1/tomcat1: server.xml:6 (rendered from my-server.xml.j2)' in scenario_refusal | default('')"
+        fail_msg: "{{ scenario_refusal | default('It was not refused.') }}"
+        quiet: true
+
+# The tutorial's own proof, with the user's own files: a template for server.xml, and a plain workers.properties.
+# Both Tomcats change at once, which is quicker.
 - name: Take the cluster away
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
-    tomcat_is_clustered: false
+    tomcat_config_template: my-server.xml.j2
+    mod_jk_workers_template: my-workers.properties
+    tomcat_ajp_secret: secret-of-the-tutorial
+    tomcat_cluster_enabled: false
     tomcat_allow_unsafe_change: true
 
 - name: Reload a page
@@ -31,6 +59,19 @@
         requests: 6
       register: alone
       failed_when: alone is not failed or alone.sessions | unique | length < 2
+
+    - name: Ask Tomcat for the header that only the user's server.xml sets
+      ansible.builtin.uri:
+        url: http://127.0.0.1:8080/demo/count
+      register: scenario_page
+      failed_when: scenario_page.server | default('') != 'my-tomcat'
+
+    - name: Ask mod_jk for the variable that only the user's workers.properties has
+      ansible.builtin.uri:
+        url: http://127.0.0.1:8019/jk-status?cmd=dump&mime=prop
+        return_content: true
+      register: scenario_dump
+      failed_when: "'patience=1500' not in scenario_dump.content"
 
 - name: Bring the cluster back
   ansible.builtin.import_playbook: steadfast.ha.tomcat

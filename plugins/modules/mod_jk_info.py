@@ -20,13 +20,13 @@ options:
     type: str
     default: http://127.0.0.1:8019/jk-status
   activations:
-    description: Member to the activation that it is to have. Others are to be V(active).
+    description: Member to the activation that it should have. Others should be V(active).
     type: dict
     default: {}
 """
 
 EXAMPLES = r"""
-- name: See which workers are well
+- name: See which workers are healthy
   steadfast.ha.mod_jk_info:
   register: balancer
 """
@@ -40,7 +40,7 @@ running:
 workers:
   description:
     - Per member of a balancer, C(state), C(activation), C(busy), C(sessions), C(errors), C(elected) and its
-      C(balancer). What a member is in the first of several balancers; RV(problems) are those in all.
+      C(balancer). A member of several balancers is shown as in the first. RV(problems) covers all of them.
   type: dict
   returned: always
   sample: {web1: {state: OK, activation: active, busy: 0, sessions: 3, errors: 0, elected: 9, balancer: lb, name: web1}}
@@ -53,8 +53,13 @@ problems:
 """
 
 
+import dataclasses
+
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.tomcat.mod_jk.status import ask, members, problems
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk.status import (
+    check_members,
+    read_members,
+)
 
 
 def main() -> None:
@@ -68,12 +73,12 @@ def main() -> None:
     )
     url = module.params["url"]
     try:
-        found = members(ask(url))
+        members = read_members(url)
     except (OSError, ValueError) as error:
         module.exit_json(changed=False, running=False, workers={}, problems=[f"{url} does not answer: {error}"])
-    told = {member.name: member.as_dict() for member in reversed(found)}
-    wrong = problems(found, module.params["activations"])
-    module.exit_json(changed=False, running=True, workers=told, problems=wrong)
+    workers = {member.name: dataclasses.asdict(member) for member in reversed(members)}
+    problems = check_members(members, module.params["activations"])
+    module.exit_json(changed=False, running=True, workers=workers, problems=problems)
 
 
 if __name__ == "__main__":

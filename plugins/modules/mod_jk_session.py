@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module mod_jk_session: asks for a page several times in one session and looks at who answered."""
+"""Module mod_jk_session: requests a page several times in one session, and checks which worker answers."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ short_description: Ask for a page several times in one session, as a browser doe
 version_added: 0.1.0
 description:
   - Keeps the session cookie, and fails when a page is not there, when the session changes, or when it moves between
-    workers although it is to be sticky.
-  - Who has a session is in its cookie, behind the dot.
+    workers although it should be sticky.
+  - The worker of a session is the part of its cookie after the dot.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 options:
@@ -22,7 +22,7 @@ options:
     type: str
     required: true
   host:
-    description: What to say in the C(Host) header, for a virtual host.
+    description: The value of the C(Host) header, for a virtual host.
     type: str
     default: ''
   cookie:
@@ -34,15 +34,15 @@ options:
     type: int
     default: 4
   begin:
-    description: Worker that the session is to begin with; it has to be the one that answers.
+    description: Route at which the session starts. That worker has to answer.
     type: str
     default: ''
   sticky:
-    description: Fail when the session moves?
+    description: Whether the session has to stay at one worker.
     type: bool
     default: true
   required:
-    description: Fail when the page starts no session? Otherwise it only has to answer.
+    description: Whether the page has to start a session. Otherwise it only has to answer.
     type: bool
     default: true
 """
@@ -70,7 +70,7 @@ routes:
 
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.tomcat.mod_jk.sessions import complaints, visit
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk.sessions import check_sessions, visit
 
 
 def main() -> None:
@@ -87,20 +87,19 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params, url = module.params, module.params["url"]
     try:
-        status, seen = visit(*(given[key] for key in ("url", "host", "cookie", "begin", "requests")))
+        status, sessions = visit(url, params["host"], params["cookie"], params["begin"], params["requests"])
     except OSError as error:
-        module.fail_json(msg=f"{given['url']}: {error}", sessions=[], routes=[])
+        module.fail_json(msg=f"{url}: {error}", sessions=[], routes=[])
     if status >= 400:
-        module.fail_json(msg=f"{given['url']} answers with {status}", sessions=[], routes=[])
-    told = {"sessions": [session for session, _route in seen], "routes": [route for _session, route in seen]}
-    if not given["required"] and not any(session for session, _route in seen):
-        module.exit_json(changed=False, **told)
-    wrong = complaints(seen, given["sticky"], given["begin"])
-    if wrong:
-        module.fail_json(msg=f"{given['url']}: {'; '.join(wrong)}", **told)
-    module.exit_json(changed=False, **told)
+        module.fail_json(msg=f"{url} answers with {status}", sessions=[], routes=[])
+    result = {"sessions": [session.name for session in sessions], "routes": [session.route for session in sessions]}
+    if params["required"] or any(result["sessions"]):
+        problems = check_sessions(sessions, params["sticky"], params["begin"])
+        if problems:
+            module.fail_json(msg=f"{url}: {'; '.join(problems)}", **result)
+    module.exit_json(changed=False, **result)
 
 
 if __name__ == "__main__":

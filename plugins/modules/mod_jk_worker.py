@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module mod_jk_worker: sets the activation of workers and waits until they have nothing to do, or no users."""
+"""Module mod_jk_worker: sets the activation of workers and waits until they are drained."""
 
 from __future__ import annotations
 
@@ -11,18 +11,18 @@ module: mod_jk_worker
 short_description: Activate, disable or stop workers of a mod_jk balancer
 version_added: 0.1.0
 description:
-  - Runs on a balancer and tells its own Apache, by the status worker.
+  - Runs on a balancer and changes its own Apache through the status worker.
   - A V(disabled) worker gets requests of its sessions only, a V(stopped) one none at all. Replicated sessions go on
     with another worker, others end.
-  - A worker that is in several balancers is told so in each of them.
+  - A worker that is in several balancers is changed in each of them.
   - What is set here holds until Apache is reloaded or restarted. C(activation) in C(workers.properties) lasts.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
-    description: Tells what it would do.
+    description: Reports what it would do.
     support: full
   diff_mode:
-    description: It has none; RV(workers) tells both states.
+    description: RV(workers) shows both states instead.
     support: none
 options:
   names:
@@ -31,39 +31,38 @@ options:
     elements: str
     required: true
   missing_ok:
-    description: Pass over names that this balancer does not have yet, instead of failing?
+    description: Whether to skip names that this balancer does not have, instead of failing.
     type: bool
     default: false
   down_ok:
     description:
-      - Pass when nothing listens at O(url) because there is nobody to tell, instead of failing?
-      - Then Apache does not run, as C(apache2) or C(httpd), or runs without mod_jk.
+      - Whether to succeed if nothing listens at O(url), and no Apache (C(apache2) or C(httpd)) runs with mod_jk.
     type: bool
     default: false
   activation:
-    description: What they are to be.
+    description: Their new activation.
     type: str
     choices: [active, disabled, stopped]
     required: true
   spare_seconds:
     description:
-      - First wait so long until each of their balancers has another member that is active and answers a ping.
+      - Seconds to wait first, until each of their balancers has another member that is active and answers a ping.
       - Without one, fail and change nothing. A balancer that has no other active member is not waited for.
     type: int
     default: 0
   drain_seconds:
-    description: How long to wait until no request is under way to them, unless they are to be V(active).
+    description: Seconds to wait until they have no request in progress. Not for V(active).
     type: int
     default: 0
   quiet_seconds:
     description:
-      - How long nobody may have come before its users count as gone, within O(drain_seconds). For a V(disabled) worker,
-        which gets requests of its sessions until they end.
+      - Also wait until they have had no request for this many seconds, within O(drain_seconds). This is for a
+        V(disabled) worker, which still gets the requests of its sessions.
       - By default only requests that are under way are waited for.
     type: int
     default: 0
   idle_required:
-    description: Fail when requests are still under way after that time, or users still come?
+    description: Whether to fail if they are not drained after O(drain_seconds).
     type: bool
     default: false
   url:
@@ -73,7 +72,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Send no new users to web2, and wait up to half an hour until nobody has come for a minute
+- name: Send no new users to web2, and wait up to half an hour for a minute without requests
   steadfast.ha.mod_jk_worker:
     names: [web2]
     activation: disabled
@@ -81,7 +80,7 @@ EXAMPLES = r"""
     quiet_seconds: 60
     idle_required: true
 
-- name: Send nobody to web1 any more, and let requests that are under way end
+- name: Send no requests to web1, and let requests that are under way end
   steadfast.ha.mod_jk_worker:
     names: [web1]
     activation: stopped
@@ -92,7 +91,7 @@ RETURN = r"""
 workers:
   description:
     - Worker to C(before) and C(after), its activations, and C(busy), the requests that are still under way.
-    - With O(quiet_seconds), C(quiet) tells whether nobody came for so long. Check mode does not wait, and says false.
+    - With O(quiet_seconds), C(quiet) is whether there was no request for that time. It is false in check mode.
   type: dict
   returned: always
   sample: {web1: {before: active, after: stopped, busy: 0}}
@@ -101,67 +100,84 @@ workers:
 import time
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import unknown
-from ansible_collections.steadfast.ha.plugins.module_utils.tomcat.host.process import until
-from ansible_collections.steadfast.ha.plugins.module_utils.tomcat.mod_jk.status import (
-    Drain,
-    Member,
-    ask,
-    members,
-    update_query,
-    without_spare,
-)
+from ansible_collections.steadfast.ha.plugins.module_utils.host import systemd
+from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_text
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import poll
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import suggest
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk import status
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk.layout import DEFAULT_LAYOUTS
 
-PAUSE = 0.2
+INTERVAL_S = 0.2
 
 
-def sends_somebody(module: AnsibleModule) -> bool:
-    """Whether an Apache runs here that has mod_jk loaded."""
-    command = ["systemctl", "show", "apache2.service", "httpd.service", "--property=MainPID", "--value"]
-    _rc, out, _err = module.run_command(command)
-    for pid in out.split():
-        if pid == "0":
-            continue
-        try:
-            with open(f"/proc/{pid}/maps", encoding="utf-8", errors="replace") as file:
-                if "mod_jk" in file.read():
-                    return True
-        except FileNotFoundError:
-            continue
-        except PermissionError:
-            return True
-    return False
+def is_mod_jk_running(module: AnsibleModule) -> bool:
+    """Tell whether an Apache runs on this node that has loaded mod_jk."""
+    names = [layout["service_name"] for layout in DEFAULT_LAYOUTS.values()]
+    pids = map(systemd.get_main_pid, systemd.read_units(module.run_command, names, "MainPID").values())
+    try:
+        return any("mod_jk" in read_text(f"/proc/{pid}/maps") for pid in pids if pid)
+    except PermissionError:
+        return True
 
 
-class Status:
-    """The status worker."""
+def select_names(module: AnsibleModule) -> list[str]:
+    """Return the names to change. Fails for an unknown one, unless ``missing_ok`` is set."""
+    known = sorted({member.name for member in status.read_members(module.params["url"])})
+    for name in module.params["names"]:
+        if name not in known and not module.params["missing_ok"]:
+            module.fail_json(msg=f"this balancer has no worker {suggest(name, known)}")
+    return [name for name in module.params["names"] if name in known]
 
-    def __init__(self, module: AnsibleModule) -> None:
-        self.module = module
-        self.url: str = module.params["url"]
 
-    def ask(self, *query: str) -> str:
-        """Return the answer to a query; ends the module when there is none."""
-        try:
-            return ask(self.url, *query)
-        except OSError as error:
-            refused = isinstance(getattr(error, "reason", error), ConnectionRefusedError)
-            if refused and self.module.params["down_ok"] and not sends_somebody(self.module):
-                self.module.exit_json(changed=False, workers={})
-            self.module.fail_json(msg=f"{self.url} does not answer: {error}")
-        return ""
+def change_workers(module: AnsibleModule) -> None:
+    """Set the activation, wait for the drain, and end the module. Raises OSError or ValueError."""
+    params, names = module.params, select_names(module)
+    url, activation = params["url"], params["activation"]
+    drain = status.Drain(params["quiet_seconds"])
 
-    def members(self) -> list[Member]:
-        """The members of all balancers; ends the module when that can't be read."""
-        try:
-            return members(self.ask())
-        except ValueError as error:
-            self.module.fail_json(msg=f"{self.url}: {error}")
-        return []
+    def read_own() -> list[status.Member]:
+        return [member for member in status.read_members(url) if member.name in names]
+
+    def read_progress() -> tuple[list[status.Member], list[str]]:
+        members = read_own()
+        return members, [] if activation == "active" else drain.find_in_use(members, time.monotonic())
+
+    def has_spare() -> bool:
+        return not status.find_without_spare(status.read_members(url), names)
+
+    # For a member of several balancers, the result shows one in which it changes.
+    members = sorted(read_own(), key=lambda member: member.activation != activation)
+    workers = {
+        member.name: {"before": member.activation, "after": activation, "busy": member.busy} for member in members
+    }
+    if params["quiet_seconds"] and activation != "active":
+        workers = {name: {**worker, "quiet": False} for name, worker in workers.items()}
+    pending = [member for member in members if member.activation != activation]
+    if module.check_mode:
+        module.exit_json(changed=bool(pending), workers=workers)
+    if params["spare_seconds"] and not poll(has_spare, bool, params["spare_seconds"], INTERVAL_S):
+        module.fail_json(
+            msg=f"{', '.join(names)}: not drained, because this balancer reaches no other Tomcat. "
+            "Bring one back, or check the firewall, and run this again."
+        )
+    for member in pending:
+        status.set_activation(url, member, activation)
+    members, in_use = poll(read_progress, lambda progress: not progress[1], params["drain_seconds"], INTERVAL_S)
+    unchanged = sorted({member.name for member in members if member.activation != activation})
+    if unchanged:
+        module.fail_json(msg=f"{', '.join(unchanged)}: not changed. Is the status worker read-only?", workers=workers)
+    for name, worker in workers.items():
+        worker["busy"] = max((member.busy for member in members if member.name == name), default=0)
+        if "quiet" in worker:
+            worker["quiet"] = name not in in_use
+    if in_use and params["idle_required"]:
+        busy = ", ".join(name for name in in_use if workers[name]["busy"])
+        message = f"requests are still in progress at {busy}" if busy else f"users still come to {', '.join(in_use)}"
+        module.fail_json(msg=message, workers=workers)
+    module.exit_json(changed=bool(pending), workers=workers)
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         argument_spec={
             "names": {"type": "list", "elements": "str", "required": True},
@@ -176,61 +192,18 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    wanted = module.params["activation"]
-    seconds, quiet = module.params["drain_seconds"], module.params["quiet_seconds"]
-    if wanted != "active" and quiet > seconds:
-        module.fail_json(msg=f"quiet_seconds, {quiet}, can't be over within drain_seconds, {seconds}")
-    status = Status(module)
-    known = {member.name for member in status.members()}
-    names = [name for name in module.params["names"] if name in known or not module.params["missing_ok"]]
-    for name in names:
-        if name not in known:
-            module.fail_json(msg=f"this balancer has no worker {unknown(name, sorted(known))}")
-
-    def those() -> list[Member]:
-        return [member for member in status.members() if member.name in names]
-
-    found = those()
-    # of one that is otherwise in any of its balancers, that one counts
-    found.sort(key=lambda member: member.activation != wanted)
-    told = {member.name: {"before": member.activation, "after": wanted, "busy": member.busy} for member in found}
-    if quiet and wanted != "active":
-        told = {name: {**states, "quiet": False} for name, states in told.items()}
-    pending = [member for member in found if member.activation != wanted]
-    if module.check_mode:
-        module.exit_json(changed=bool(pending), workers=told)
-    spare = module.params["spare_seconds"]
-    if spare and not until(lambda: not without_spare(status.members(), names), spare, PAUSE):
-        module.fail_json(
-            msg=f"{', '.join(names)}: not drained, because this balancer reaches no other Tomcat. "
-            "Bring one back, or check the firewall, and run this again."
-        )
-    for member in pending:
-        status.ask(update_query(member.balancer, member.name, wanted))
-    drain = Drain(quiet)
-    deadline = time.monotonic() + seconds
-    while True:
-        found = those()
-        waiting = drain.look(found, time.monotonic()) if wanted != "active" else []
-        if not waiting or time.monotonic() >= deadline:
-            break
-        time.sleep(PAUSE)
-    wrong = sorted({member.name for member in found if member.activation != wanted})
-    if wrong:
-        module.fail_json(msg=f"{', '.join(wrong)}: the status worker did not take it, is it read-only?", workers=told)
-    for name in names:
-        told[name]["busy"] = max([member.busy for member in found if member.name == name], default=0)
-        if "quiet" in told[name]:
-            told[name]["quiet"] = name not in waiting
-    if waiting and module.params["idle_required"]:
-        busy = [name for name in waiting if told[name]["busy"]]
-        what = (
-            f"requests are still under way to {', '.join(busy)}"
-            if busy
-            else f"users still come to {', '.join(waiting)}"
-        )
-        module.fail_json(msg=what, workers=told)
-    module.exit_json(changed=bool(pending), workers=told)
+    params = module.params
+    if params["activation"] != "active" and params["quiet_seconds"] > params["drain_seconds"]:
+        module.fail_json(msg="quiet_seconds must not be more than drain_seconds")
+    try:
+        change_workers(module)
+    except OSError as error:
+        is_refused = isinstance(getattr(error, "reason", error), ConnectionRefusedError)
+        if is_refused and params["down_ok"] and not is_mod_jk_running(module):
+            module.exit_json(changed=False, workers={})
+        module.fail_json(msg=f"{params['url']} does not answer: {error}")
+    except ValueError as error:
+        module.fail_json(msg=f"{params['url']}: {error}")
 
 
 if __name__ == "__main__":

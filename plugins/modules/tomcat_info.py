@@ -15,6 +15,7 @@ description:
   - On a balancer, asks Apache for each page that a site sends to Tomcat, under each name, at each address and at each
     worker. Carries a session from one Tomcat to the next.
   - Finds ports and secrets in the node's own files. Needs root.
+  - Reads only what the roles C(tomcat) and C(mod_jk) have set up. It says so if it finds nothing of theirs.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 options:
@@ -23,13 +24,25 @@ options:
     type: float
     default: 0.0
   absent:
-    description: Inventory names, in lower case, of Tomcat hosts that are down on purpose.
+    description: Inventory names of Tomcat hosts that are down on purpose.
     type: list
     elements: str
     default: []
   expected:
-    description: What the node is to serve. By default what the last complete run of the role wrote down.
+    description: What the node has to serve. By default the content of O(record_file).
     type: dict
+  record_file:
+    description: The file in which the last complete run of the role has recorded what the node has to serve.
+    type: path
+    default: /var/lib/steadfast-tomcat/expected.json
+  service_name:
+    description: The name of the template unit of the instances, without C(@).
+    type: str
+    default: steadfast-tomcat
+  layout:
+    description: Paths of Apache, as in C(mod_jk_layout). Only used on a node without a record.
+    type: dict
+    default: {}
 """
 
 EXAMPLES = r"""
@@ -45,6 +58,11 @@ problems:
   elements: str
   returned: always
   sample: ["instance main: /shop/ answers with 404"]
+not_checked:
+  description: Checks that could not be made, each with the reason.
+  type: list
+  elements: str
+  returned: always
 instances:
   description:
     - Name to the state of each instance. C(paths) are the context paths that it has, C(serves) those that answer,
@@ -53,7 +71,7 @@ instances:
   returned: always
   sample: {main: {running: true, answers: true, route: app1, port: 8009, paths: [/shop], serves: [/shop], failing: {}}}
 balancer:
-  description: Whether Apache runs, and the workers that it uses. Empty on a node that is no balancer.
+  description: Whether Apache runs, and the workers that it uses. Null on a node that is not a balancer.
   type: dict
   returned: always
   sample: {running: true, workers: {app1: {instance: app1/main, route: app1, answers: true}}}
@@ -67,10 +85,11 @@ tomcats:
 import os
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import NEEDS_ROOT
-from ansible_collections.steadfast.ha.plugins.module_utils.common.waiting import until_healthy
-from ansible_collections.steadfast.ha.plugins.module_utils.tomcat.host.files import recorded
-from ansible_collections.steadfast.ha.plugins.module_utils.tomcat.state import state
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import poll
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.catalina.types import DEFAULT_SERVICE_NAME
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.record import DEFAULT_RECORD_FILE, read_record
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.state import Query, read_state
 
 
 def main() -> None:
@@ -79,13 +98,27 @@ def main() -> None:
             "wait": {"type": "float", "default": 0.0},
             "absent": {"type": "list", "elements": "str", "default": []},
             "expected": {"type": "dict"},
+            "record_file": {"type": "path", "default": DEFAULT_RECORD_FILE},
+            "service_name": {"type": "str", "default": DEFAULT_SERVICE_NAME},
+            "layout": {"type": "dict", "default": {}},
         },
         supports_check_mode=True,
     )
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
-    expected = module.params["expected"] or recorded()
-    module.exit_json(**until_healthy(lambda: state(expected, module.params["absent"]), module.params["wait"], 1))
+    query = Query(
+        expected=module.params["expected"] or read_record(module.params["record_file"]),
+        absent=[host.lower() for host in module.params["absent"]],
+        service_name=module.params["service_name"],
+        layout_overrides=module.params["layout"],
+    )
+    try:
+        state = poll(
+            lambda: read_state(module.run_command, query), lambda state: not state["problems"], module.params["wait"], 1
+        )
+    except ValidationError as error:
+        module.fail_json(msg=str(error))
+    module.exit_json(changed=False, **state)
 
 
 if __name__ == "__main__":

@@ -15,27 +15,35 @@ description:
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
-    description: M(steadfast.ha.tomcat_trial) says what would change.
+    description: M(steadfast.ha.tomcat_validate) reports what would change.
     support: none
   diff_mode:
-    description: M(steadfast.ha.tomcat_trial) shows the differences.
+    description: M(steadfast.ha.tomcat_validate) shows the differences.
     support: none
 options:
-  draft:
-    description: The packed draft of this node, from M(steadfast.ha.cluster_plan).
-    type: str
-  turn:
+  config:
+    description: The part for Tomcat in the result of M(steadfast.ha.cluster_render). Needed with O(restart).
+    type: dict
+  restart:
     description:
-      - Names of the instances to C(start), to C(remove), and of those that are C(healthy) now.
-      - C(failing) has pages that need not answer, C(peers) the receivers of sessions that must be reached.
+      - The C(host), the names of the instances to C(start) and to C(remove), and of those that are C(healthy) now.
+      - C(failing) has pages that need not answer. C(peers) has the receivers of sessions that must be reachable.
     type: dict
   remove:
     description:
       - The C(names) of instances that left the inventory.
-      - With C(members), they are stopped only if this node is C(host), and was last set up with one of these.
+      - With C(members), they are stopped only if this node is C(host), and was last set up with one of these members.
     type: dict
+  service_name:
+    description: For O(remove), the name of the template unit without C(@).
+    type: str
+    default: steadfast-tomcat
+  record_file:
+    description: For O(remove), the file in which the role has recorded the members.
+    type: path
+    default: /var/lib/steadfast-tomcat/expected.json
   timeout:
-    description: Seconds to wait until an instance is healthy, or until balancers have closed their connections.
+    description: Seconds to wait until an instance is healthy, or until the balancers have closed their connections.
     type: float
     default: 120
 """
@@ -48,35 +56,42 @@ EXAMPLES = r"""
 
 RETURN = r"""
 failure:
-  description: Why the turn failed, or empty. The task does not fail, so that the balancers can be told first.
+  description: Why the restart failed, or empty. The task does not fail, so that the balancers can be changed first.
   type: str
   returned: success
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.tomcat.catalina import service
-from ansible_collections.steadfast.ha.plugins.module_utils.tomcat.host.files import recorded, unpacked
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.catalina import service
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.catalina.types import DEFAULT_SERVICE_NAME
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.record import DEFAULT_RECORD_FILE, read_record
 
 
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "draft": {"type": "str", "no_log": True},
-            "turn": {"type": "dict"},
+            "config": {"type": "dict"},
+            "restart": {"type": "dict"},
             "remove": {"type": "dict"},
+            "service_name": {"type": "str", "default": DEFAULT_SERVICE_NAME},
+            "record_file": {"type": "path", "default": DEFAULT_RECORD_FILE},
             "timeout": {"type": "float", "default": 120},
         },
-        required_one_of=[("turn", "remove")],
-        required_together=[("turn", "draft")],
+        required_one_of=[("restart", "remove")],
+        required_together=[("restart", "config")],
     )
-    turn, remove, timeout = module.params["turn"], module.params["remove"], module.params["timeout"]
-    if turn:
-        failure = service.change(unpacked(module.params["draft"])["instances"], turn, timeout)
-        module.exit_json(changed=True, failure=failure and f"{turn['host']}: {failure}")
-    members, here = set(remove.get("members", ())), recorded()
-    if members and (here.get("host") != remove["host"] or members.isdisjoint(here["members"])):
+    restart, remove, timeout = module.params["restart"], module.params["remove"], module.params["timeout"]
+    if restart:
+        failure = service.restart_instances(module.run_command, module.params["config"], restart, timeout)
+        module.exit_json(changed=True, failure=failure and f"{restart['host']}: {failure}")
+    members, record = set(remove.get("members", ())), read_record(module.params["record_file"])
+    if members and (not record or record["host"] != remove["host"] or members.isdisjoint(record["members"])):
         module.fail_json(msg="the machine at this address does not belong to this cluster any more")
-    service.remove(remove["names"], timeout)
+    try:
+        service.remove_instances(module.run_command, module.params["service_name"], remove["names"], timeout)
+    except HostError as error:
+        module.fail_json(msg=str(error))
     module.exit_json(changed=True, failure="")
 
 

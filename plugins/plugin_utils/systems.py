@@ -9,6 +9,7 @@ from typing import Any
 from ..module_utils.pipeline.system import System
 from ..module_utils.systems.heartbeat.system import HEARTBEAT
 from ..module_utils.systems.node.system import NODE
+from ..module_utils.systems.tomcat.system import TOMCAT
 
 #: A system of any type. The actions pass the data between its steps without looking at the system's own keys.
 AnySystem = System[Any, Any, Any, Any, Any]
@@ -16,6 +17,7 @@ AnySystem = System[Any, Any, Any, Any, Any]
 _ALL: list[AnySystem] = [
     HEARTBEAT,
     NODE,
+    TOMCAT,
 ]
 
 SYSTEMS = {system.name: system for system in _ALL}

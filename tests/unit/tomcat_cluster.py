@@ -1,63 +1,102 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Requests and drafts of Tomcats and a balancer, made from variables as an inventory has them."""
+"""Tomcat hosts and the balancer lb, taken through the controller's steps with the real defaults and templates."""
 
 from __future__ import annotations
 
-import dataclasses
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, Optional
+from unittest import mock
 
-from module_utils.common.cluster import Cluster
-from module_utils.common.refusal import Refused, names_twice
-from module_utils.tomcat.draft import draft
-from module_utils.tomcat.host.files import unpacked
-from module_utils.tomcat.mod_jk.config import Config, config
-from module_utils.tomcat.request import request
-from role_defaults import defaults_of
+import jinja2
+from module_utils.systems.tomcat.mod_jk.parser import ParsedBalancer, parse_rendered
+from module_utils.systems.tomcat.system import TOMCAT
+from pipeline_run import AnyCluster, PipelineRun
 
-DEFAULTS = {**defaults_of("tomcat"), **{f"mod_jk_{name}": value for name, value in defaults_of("mod_jk").items()}}
 Hosts = Mapping[str, Mapping[str, Any]]
 TWO: Hosts = {"app1": {"address": "192.0.2.1"}, "app2": {"address": "192.0.2.2"}}
-BARE = {
-    "os_family": "Debian",
-    "names": [],
-    "balancers": [],
-    "tomcats": {},
-    "instances": {},
-    "balancer": {},
+SECRET_FILE = "/etc/steadfast-tomcat/ajp-secret"
+NEW_NODE = {
+    "running": False,
     "problems": [],
+    "not_checked": [],
+    "os_family": "Debian",
+    "is_supported": True,
+    "interfaces": {},
+    "address": "",
+    "names": [],
+    "tomcats": {},
+    "balancers": [],
+    "instances": {},
+    "balancer": None,
 }
+
+
+_COMPILED: dict[tuple[Any, ...], Any] = {}
+_compile = jinja2.Environment.compile
+
+
+def _compile_once(environment: jinja2.Environment, source: Any, *arguments: Any, **keywords: Any) -> Any:
+    key = (type(environment), environment.lstrip_blocks, environment.trim_blocks, str(source), arguments)
+    if key not in _COMPILED:
+        _COMPILED[key] = _compile(environment, source, *arguments, **keywords)
+    return _COMPILED[key]
+
+
+class QuickRun(PipelineRun):
+    """Ansible compiles a template each time it renders it. That would be most of the time of these tests."""
+
+    def render(self) -> AnyCluster:
+        with mock.patch.object(jinja2.Environment, "compile", _compile_once):
+            return super().render()
 
 
 def application(name: str, **more: Any) -> dict[str, Any]:
     return {"name": name, "url": "http://192.0.2.9/a.war", "checksum": "sha256:" + "0" * 64, **more}
 
 
-def drafted(hosts: Hosts = TWO, state: Mapping[str, Any] = BARE, **variables: Any) -> Cluster:
-    """The cluster of these Tomcat hosts and the balancer lb. Variables are without ``tomcat_``. Raises Refused."""
-    if twins := [sentence for name, value in variables.items() for sentence in names_twice(name, value)]:
-        raise Refused(*twins)
-    shared = {
-        **DEFAULTS,
-        "members": list(hosts),
-        "mod_jk_tomcats": list(hosts),
-        "balancers": ["lb"],
-        "mod_jk_members": ["lb"],
-    }
-    shared.update(
-        packages=["tomcat"], files=[{"content": "unit"}], found={"/ajp-secret": "kept\n"}, verify_closed=False
+def make_run(
+    hosts: Hosts = TWO,
+    states: Optional[Hosts] = None,
+    node_files: Optional[Mapping[str, Mapping[str, bytes]]] = None,
+    **variables: Any,
+) -> PipelineRun:
+    """Return a run. Variables of the role tomcat are without their prefix. Each node has the AJP secret "kept"."""
+    shared = {"applications": [application("shop")], **variables}
+    present = [host for host in (*hosts, "lb") if host not in shared.get("absent_members", ())]
+
+    def add_prefix(own: Mapping[str, Any]) -> dict[str, Any]:
+        return {name if name.startswith("mod_jk_") else f"tomcat_{name}": value for name, value in own.items()}
+
+    return QuickRun(
+        TOMCAT,
+        hosts={host: add_prefix({**shared, **hosts.get(host, {})}) for host in present},
+        states={host: {**NEW_NODE, **(states or {}).get(host, {})} for host in present},
+        groups={"tomcat": list(hosts), "mod_jk": ["lb"]},
+        node_files={host: {SECRET_FILE: b"kept\n", **(node_files or {}).get(host, {})} for host in present},
+        inventory={host: own for host, own in hosts.items() if host not in present},
     )
-    shared.update({"applications": [application("shop")], **variables})
-    here = [host for host in (*hosts, "lb") if host not in shared["absent_members"]]
-    requests = {host: request({**shared, **hosts.get(host, {}), "host": host}) for host in here}
-    cluster = Cluster([*hosts, "lb"], requests, dict.fromkeys(here, state), inventory=hosts)
-    return dataclasses.replace(cluster, drafts=draft(cluster))
 
 
-def balancer_of(cluster: Cluster) -> dict[str, Any]:
-    return dict(unpacked(cluster.drafts["lb"]["packed"])["balancer"])
+def render_cluster(hosts: Hosts = TWO, **arguments: Any) -> AnyCluster:
+    """Return the cluster after the rules have passed its files. Raises ValidationError."""
+    return make_run(hosts, **arguments).check()
 
 
-def config_of(cluster: Cluster) -> Config:
-    return config(**balancer_of(cluster))
+def list_warnings(hosts: Hosts = TWO, **arguments: Any) -> list[str]:
+    run = make_run(hosts, **arguments)
+    run.check()
+    return run.warnings
+
+
+def get_instance(cluster: AnyCluster, host: str = "app1", name: str = "main") -> dict[str, Any]:
+    return dict(cluster.configs[host]["tomcat"]["instances"][name])
+
+
+def parse_balancer(cluster: AnyCluster, step: int = 0) -> ParsedBalancer:
+    return parse_rendered(cluster.configs["lb"]["balancer"]["steps"][step])
+
+
+def get_workers(cluster: AnyCluster) -> dict[str, dict[str, str]]:
+    """Return the directives of each worker, as mod_jk reads them from the rendered file."""
+    return {name: worker.directives for name, worker in parse_balancer(cluster).workers.workers.items()}

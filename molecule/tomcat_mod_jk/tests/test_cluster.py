@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from testinfra.host import Host
 
 WORKERS = ("app1", "app2", "app3")
-AJP = (Path(__file__).resolve().parents[3] / "plugins/module_utils/tomcat/host/ajp.py").read_text(encoding="utf-8")
+AJP = (Path(__file__).resolve().parents[3] / "plugins/module_utils/systems/tomcat/ajp.py").read_text(encoding="utf-8")
 #: Asks for pages one after the other, each with its cookie, and tells status, new cookie and text of each as JSON.
 ASK = """
 import json, sys, urllib.error, urllib.request
@@ -34,18 +34,18 @@ for url, cookie in json.loads(sys.argv[1]):
     told.append({"status": answer.status, "session": new or cookie, "text": text})
 print(json.dumps(told))
 """
-#: Knocks at all doors at once, and tells as JSON which open. Those that a packet filter keeps are waited for.
-KNOCK = """
+#: Connects to all endpoints at once, and prints as JSON those that accept. A packet filter costs two seconds.
+CONNECT = """
 import concurrent.futures, json, socket, sys
-def opens(door):
+def opens(endpoint):
     try:
-        socket.create_connection(door, 2).close()
+        socket.create_connection(endpoint, 2).close()
     except OSError:
         return False
     return True
-doors = [tuple(door) for door in json.loads(sys.argv[1])]
-with concurrent.futures.ThreadPoolExecutor(len(doors)) as crew:
-    print(json.dumps([door for door, is_open in zip(doors, crew.map(opens, doors)) if is_open]))
+endpoints = [tuple(endpoint) for endpoint in json.loads(sys.argv[1])]
+with concurrent.futures.ThreadPoolExecutor(len(endpoints)) as pool:
+    print(json.dumps([endpoint for endpoint, is_open in zip(endpoints, pool.map(opens, endpoints)) if is_open]))
 """
 
 
@@ -60,9 +60,11 @@ def ask(client: Host, *steps: tuple[str, str]) -> list[dict[str, Any]]:
     return found
 
 
-def opened(host: Host, *doors: tuple[str, int]) -> list[tuple[str, int]]:
+def opened(host: Host, *endpoints: tuple[str, int]) -> list[tuple[str, int]]:
     """Those of these addresses and ports that a machine can connect to."""
-    return [(at, port) for at, port in json.loads(host.check_output("python3 -c %s %s", KNOCK, json.dumps(doors)))]
+    return [
+        (at, port) for at, port in json.loads(host.check_output("python3 -c %s %s", CONNECT, json.dumps(endpoints)))
+    ]
 
 
 def hop(hosts: dict[str, Host], path: str, *workers: str) -> list[dict[str, Any]]:
@@ -117,7 +119,7 @@ def test_ajp_is_refused_without_the_secret_and_with_a_wrong_one(hosts: dict[str,
         target = address(lab, name, "cluster")
         assert ajp(hosts["lb1"], target, "cping('{target}', 8009)").rc == 0
         for secret in (None, "wrong"):
-            found = ajp(hosts["lb1"], target, f"status_of('{{target}}', 8009, '/demo/test.jsp', {secret!r})")
+            found = ajp(hosts["lb1"], target, f"get_status('{{target}}', 8009, '/demo/test.jsp', {secret!r})")
             assert found.stdout.strip() == "403", (name, secret, found.stderr)
 
 

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from testinfra.host import Host
 
 INSTANCES = ("tomcat1", "tomcat2")
-#: Task -> why a first run in check mode cannot foretell it.
+#: Task -> why a first run in check mode cannot predict it.
 EXCEPTIONS: dict[str, str] = {}
 #: One user who reloads a page six times: prints the sessions, with their routes.
 RELOAD = """
@@ -51,7 +51,9 @@ def test_their_ports_are_those_of_the_tutorial_and_on_loopback_only(node: Host, 
 
 
 def test_the_tutorials_settings_mean_what_they_mean_today(node: Host) -> None:
-    workers = node.check_output("cat /etc/apache2/steadfast/workers.properties").splitlines()
+    fetch = "import sys, urllib.request; print(urllib.request.urlopen(sys.argv[1]).read().decode())"
+    # As mod_jk has read them, with what they inherit.
+    workers = node.check_output("python3 -c %s %s", fetch, "http://127.0.0.1:8019/jk-status?cmd=dump&mime=prop").split()
     for line in (
         "worker.worker1.port=8009",
         "worker.worker2.port=8109",
@@ -104,7 +106,7 @@ def test_jsp_pages_and_the_hello_application_are_mounted(node: Host) -> None:
     assert "served by" in node.check_output("python3 -c %s http://127.0.0.1:8080/local/count", fetch)
 
 
-def test_check_mode_on_a_bare_machine_foretells_the_first_run(runs: Runs) -> None:
+def test_check_mode_on_a_bare_machine_predicts_the_first_run(runs: Runs) -> None:
     done = runs.first("converge")
     assert any(play.changed for play in done)
     assert differences(runs.first("converge-check"), done, EXCEPTIONS) == []

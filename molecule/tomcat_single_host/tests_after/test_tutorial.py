@@ -13,6 +13,11 @@ def test_a_run_after_failures_changes_nothing(runs: Runs) -> None:
     assert again[0].changed == ()
 
 
+def test_a_wrong_template_changes_nothing(runs: Runs) -> None:
+    (refused,) = runs.side_effects("Try a server.xml whose route no worker has")
+    assert refused.changed == ()
+
+
 @pytest.mark.full_list
 def test_a_second_run_from_an_archive_or_a_source_changes_nothing(runs: Runs) -> None:
     plays = runs.first("full")

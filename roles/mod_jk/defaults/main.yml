@@ -36,5 +36,10 @@ mod_jk_source: {}
 mod_jk_manage_selinux: true
 mod_jk_settle_timeout: 30
 mod_jk_verify_pages: []
-mod_jk_no_log: "{{ steadfast_no_log | default(true) }}"
-mod_jk_is_dependency: false
+mod_jk_layout: {}
+mod_jk_build_dir: /usr/local/src/steadfast-mod-jk
+mod_jk_config_template: jk.conf.j2
+mod_jk_workers_template: workers.properties.j2
+mod_jk_site_template: site.conf.j2
+mod_jk_uri_map_template: uriworkermap.properties.j2
+mod_jk_load_template: jk.load.j2

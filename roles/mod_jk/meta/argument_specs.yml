@@ -24,7 +24,7 @@ argument_specs:
         elements: str
         default: []
         description:
-          - Balancers that are down on purpose. Workers are changed without being drained there, and not while another balancer can't be reached.
+          - Balancers that are down on purpose. Tomcats are not drained there. Any other balancer that does not answer stops the run.
       mod_jk_tomcat_group:
         type: str
         default: ''
@@ -40,7 +40,7 @@ argument_specs:
         default: []
         description:
           - Addresses from which this balancer speaks to Tomcat, to which the firewalls of the workers open AJP. Set it per host.
-          - Without any, those that role M(steadfast.ha.node) goes by, C(node_firewall_addresses) or else C(node_addresses) and the primary address of
+          - By default those that the role C(node) uses, C(node_firewall_addresses) or else C(node_addresses) and the primary address of
             each interface.
       mod_jk_secret:
         type: str
@@ -77,7 +77,7 @@ argument_specs:
         type: str
         default: ''
         description:
-          - More workers, as lines of an existing workers.properties of any age.
+          - More workers, as lines of an existing workers.properties.
           - A balancer among them that is called as O(mod_jk_balancer) has O(mod_jk_balancer_options) too.
       mod_jk_sites:
         type: list
@@ -86,7 +86,7 @@ argument_specs:
           - name: default
             mounts:
               - /*
-        description: Virtual hosts. One that is taken out here is taken away.
+        description: Virtual hosts. A site that you remove here is removed from Apache.
         options:
           name:
             type: str
@@ -129,10 +129,10 @@ argument_specs:
           verify:
             type: bool
             default: true
-            description: Ask for its pages in the health check? Switch it off for a site that demands client certificates.
+            description: Whether the health check requests its pages. Switch it off for a site that demands client certificates.
           document_root:
             type: path
-            description: Folder of what Apache serves itself.
+            description: Directory of what Apache serves itself.
           mounts:
             type: list
             elements: raw
@@ -172,15 +172,15 @@ argument_specs:
           - warn
           - error
         default: info
-        description: How much mod_jk writes.
+        description: Log level of mod_jk.
       mod_jk_log_file:
         type: path
         default: ''
-        description: Where to. Beside Apache's own logs when it is empty.
+        description: Log file of mod_jk. By default C(mod_jk.log) beside Apache's logs.
       mod_jk_request_log_format:
         type: str
         default: ''
-        description: Format of a line per request. None, without it.
+        description: Format of a log line for each request. By default requests are not logged.
       mod_jk_options:
         type: list
         elements: str
@@ -193,7 +193,7 @@ argument_specs:
       mod_jk_status:
         type: dict
         default: {}
-        description: Where the status worker answers. Whoever reaches it can switch workers off.
+        description: Where the status worker answers. Every client that may use it can stop workers.
         options:
           address:
             type: str
@@ -235,7 +235,7 @@ argument_specs:
       mod_jk_manage_selinux:
         type: bool
         default: true
-        description: Where SELinux is on, let Apache connect to workers and listen on the port of the status worker?
+        description: Whether SELinux is set to let Apache connect to workers, and listen on the port of the status worker.
       mod_jk_settle_timeout:
         type: int
         default: 30
@@ -267,26 +267,83 @@ argument_specs:
             description: How often.
           sticky:
             type: bool
-            description: Fail when the session moves? By default as C(sticky_session).
+            description: Whether the session has to stay at one worker. By default as C(sticky_session).
           replicated:
             type: bool
             default: true
-            description: Fail when another worker does not go on with the session?
+            description: Whether the other workers have to go on with the session.
           session:
             type: bool
             default: true
-            description: Fail when the page starts no session?
+            description: Whether the page has to start a session.
           read:
             type: str
-            description: A page that tells what is in the session, which another worker has to tell as well.
-      mod_jk_is_dependency:
-        type: bool
-        default: false
-        description: Set by the role C(tomcat) when it loads these variables. Do not set it.
-      mod_jk_no_log:
-        type: bool
-        default: '{{ steadfast_no_log | default(true) }}'
-        description: Hide what has secrets in it from the output?
+            description: A page that shows the content of the session. All workers have to show the same.
+      mod_jk_layout:
+        type: dict
+        default: {}
+        description: Paths and unit of Apache, where they are not those of the distribution.
+        options:
+          config_dir:
+            type: str
+            description: Directory of Apache's configuration.
+          main_file:
+            type: str
+            description: Main configuration file, relative to C(config_dir).
+          conf_file:
+            type: str
+            description: File with the settings of mod_jk, relative to C(config_dir).
+          load_file:
+            type: str
+            description: File that loads mod_jk, relative to C(config_dir).
+          generated_file:
+            type: str
+            description: File for the role's checksum and for missing C(Listen) lines, relative to C(config_dir).
+          sites_dir:
+            type: str
+            description: Directory of the sites, relative to C(config_dir).
+          data_dir:
+            type: str
+            description: Directory of C(workers.properties) and of certificates, relative to C(config_dir).
+          shm_file:
+            type: str
+            description: Value of C(JkShmFile).
+          modules_dir:
+            type: str
+            description: Directory of Apache's modules.
+          log_dir:
+            type: str
+            description: Directory of Apache's logs.
+          binary:
+            type: str
+            description: The program.
+          service_name:
+            type: str
+            description: The systemd unit.
+      mod_jk_build_dir:
+        type: path
+        default: /usr/local/src/steadfast-mod-jk
+        description: Directory in which O(mod_jk_source) is built.
+      mod_jk_config_template:
+        type: str
+        default: jk.conf.j2
+        description: Template of C(jk.conf).
+      mod_jk_workers_template:
+        type: str
+        default: workers.properties.j2
+        description: Template of C(workers.properties).
+      mod_jk_site_template:
+        type: str
+        default: site.conf.j2
+        description: Template of the file of each site.
+      mod_jk_uri_map_template:
+        type: str
+        default: uriworkermap.properties.j2
+        description: Template of C(uriworkermap.properties).
+      mod_jk_load_template:
+        type: str
+        default: jk.load.j2
+        description: Template of the file that loads the module.
   verify:
     short_description: Check the health of Tomcats and balancers
     description:

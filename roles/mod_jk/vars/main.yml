@@ -7,4 +7,3 @@ __mod_jk_selinux:
   selinux_booleans: {httpd_can_network_connect: true}
   selinux_ports:
     http_port_t: "{{ [mod_jk_status.port | default(8019)] + mod_jk_sites | map(attribute='port', default=80) | reject('in', [80, 443]) | unique | list }}"
-__mod_jk_build: /usr/local/src/steadfast-mod-jk

@@ -22,7 +22,7 @@ tomcat_ajp_secret: ""
 tomcat_executor: {}
 tomcat_engine_valves: []
 tomcat_valves: []
-tomcat_is_clustered: true
+tomcat_cluster_enabled: true
 tomcat_send_options: 6
 tomcat_manager: delta
 tomcat_manager_options: {}
@@ -41,7 +41,18 @@ tomcat_user: tomcat
 tomcat_base_dir: /var/lib/steadfast-tomcat/instances
 tomcat_application_dir: /var/lib/steadfast-tomcat/applications
 tomcat_config_dir: /etc/steadfast-tomcat
+tomcat_install_dir: /opt/steadfast-tomcat
+tomcat_home: ""
+tomcat_skeleton_dir: ""
+tomcat_record_file: /var/lib/steadfast-tomcat/expected.json
+tomcat_service_name: steadfast-tomcat
 tomcat_unit_extra: ""
+tomcat_config_template: server.xml.j2
+tomcat_context_template: context.xml.j2
+tomcat_environment_template: environment.j2
+tomcat_logging_template: logging.properties.j2
+tomcat_unit_template: steadfast-tomcat@.service.j2
+tomcat_connection_host: "{{ ansible_host | default(inventory_hostname) }}"
 tomcat_balancer_group: ""
 tomcat_balancers: "{{ groups[tomcat_balancer_group] | default([]) if tomcat_balancer_group else mod_jk_members }}"
 tomcat_status_url: ""
@@ -49,6 +60,6 @@ tomcat_drain_seconds: 30
 tomcat_quiet_seconds: 0
 tomcat_settle_timeout: 120
 tomcat_allow_unsafe_change: false
-tomcat_verify_closed: "{{ node_manage_firewall | default(false) }}"
-tomcat_no_log: "{{ steadfast_no_log | default(true) }}"
-tomcat_firewall_openings: "{{ __tomcat_openings + (__tomcat_multicast_openings if tomcat_membership == 'multicast' and tomcat_is_clustered | bool else []) }}"
+tomcat_firewall_check_enabled: "{{ node_manage_firewall | default(false) }}"
+tomcat_firewall_openings: >-
+  {{ __tomcat_openings + (__tomcat_multicast_openings if tomcat_membership == 'multicast' and tomcat_cluster_enabled | bool else []) }}

@@ -6,8 +6,8 @@ argument_specs:
   main:
     short_description: Set up Tomcat instances that replicate their sessions
     description:
-      - Installs Tomcat from the distribution or from an archive, one CATALINA_BASE per instance, and writes server.xml from typed variables,
-        with ports, routes and peers worked out from the inventory.
+      - Installs Tomcat from the distribution or from an archive, one CATALINA_BASE per instance, and renders server.xml from a template.
+        Ports, routes and peers come from the inventory.
       - Also sets up the balancers, by the variables of the role C(mod_jk). Needs all Tomcat hosts and balancers in one play.
     options:
       tomcat_group:
@@ -39,8 +39,8 @@ argument_specs:
       tomcat_archive:
         type: dict
         default: {}
-        description: Tomcat as an archive (C(apache-tomcat-VERSION.tar.gz)) instead of packages. Another archive is another folder, so that an
-          upgrade goes through the nodes like any change.
+        description: Tomcat as an archive (C(apache-tomcat-VERSION.tar.gz)) instead of packages. Each archive gets its own directory, so an
+          upgrade is a rolling change like any other.
         options:
           url:
             type: str
@@ -61,18 +61,18 @@ argument_specs:
           name:
             type: str
             required: true
-            description: Name, of small letters, digits and C(-). The unit is C(steadfast-tomcat@NAME).
+            description: Name, of lower-case letters, digits and C(-). The unit is C(steadfast-tomcat@NAME).
           route:
             type: str
             description: jvmRoute and name of the worker. By default the host, or C(HOST-NAME) where a host has several.
           ports:
             type: dict
             default: {}
-            description: Ports of this instance, C(http), C(ajp), C(cluster), C(shutdown), where those that are worked out do not fit.
+            description: Ports of this instance, C(http), C(ajp), C(cluster), C(shutdown), in place of the computed ones.
           applications:
             type: list
             elements: str
-            description: Names of O(tomcat_applications) that it serves. All, without it.
+            description: Names of O(tomcat_applications) that it serves. By default all.
           java_options:
             type: str
             description: Instead of O(tomcat_java_options).
@@ -114,7 +114,7 @@ argument_specs:
       tomcat_executor:
         type: dict
         default: {}
-        description: Attributes of a thread pool that the connectors share. None, without any.
+        description: Attributes of a thread pool that the connectors share. By default there is none.
       tomcat_engine_valves:
         type: list
         elements: dict
@@ -143,10 +143,10 @@ argument_specs:
             type: dict
             default: {}
             description: Attributes to their values.
-      tomcat_is_clustered:
+      tomcat_cluster_enabled:
         type: bool
         default: true
-        description: Replicate sessions?
+        description: Whether the instances form a cluster that replicates sessions.
       tomcat_send_options:
         type: raw
         default: 6
@@ -188,7 +188,7 @@ argument_specs:
         elements: dict
         default: []
         description: Interceptors of the channel, before TcpPingInterceptor, TcpFailureDetector and MessageDispatchInterceptor, which are there in any
-          case. Names of older tutorials are taken for what they are called today; your own are given by their full class name.
+          case. Former names are accepted. Give your own classes by their full names.
         options:
           class:
             type: str
@@ -207,7 +207,7 @@ argument_specs:
         default: {}
         description: >-
           Attributes of a FarmWarDeployer. With it, C(<Cluster>) goes into the Host, because that is where the deployer works. One host should have
-          C(watchEnabled), and gets the archives into C(watch) below the instance's folder.
+          C(watchEnabled), and gets the archives into C(watch) below the instance's directory.
       tomcat_applications:
         type: list
         elements: dict
@@ -220,19 +220,19 @@ argument_specs:
             description: V(ROOT), or the context path without its first slash, with C(#) for further ones. C(shop##2) is a second version beside the first.
           file:
             type: path
-            description: Archive on the controller, or
+            description: Archive on the controller. Set either this or C(url).
           url:
             type: str
-            description: where nodes fetch it, with
+            description: URL from which the nodes download the archive. Needs C(checksum).
           checksum:
             type: str
-            description: its SHA-256 as C(sha256:...).
+            description: SHA-256 of the archive, as C(sha256:...).
           pages:
             type: list
             elements: str
             default:
               - /
-            description: Pages below it that must answer before an instance counts as well.
+            description: Pages below it that must answer before an instance counts as healthy.
           parameters:
             type: dict
             default: {}
@@ -249,11 +249,11 @@ argument_specs:
           convert:
             type: bool
             default: false
-            description: Convert an archive for Tomcat 9 (C(javax)) so that it runs on Tomcat 10 and newer (C(jakarta))?
+            description: Whether to convert an archive for Tomcat 9 (C(javax)), so that it runs on Tomcat 10 and newer (C(jakarta)).
       tomcat_application_files:
         type: dict
         default: {}
-        description: Application to a file on the controller that takes the place of what the inventory says, for one run. The playbook C(tomcat_rolling_deploy)
+        description: Application to a file on the controller that replaces that of the inventory, for one run. The playbook C(tomcat_rolling_deploy)
           sets it.
       tomcat_java_options:
         type: str
@@ -270,15 +270,59 @@ argument_specs:
       tomcat_base_dir:
         type: path
         default: /var/lib/steadfast-tomcat/instances
-        description: Folder of the CATALINA_BASEs.
+        description: Directory of the CATALINA_BASEs.
       tomcat_application_dir:
         type: path
         default: /var/lib/steadfast-tomcat/applications
-        description: Folder of the applications.
+        description: Directory of the applications.
       tomcat_config_dir:
         type: path
         default: /etc/steadfast-tomcat
-        description: Folder of the secret.
+        description: Directory of the secret.
+      tomcat_install_dir:
+        type: path
+        default: /opt/steadfast-tomcat
+        description: Directory below which O(tomcat_archive) is unpacked.
+      tomcat_home:
+        type: path
+        default: ''
+        description: C(CATALINA_HOME). By default that of the packages, or a directory in O(tomcat_install_dir).
+      tomcat_skeleton_dir:
+        type: path
+        default: ''
+        description: Directory with C(web.xml) and C(catalina.properties) for the instances. By default that of the installed Tomcat.
+      tomcat_record_file:
+        type: path
+        default: /var/lib/steadfast-tomcat/expected.json
+        description: File in which each Tomcat host and each balancer records what it has to serve.
+      tomcat_service_name:
+        type: str
+        default: steadfast-tomcat
+        description: Name of the template unit, without C(@). Do not change it while instances run.
+      tomcat_config_template:
+        type: str
+        default: server.xml.j2
+        description: Template of C(server.xml).
+      tomcat_context_template:
+        type: str
+        default: context.xml.j2
+        description: Template of the context file of each application.
+      tomcat_environment_template:
+        type: str
+        default: environment.j2
+        description: Template of the environment file, which has the options of Java.
+      tomcat_logging_template:
+        type: str
+        default: logging.properties.j2
+        description: Template of C(logging.properties).
+      tomcat_unit_template:
+        type: str
+        default: steadfast-tomcat@.service.j2
+        description: Template of the systemd unit.
+      tomcat_connection_host:
+        type: str
+        default: '{{ ansible_host | default(inventory_hostname) }}'
+        description: Address at which the role stops this Tomcat after the host has left the inventory.
       tomcat_unit_extra:
         type: str
         default: ''
@@ -295,7 +339,7 @@ argument_specs:
       tomcat_status_url:
         type: str
         default: ''
-        description: Status worker, as a balancer reaches its own. By default where C(mod_jk_status) of the balancer puts it.
+        description: URL at which a balancer reaches its own status worker for a drain. By default that in its C(jk.conf).
       tomcat_drain_seconds:
         type: int
         default: 30
@@ -303,33 +347,27 @@ argument_specs:
       tomcat_quiet_seconds:
         type: int
         default: 0
-        description: Without replication, how long nobody may have come to an instance before it is stopped, within O(tomcat_drain_seconds),
-          after which it is stopped all the same. Sessions that are left end with it.
+        description: Without replication, an instance is stopped when it has had no request for this many seconds, or at the latest after
+          O(tomcat_drain_seconds). Its remaining sessions end.
       tomcat_settle_timeout:
         type: int
         default: 120
-        description: Seconds within which a started instance has to be well. The last round of questions may end later, since a page that
-          hangs is waited for ten seconds.
+        description: Seconds within which a started instance has to be healthy. A page that hangs can make the last check take longer.
       tomcat_allow_unsafe_change:
         type: bool
         default: false
-        description: Restart all instances at once, without draining? The service is interrupted, and sessions end.
-      tomcat_verify_closed:
+        description: Whether to restart all instances at once, without a drain. The service is interrupted, and sessions end.
+      tomcat_firewall_check_enabled:
         type: bool
         default: '{{ node_manage_firewall | default(false) }}'
-        description: Have C(verify) fail when a node that is no balancer reaches the AJP connectors of others?
-      tomcat_no_log:
-        type: bool
-        default: '{{ steadfast_no_log | default(true) }}'
-        description: Hide what has secrets in it from the output?
+        description: Whether the health check fails if a Tomcat host that is not a balancer reaches the AJP port of another one.
       tomcat_firewall_openings:
         type: list
         elements: dict
         default: >-
-          {{ __tomcat_openings + (__tomcat_multicast_openings if tomcat_membership == 'multicast' and tomcat_is_clustered | bool else []) }}
+          {{ __tomcat_openings + (__tomcat_multicast_openings if tomcat_membership == 'multicast' and tomcat_cluster_enabled | bool else []) }}
         description: >-
-          What the playbook has the role M(steadfast.ha.node) open: AJP to the balancers, and the cluster's port to the other nodes, with multicast that of
-          the membership, too.
+          The ports that the role C(node) opens: AJP to the balancers, and the ports of the cluster to the other Tomcat hosts.
   verify:
     short_description: Check the health of Tomcats and balancers
     description:

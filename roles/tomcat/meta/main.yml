@@ -14,6 +14,6 @@ galaxy_info:
       versions: [all]
     - name: EL
       versions: ["9", "10"]
-# for its variables: Tomcats and balancers have one plan
+# Tomcats and balancers have one plan. This loads the defaults of the role mod_jk, and runs none of its tasks.
 dependencies:
-  - {role: steadfast.ha.mod_jk, mod_jk_is_dependency: true}
+  - {role: steadfast.ha.mod_jk, when: false}

@@ -2,18 +2,37 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Read the nodes, and draft their files
-  ansible.builtin.import_tasks: draft.yml
+# This file and plan.yml are alike in the roles of all systems. See docs/roles/cluster.md.
+- name: Check the cluster, and plan the change
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/plan.yml"
+  # No tag can skip these checks.
+  tags: [always]
 
-- name: Compare the nodes with their drafts, and plan the change
-  ansible.builtin.import_tasks: plan.yml
-
-# In check mode the plan has no tasks, unless it refuses: each node that would change has said so above.
-- name: Carry out the plan
+- name: Install packages, users and support files
   ansible.builtin.include_role:
     name: steadfast.ha.cluster
     rolespec_validate: false
+    apply: {tags: [always]}
   vars:
     cluster_system: tomcat
-    cluster_expected: "{{ __tomcat_expected }}"
+    cluster_tasks: "{{ __tomcat_plan.install_tasks }}"
+  when: __tomcat_plan.install_tasks | length > 0
+  tags: [install]
+
+- name: Apply the configuration, and check the health of the cluster
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    rolespec_validate: false
+    apply: {tags: [always]}
+  vars:
+    cluster_system: tomcat
+    cluster_tasks: "{{ __tomcat_plan.tasks }}"
   when: __tomcat_plan.tasks | length > 0
+  tags: [config]
+
+- name: Verify the cluster without applying the configuration
+  ansible.builtin.include_tasks:
+    file: "{{ role_path }}/tasks/verify.yml"
+    apply: {tags: [always]}
+  when: __tomcat_plan.verify
+  tags: [verify]

@@ -2,14 +2,41 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Compare the node with its draft
-  steadfast.ha.tomcat_trial:
-    draft: "{{ __tomcat_own.packed }}"
-  register: __tomcat_trial
-  when: __tomcat_draft.tasks | length == 0
+# No task of this file changes a node. Each step returns its errors, and the last task shows all of them.
+- name: Check the variables
+  steadfast.ha.cluster_params:
+    system: tomcat
+  register: __tomcat_params
 
-- name: Plan the change of Tomcats and balancers
+- name: Read the state of the node
+  steadfast.ha.cluster_state:
+    system: tomcat
+  register: __tomcat_state
+
+- name: Compute the values that depend on several hosts
+  steadfast.ha.cluster_values:
+    system: tomcat
+  register: __tomcat_values
+  run_once: true
+
+- name: Render the templates
+  steadfast.ha.cluster_render:
+    system: tomcat
+  register: __tomcat_render
+
+- name: Validate the rendered files on the node
+  steadfast.ha.cluster_validate:
+    system: tomcat
+  register: __tomcat_validation
+
+- name: Plan the change
   steadfast.ha.cluster_plan:
     system: tomcat
   register: __tomcat_plan
   run_once: true
+
+# Every host fails, so that a rescue goes on with all of them. The first host prints the reason.
+- name: Stop if the change is refused
+  ansible.builtin.fail:
+    msg: "{{ (inventory_hostname == ansible_play_hosts[0]) | ternary(__tomcat_plan.error, 'See ' ~ ansible_play_hosts[0] ~ '.') }}"
+  when: __tomcat_plan.error | length > 0

@@ -2,16 +2,42 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Work out what the inventory promises
-  ansible.builtin.import_tasks: draft.yml
+# The pages to request follow from the rendered files, so this runs the first steps of the pipeline too.
+- name: Check the variables
+  steadfast.ha.cluster_params:
+    system: tomcat
+  register: __tomcat_params
 
-- name: Verify Tomcats and balancers
+- name: Read the state of the node
+  steadfast.ha.cluster_state:
+    system: tomcat
+  register: __tomcat_state
+
+- name: Compute the values that depend on several hosts
+  steadfast.ha.cluster_values:
+    system: tomcat
+  register: __tomcat_values
+  run_once: true
+
+- name: Render the templates
+  steadfast.ha.cluster_render:
+    system: tomcat
+    always: true
+  register: __tomcat_render
+
+- name: Stop if the variables or templates are invalid
+  ansible.builtin.fail:
+    msg: "{{ (__tomcat_values.errors + __tomcat_render.errors | default([])) | join('; ') }}"
+  when: __tomcat_render.config is not defined
+
+- name: Verify the cluster
   ansible.builtin.include_role:
     name: steadfast.ha.cluster
-    tasks_from: "{{ __tomcat_draft.tasks | first | default('health') }}"
+    tasks_from: verify
   vars:
     cluster_system: tomcat
-    cluster_expected: "{{ __tomcat_expected }}"
-    __cluster_plan: "{{ __tomcat_draft }}"
-    # longer than a balancer needs to try a lost worker again
-    __cluster_settle_timeout: 30
+    cluster_expected:
+      expected: "{{ __tomcat_config.expected }}"
+      absent: "{{ __tomcat_values.by_host[inventory_hostname].absent }}"
+    # Longer than a balancer needs to try a failed worker again.
+    cluster_wait: 30

@@ -18,7 +18,7 @@ from steadfast_lab.tomcat import archive
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "unit"))
 
-from tomcat_cluster import drafted
+from tomcat_cluster import get_instance, render_cluster
 
 PORTS = {"app1": {"ajp": 18209, "cluster": 14200, "http": -1}, "app2": {"ajp": 18309, "cluster": 14300, "http": -1}}
 #: Longer than the failure detector waits for an answer, and shorter than the membership's expirationTime.
@@ -70,8 +70,8 @@ def has_unread_bytes(port: int) -> bool:
 @pytest.fixture
 def tomcats(tmp_path: Path) -> Iterator[list[Tomcat]]:
     subprocess.run(["tar", "-xf", archive()["path"], "--strip-components=1", "-C", tmp_path], check=True)
-    cluster = drafted({name: {"address": "127.0.0.1", "ports": ports} for name, ports in PORTS.items()})
-    texts = {name: cluster.drafts[name]["instances"]["main"]["files"]["conf/server.xml"] for name in PORTS}
+    cluster = render_cluster({name: {"address": "127.0.0.1", "ports": ports} for name, ports in PORTS.items()})
+    texts = {name: get_instance(cluster, name)["server_xml"]["content"] for name in PORTS}
     with contextlib.ExitStack() as stack:
         instances = [Tomcat(tmp_path, tmp_path / name, text) for name, text in texts.items()]
         for instance in instances:

@@ -16,14 +16,11 @@ import role_docs
 from module_utils.elasticsearch.settings import _tls
 from module_utils.pacemaker import compose, corosync_conf
 from module_utils.redis_cluster import draft as redis
-from tomcat_cluster import config_of, drafted
 
 Entries = dict[str, Any]
-SUM = "sha256:" + "0" * 64
 #: role -> variable without the role's name -> entries with nothing but what they need
 ENTRIES: dict[str, Entries] = {
     "elasticsearch": {"transport_tls": {"cert_file": "/c"}},
-    "mod_jk": {"sites": [{"name": "shop"}]},
     "pacemaker": {
         "qdevice": {"host": "c"},
         "fence_devices": [{"name": "power", "agent": "fence_x", "nodes": ["a", "b"]}],
@@ -42,16 +39,9 @@ ENTRIES: dict[str, Entries] = {
         "instances": [{"port": 7000}],
         "users": [{"name": "app", "rules": "+get", "passwords": ["x" * 20]}],
     },
-    "tomcat": {
-        "instances": [{"name": "main"}],
-        "engine_valves": [{"class": "RemoteIpValve"}],
-        "valves": [{"class": "AccessLogValve"}],
-        "interceptors": [{"class": "TcpFailureDetector"}],
-        "applications": [{"name": "shop", "url": "http://192.0.2.9/", "checksum": SUM}],
-    },
 }
 #: read by tasks alone, where a word for the missing one has to stand beside each
-IN_TASKS = {"mod_jk_status", "mod_jk_verify_pages"}
+IN_TASKS: set[str] = set()
 
 
 def options_of(role: str) -> Mapping[str, Any]:
@@ -76,20 +66,10 @@ def of_redis(entries: Entries) -> Any:
     return redis.files(request, request["password"], 2**30)
 
 
-def of_tomcat(entries: Entries) -> Any:
-    return drafted(**entries).drafts["app1"]["instances"]
-
-
-def of_mod_jk(entries: Entries) -> Any:
-    return config_of(drafted(mod_jk_sites=entries["sites"]))
-
-
 READERS: dict[str, Callable[[Entries], Any]] = {
     "elasticsearch": lambda entries: _tls("transport", entries["transport_tls"]),
-    "mod_jk": of_mod_jk,
     "pacemaker": of_pacemaker,
     "redis_cluster": of_redis,
-    "tomcat": of_tomcat,
 }
 
 
@@ -120,7 +100,7 @@ def variables() -> Iterator[str]:
     """Those of all roles that have entries with documented defaults."""
     for role in role_docs.roles():
         # its request is composed and tested as a whole
-        if role.name not in ("keepalived", "heartbeat", "node"):
+        if role.name not in ("keepalived", "heartbeat", "node", "mod_jk", "tomcat"):
             yield from (name for name, option in options_of(role.name).items() if has_defaults(option))
 
 

@@ -87,7 +87,7 @@ def test_a_worker_is_stopped_and_check_mode_only_says_so(status: Status) -> None
 def test_users_are_waited_for_until_they_are_gone(status: Status) -> None:
     wanted = {"names": ["app1"], "activation": "disabled", "quiet_seconds": 1}
     refused = run(status, wanted)
-    assert refused["msg"] == "quiet_seconds, 1, can't be over within drain_seconds, 0"
+    assert refused["msg"] == "quiet_seconds must not be more than drain_seconds"
     wanted.update(drain_seconds=60, idle_required=True)
     foretold = run(status, wanted, check=True)
     assert foretold["workers"] == {"app1": {"before": "active", "after": "disabled", "busy": 0, "quiet": False}}
@@ -113,7 +113,7 @@ def test_a_name_that_is_not_known_is_refused_or_passed_over(status: Status) -> N
 def test_who_does_not_run_need_not_be_told(tmp_path: Path, status: Status) -> None:
     """This process is the Apache, once it has mapped a file of that name."""
     systemctl = tmp_path / "systemctl"
-    systemctl.write_text(f"#!/bin/sh\nprintf '0\\n\\n{os.getpid()}\\n'\n")
+    systemctl.write_text(f"#!/bin/sh\nprintf 'Id=a\\nMainPID=0\\n\\nId=b\\nMainPID={os.getpid()}\\n'\n")
     systemctl.chmod(0o755)
     wanted = {"names": ["app1"], "activation": "stopped", "down_ok": True, "url": "http://127.0.0.1:1/jk-status"}
     path = f"{tmp_path}:{os.environ['PATH']}"

@@ -1,0 +1,192 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""As much AJP/1.3 as a health check needs: CPing, and a GET with or without the secret.
+
+Source: Apache Tomcat Connectors, AJP Protocol Reference v1.3.
+"""
+
+from __future__ import annotations
+
+import functools
+import hashlib
+import socket
+import struct
+from collections.abc import Callable, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, replace
+from typing import Optional
+
+CPING, FORWARD, GET = 10, 2, 2
+CPONG, SEND_HEADERS, BODY_CHUNK, END_RESPONSE = 9, 4, 3, 5
+REQUEST_ATTRIBUTE_QUERY, REQUEST_ATTRIBUTE_SECRET = 0x05, 0x0C
+END = 0xFF
+#: Common headers are sent as a code of two bytes, which starts with this one.
+HEADER_CODE = 0xA0
+HOST, COOKIE, SET_COOKIE = b"\xa0\x0b", b"\xa0\x09", b"\xa0\x07"
+DEFAULT_PACKET_SIZE, MAX_PACKET_SIZE = 8192, 65536
+#: The status with which a connector answers a wrong secret.
+FORBIDDEN = 403
+
+
+class AjpError(RuntimeError):
+    """There was no valid AJP response. The message says what happened instead."""
+
+
+@dataclass(frozen=True)
+class Response:
+    """The response to a request. ``cookies`` has the value of each Set-Cookie header."""
+
+    status: int
+    cookies: tuple[str, ...]
+    body: bytes = b""
+
+
+def build_packet(payload: bytes) -> bytes:
+    """Return a packet from the web server to the container."""
+    return b"\x12\x34" + struct.pack(">H", len(payload)) + payload
+
+
+def encode_string(text: str) -> bytes:
+    """Return a string as AJP sends it: length, bytes, zero."""
+    raw = text.encode("utf-8")
+    return struct.pack(">H", len(raw)) + raw + b"\0"
+
+
+def build_request(url_path: str, host: str, secret: Optional[str], cookie: str = "") -> bytes:
+    """Return the FORWARD_REQUEST packet for a GET from 127.0.0.1. ``cookie`` is the value of the Cookie header."""
+    path, _separator, query = url_path.partition("?")
+    payload = bytes([FORWARD, GET]) + b"".join(map(encode_string, ("HTTP/1.1", path, "127.0.0.1", "localhost", host)))
+    payload += struct.pack(">H", 80) + b"\0"
+    headers = [HOST + encode_string(host)] + ([COOKIE + encode_string(cookie)] if cookie else [])
+    payload += struct.pack(">H", len(headers)) + b"".join(headers)
+    if query:
+        payload += bytes([REQUEST_ATTRIBUTE_QUERY]) + encode_string(query)
+    if secret is not None:
+        payload += bytes([REQUEST_ATTRIBUTE_SECRET]) + encode_string(secret)
+    return build_packet(payload + bytes([END]))
+
+
+def _read_exactly(sock: socket.socket, count: int) -> bytes:
+    data = b""
+    while len(data) < count:
+        chunk = sock.recv(count - len(data))
+        if not chunk:
+            raise AjpError("the connection was closed without an answer")
+        data += chunk
+    return data
+
+
+def _read_packet(sock: socket.socket) -> bytes:
+    head = _read_exactly(sock, 4)
+    if head[:2] != b"AB":
+        raise AjpError(f"it does not speak AJP. Its answer starts with {head!r}")
+    (length,) = struct.unpack(">H", head[2:])
+    if not 0 < length < MAX_PACKET_SIZE:
+        raise AjpError(f"it sent a packet of {length} bytes")
+    return _read_exactly(sock, length)
+
+
+def _exchange(address: str, port: int, request: bytes, timeout: float, is_last: Callable[[bytes], bool]) -> list[bytes]:
+    """Send a request, and return the packets of the response up to the one that ``is_last``."""
+    try:
+        with socket.create_connection((address, port), timeout) as sock:
+            sock.sendall(request)
+            packets = [_read_packet(sock)]
+            while not is_last(packets[-1]):
+                packets.append(_read_packet(sock))
+            return packets
+    except OSError as error:
+        raise AjpError(str(error)) from None
+
+
+def cping(address: str, port: int, timeout: float = 3.0) -> None:
+    """Raise AjpError unless a connector answers a ping within ``timeout`` seconds."""
+    [packet] = _exchange(address, port, build_packet(bytes([CPING])), timeout, lambda _packet: True)
+    if packet[0] != CPONG:
+        raise AjpError(f"it answered CPing with a packet of type {packet[0]}")
+
+
+def _parse_headers(payload: bytes) -> Response:
+    """Parse a SEND_HEADERS packet."""
+    position = 1
+
+    def read_number() -> int:
+        nonlocal position
+        if position + 2 > len(payload):
+            raise AjpError("it answered with a packet that is cut off")
+        position += 2
+        return int.from_bytes(payload[position - 2 : position], "big")
+
+    def read_string() -> str:
+        nonlocal position
+        length = read_number()
+        position += length + 1
+        return payload[position - length - 1 : position - 1].decode("utf-8", "replace")
+
+    status = read_number()
+    read_string()
+    cookies = []
+    for _header in range(read_number()):
+        if payload[position : position + 1] == bytes([HEADER_CODE]):
+            is_cookie = read_number().to_bytes(2, "big") == SET_COOKIE
+        else:
+            is_cookie = read_string().lower() == "set-cookie"
+        value = read_string()
+        if is_cookie:
+            cookies.append(value)
+    return Response(status, tuple(cookies))
+
+
+def get(
+    address: str,
+    port: int,
+    path: str,
+    secret: Optional[str],
+    *,
+    host: str = "localhost",
+    cookie: str = "",
+    timeout: float = 10.0,
+    has_body: bool = False,
+) -> Response:
+    """Request a page. Without ``has_body``, only the headers are read. ``timeout`` is in seconds. Raises AjpError."""
+
+    def is_last(packet: bytes) -> bool:
+        return not has_body or packet[0] not in (SEND_HEADERS, BODY_CHUNK)
+
+    head, *rest = _exchange(address, port, build_request(path, host, secret, cookie), timeout, is_last)
+    if head[0] != SEND_HEADERS:
+        raise AjpError(f"it answered a request with a packet of type {head[0]}")
+    if rest and rest[-1][0] != END_RESPONSE:
+        raise AjpError(f"it ended a response with a packet of type {rest[-1][0]}")
+    body = b"".join(chunk[3 : 3 + int.from_bytes(chunk[1:3], "big")] for chunk in rest if chunk[0] == BODY_CHUNK)
+    return replace(_parse_headers(head), body=body)
+
+
+def get_status(address: str, port: int, path: str, secret: Optional[str], timeout: float = 10.0) -> int:
+    """Return the HTTP status of a page. Raises AjpError."""
+    return get(address, port, path, secret, timeout=timeout).status
+
+
+def find_unreachable(endpoints: Mapping[str, tuple[str, int]], timeout: float) -> dict[str, str]:
+    """Return name -> error for each AJP port that does not answer a ping. All are asked at the same time."""
+
+    def ping(endpoint: tuple[str, int]) -> str:
+        try:
+            cping(*endpoint, timeout)
+        except AjpError as error:
+            return f"{endpoint[0]}:{endpoint[1]}: {error}"
+        return ""
+
+    with ThreadPoolExecutor(16) as pool:
+        return {name: error for name, error in zip(endpoints, pool.map(ping, endpoints.values())) if error}
+
+
+@functools.cache
+def mark_secret(secret: str) -> str:
+    """Return two bytes in hex by which nodes compare secrets, or '' for no secret. They are too few to reveal it."""
+    return secret and hashlib.pbkdf2_hmac("sha256", secret.encode(), b"steadfast ajp", 10_000).hex()[:4]
+
+
+def round_packet_size(size: int) -> int:
+    """Return the packet size that mod_jk uses for this setting: a multiple of 1024 within the limits of AJP."""
+    return min(max(-(-size // 1024) * 1024, DEFAULT_PACKET_SIZE), MAX_PACKET_SIZE)

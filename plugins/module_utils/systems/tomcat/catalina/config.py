@@ -1,0 +1,160 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Renders the files of a Tomcat host."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+from collections.abc import Sequence
+from typing import TypedDict
+
+from ....host.files import FileEntry
+from ....host.packages import OsFamily
+from ....host.systemd import REVISION
+from ....pipeline.templates import NoValues, Render, Template
+from .instances import compute_unique_id
+from .types import CONTEXTS, Installation, InstanceConfig, TomcatInstance, TomcatParams
+from .war import to_context_path
+
+
+class Member(TypedDict):
+    """A member of the cluster."""
+
+    #: Whether this is the instance that the file is for.
+    is_local: bool
+    #: The address at which it receives sessions.
+    address: str
+    #: The port on which it receives sessions.
+    port: int
+    #: Its ``uniqueId``.
+    unique_id: str
+
+
+class ServerValues(TypedDict):
+    """``computed`` of server.xml."""
+
+    #: The instance that the file is for.
+    instance: TomcatInstance
+    #: The AJP secret of the cluster.
+    ajp_secret: str
+    #: The AJP packet size in bytes, on which Tomcats and balancers agree.
+    packet_size: int
+    #: All instances of all hosts, for static membership.
+    members: list[Member]
+
+
+class EnvironmentValues(TypedDict):
+    """``computed`` of the environment file."""
+
+    #: The instance that the file is for.
+    instance: TomcatInstance
+    #: ``CATALINA_HOME``: where Tomcat is installed.
+    home: str
+    #: ``CATALINA_BASE``: the directory of the instance.
+    base: str
+
+
+class ContextValues(TypedDict):
+    """``computed`` of a context file."""
+
+    #: The name of the application in ``tomcat_applications``.
+    name: str
+    #: The path of its archive on the node.
+    archive: str
+
+
+class UnitValues(TypedDict):
+    """``computed`` of the unit."""
+
+    #: ``CATALINA_HOME``: where Tomcat is installed.
+    home: str
+
+
+SERVER_XML = Template("tomcat", "server.xml.j2", ServerValues, "tomcat_config_template", "xml")
+CONTEXT_XML = Template("tomcat", "context.xml.j2", ContextValues, "tomcat_context_template", "xml")
+ENVIRONMENT = Template("tomcat", "environment.j2", EnvironmentValues, "tomcat_environment_template")
+LOGGING = Template("tomcat", "logging.properties.j2", NoValues, "tomcat_logging_template")
+UNIT = Template("tomcat", "steadfast-tomcat@.service.j2", UnitValues, "tomcat_unit_template")
+TEMPLATES = (SERVER_XML, CONTEXT_XML, ENVIRONMENT, LOGGING, UNIT)
+
+
+def list_members(instance: TomcatInstance, instances: Sequence[TomcatInstance]) -> list[Member]:
+    """Return the members of the cluster, as ``instance`` sees them."""
+    return [
+        Member(
+            is_local=member["id"] == instance["id"],
+            address=member["cluster_address"],
+            port=member["ports"]["cluster"],
+            unique_id=compute_unique_id(member["route"]),
+        )
+        for member in instances
+    ]
+
+
+def render_instance(params: TomcatParams, values: ServerValues, unit_text: str, render: Render) -> InstanceConfig:
+    """Return the files of one instance. Raises ValidationError."""
+    instance = values["instance"]
+    base = f"{params['base_dir']}/{instance['name']}"
+    server_xml = render(SERVER_XML, values, f"{base}/conf/server.xml")
+    logging = render(LOGGING, NoValues(), f"{base}/conf/logging.properties")
+    environment_values = EnvironmentValues(instance=instance, home=params["home"], base=base)
+    environment = render(ENVIRONMENT, environment_values, f"{base}/conf/environment")
+    # Of several versions of an application, new users get the last one in this order.
+    names = sorted(instance["applications"])
+    contexts = {
+        name: render(
+            CONTEXT_XML,
+            ContextValues(name=name, archive=params["archives"][name]["deployed"]),
+            f"{base}/{CONTEXTS}/{name}.xml",
+        )
+        for name in names
+    }
+    texts = [(file["path"], file["text"]) for file in (server_xml, logging, environment, *contexts.values())]
+    revision = hashlib.sha256(repr((texts, unit_text)).encode()).hexdigest()[:16]
+    # All instances share the unit, so each has its checksum in its own environment file.
+    environment["content"] += f'{REVISION}="{revision}"\n'
+    pages = {application["name"]: application["pages"] for application in params["settings"]["applications"]}
+    return InstanceConfig(
+        base=base,
+        server_xml=server_xml,
+        environment=environment,
+        logging=logging,
+        contexts=contexts,
+        links={f"conf/{name}": f"{params['skeleton']}/{name}" for name in ("web.xml", "catalina.properties")},
+        revision=revision,
+        pages={to_context_path(name): pages[name] for name in names},
+    )
+
+
+def describe_installation(params: TomcatParams, os_family: OsFamily, bases: Sequence[str]) -> Installation:
+    """Return what has to be on the node for the instances in these directories."""
+    home, is_packaged = params["home"], not params["archive"]
+    converter = "/usr/bin/javax2jakarta" if is_packaged else f"{home}/bin/migrate.sh"
+    needs_converter = is_packaged and any(entry["deployed"] != entry["path"] for entry in params["archives"].values())
+    # The default is a package of Debian. Elsewhere, the Java that is installed is used.
+    packages = [name for name in params["packages"] if os_family == "Debian" or name != "default-jre-headless"]
+    return Installation(
+        home=home,
+        programs=[f"{home}/bin/catalina.sh", f"{params['skeleton']}/web.xml"]
+        + ([converter] if needs_converter else []),
+        packages=packages + (["tomcat-jakartaee-migration"] if needs_converter else []),
+        archive_file=params["archive"].get("file", ""),
+        converter=converter,
+        directories=_list_directories(params, bases),
+        archives=params["archives"],
+    )
+
+
+def _list_directories(params: TomcatParams, bases: Sequence[str]) -> list[FileEntry]:
+    """An instance can read its configuration, but cannot write it."""
+    user = params["user"]
+    readable = ["", "/conf", "/conf/Catalina", f"/{CONTEXTS}", "/lib"] + (["/watch"] if params["has_farm"] else [])
+    read_only = [params["application_dir"], params["base_dir"], *(base + name for base in bases for name in readable)]
+    writable = [f"{base}/{name}" for base in bases for name in ("logs", "temp", "webapps", "work")]
+    return [
+        FileEntry(path=[os.path.dirname(params["secret_file"])], state="directory", mode="0700"),
+        FileEntry(path=[os.path.dirname(params["application_dir"])], state="directory", mode="0755"),
+        FileEntry(path=read_only, state="directory", group=user, mode="0750"),
+        FileEntry(path=writable, state="directory", owner=user, group=user, mode="0750"),
+    ]

@@ -1,0 +1,196 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Parses server.xml, context files and the environment file of an instance."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Optional
+from xml.etree import ElementTree
+from xml.etree.ElementTree import Element
+from xml.parsers import expat
+
+from ..ajp import DEFAULT_PACKET_SIZE
+from ..ports import Listener
+
+_PROPERTY = re.compile(r"\$\{([^}]*)\}")
+#: An assignment of systemd's EnvironmentFile. Source: systemd.exec(5).
+_ASSIGNMENT = re.compile(
+    r"""^[ \t]*(\w+)[ \t]*=[ \t]*((?:"(?:[^"\\]|\\.)*"[ \t]*|'[^']*'[ \t]*)*)((?:[^\\\n]|\\.)*)""",
+    re.MULTILINE | re.DOTALL,
+)
+
+
+class ParseError(ValueError):
+    """A file that cannot be read, or not checked. ``line`` is 0 if the whole file is meant."""
+
+    def __init__(self, message: str, line: int = 0) -> None:
+        super().__init__(message)
+        self.line = line
+
+
+@dataclass(frozen=True)
+class Document:
+    """An XML file, and the line on which each element starts."""
+
+    root: Element
+    lines: Mapping[Element, int]
+
+
+@dataclass(frozen=True)
+class Server:
+    """What balancers and peers depend on in a server.xml."""
+
+    document: Document
+    #: of the AJP connector
+    address: str
+    port: int
+    secret: str
+    packet_size: int
+    connector_line: int
+    route: str
+    engine_line: int
+    #: each port that it opens, with its line
+    listeners: list[tuple[Listener, int]]
+    #: see ``InstanceState.replication``
+    replication: list[str]
+
+    @property
+    def receiver(self) -> Optional[Listener]:
+        """Where it receives sessions; None without a cluster."""
+        return next((listener for listener, _line in self.listeners if listener.kind == "cluster"), None)
+
+
+@dataclass(frozen=True)
+class Assignment:
+    """A variable of the environment file."""
+
+    value: str
+    line: int
+
+
+def parse_xml(text: str) -> Document:
+    """Return the elements of an XML text. Raises ParseError."""
+    builder, parser = ElementTree.TreeBuilder(), expat.ParserCreate()
+    lines: dict[Element, int] = {}
+
+    def start_element(tag: str, attributes: dict[str, str]) -> None:
+        lines[builder.start(tag, attributes)] = parser.CurrentLineNumber
+
+    def refuse_entity(*_arguments: object) -> int:
+        message = "an entity includes another file, which the role cannot check. Use Jinja's include instead"
+        raise ParseError(message, parser.CurrentLineNumber)
+
+    parser.StartElementHandler = start_element
+    parser.EndElementHandler = builder.end
+    parser.CharacterDataHandler = builder.data
+    parser.ExternalEntityRefHandler = refuse_entity
+    try:
+        parser.Parse(text, True)
+    except expat.ExpatError as error:
+        raise ParseError(f"the XML is not well-formed: {expat.ErrorString(error.code)}", error.lineno) from None
+    return Document(builder.close(), lines)
+
+
+def parse_environment(text: str) -> dict[str, Assignment]:
+    """Return the variables of an environment file, as systemd reads them. The last assignment wins."""
+    variables = {}
+    for match in _ASSIGNMENT.finditer(text):
+        value = ""
+        for double, single in re.findall(r""""((?:[^"\\]|\\.)*)"|'([^']*)'""", match[2], re.DOTALL):
+            value += single or re.sub(r'\\(["\\`$])|\\\n', r"\1", double)
+        value += re.sub(r"\\\n|\\(.)", r"\1", match[3].rstrip())
+        variables[match[1]] = Assignment(value, text.count("\n", 0, match.start()) + 1)
+    return variables
+
+
+def get_java_options(environment: Mapping[str, Assignment]) -> str:
+    """Return the options that catalina.sh passes to Java."""
+    return " ".join(environment[name].value for name in ("JAVA_OPTS", "CATALINA_OPTS") if name in environment)
+
+
+def is_ajp(connector: Element) -> bool:
+    """Tell whether a connector speaks AJP. Its protocol is ``AJP/1.3`` or the name of a class."""
+    protocol = connector.get("protocol", "")
+    return protocol == "AJP/1.3" or ".ajp." in protocol
+
+
+class _AttributeReader:
+    """Reads attributes as Tomcat does: ``${name}`` and ``${name:-default}`` are Java's system properties."""
+
+    def __init__(self, document: Document, java_options: str) -> None:
+        self._lines = document.lines
+        self._properties = dict(re.findall(r"(?<!\S)-D([^\s=]+)=(\S*)", java_options))
+
+    def get_text(self, element: Element, name: str, default: str = "") -> str:
+        def substitute(match: re.Match[str]) -> str:
+            key, separator, fallback = match[1].partition(":-")
+            if key not in self._properties and not separator:
+                raise ParseError(
+                    f"{name} of <{element.tag}> uses a property that the role cannot check. Set the property with -D "
+                    "in tomcat_java_options, or write the value",
+                    self._lines[element],
+                )
+            return str(self._properties.get(key, fallback))
+
+        return _PROPERTY.sub(substitute, element.get(name, default))
+
+    def get_number(self, element: Element, name: str, default: int) -> int:
+        text = self.get_text(element, name, str(default))
+        if not re.fullmatch(r"-?\d+", text):
+            raise ParseError(f"{name} of <{element.tag}> must be a number, not {text!r}", self._lines[element])
+        return int(text)
+
+
+def parse_server(text: str, environment_text: str = "") -> Server:
+    """Return the settings of a server.xml. Raises ParseError, also if it has no AJP connector."""
+    document = parse_xml(text)
+    root, reader = document.root, _AttributeReader(document, get_java_options(parse_environment(environment_text)))
+    service = next((service for service in root.iterfind("Service") if any(map(is_ajp, service))), None)
+    engine = None if service is None else service.find("Engine")
+    if root.tag != "Server" or service is None or engine is None:
+        raise ParseError('there is no <Service> with an <Engine> and a <Connector protocol="AJP/1.3">. Add one')
+    connector = next(filter(is_ajp, service))
+    return Server(
+        document=document,
+        address=reader.get_text(connector, "address", "127.0.0.1"),
+        port=reader.get_number(connector, "port", -1) + reader.get_number(root, "portOffset", 0),
+        secret=reader.get_text(connector, "secret") or reader.get_text(connector, "requiredSecret"),
+        packet_size=reader.get_number(connector, "packetSize", DEFAULT_PACKET_SIZE),
+        connector_line=document.lines[connector],
+        route=reader.get_text(engine, "jvmRoute"),
+        engine_line=document.lines[engine],
+        listeners=_list_listeners(document, reader),
+        replication=[
+            reader.get_text(element, name)
+            for cluster in engine.iter("Cluster")
+            for tag in ("Cluster", "Manager", "Membership", "Receiver")
+            for element in cluster.iter(tag)
+            for name in ("className", "address", "port")
+            if name in element.attrib
+        ],
+    )
+
+
+def _list_listeners(document: Document, reader: _AttributeReader) -> list[tuple[Listener, int]]:
+    root, listeners = document.root, []
+    offset = reader.get_number(root, "portOffset", 0)
+
+    def add(kind: str, element: Element, default_address: str, default_port: int, port_offset: int) -> None:
+        address, port = (
+            reader.get_text(element, "address", default_address),
+            reader.get_number(element, "port", default_port),
+        )
+        if port > 0:
+            listener = Listener(kind, "" if address == "auto" else address, port + port_offset)
+            listeners.append((listener, document.lines[element]))
+
+    for connector in root.iter("Connector"):
+        kind, address = ("ajp", "127.0.0.1") if is_ajp(connector) else ("http", "")
+        add(kind, connector, address, -1, offset)
+    for cluster in root.iter("Cluster"):
+        add("cluster", next(cluster.iter("Receiver"), cluster), "", 4000, 0)
+    add("shutdown", root, "127.0.0.1", 8005, offset)
+    return listeners

@@ -1,0 +1,174 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for the parsed files of Tomcat instances. Each message starts with file and line."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from ....pipeline.errors import ValidationError
+from ....pipeline.templates import RenderedFile, format_location
+from ....pipeline.types import Findings
+from ..ports import is_wildcard
+from . import parser
+from .types import InstanceConfig, TomcatConfig, TomcatInstance
+
+
+@dataclass(frozen=True)
+class ParsedInstance:
+    """An instance with its parsed server.xml."""
+
+    instance: TomcatInstance
+    config: InstanceConfig
+    server: parser.Server
+
+    def locate(self, line: int) -> str:
+        """Return host, instance, file and line, as the start of a message."""
+        return f"{self.instance['id']}: {format_location(self.config['server_xml'], line)}"
+
+
+def parse_instance(instance: TomcatInstance, config: InstanceConfig) -> ParsedInstance:
+    """Parse the rendered server.xml of an instance. Raises ValidationError."""
+    try:
+        server = parser.parse_server(config["server_xml"]["text"], config["environment"]["text"])
+    except parser.ParseError as error:
+        raise ValidationError(
+            f"{instance['id']}: {format_location(config['server_xml'], error.line)}: {error}"
+        ) from None
+    return ParsedInstance(instance, config, server)
+
+
+def check_server(parsed: ParsedInstance, is_cluster_enabled: bool) -> Findings:
+    """Check that a server.xml has what balancers, firewall and health check rely on."""
+    server, instance = parsed.server, parsed.instance
+    connector, engine = parsed.locate(server.connector_line), parsed.locate(server.engine_line)
+    errors, warnings = [], []
+    if server.port != instance["ports"]["ajp"]:
+        errors.append(
+            f"{connector}: the AJP port is {server.port}, but balancers and firewall use {instance['ports']['ajp']}. "
+            "Write computed.instance.ports.ajp, or set the same port in tomcat_ports"
+        )
+    if server.address != instance["address"] and not is_wildcard(server.address):
+        errors.append(
+            f"{connector}: the AJP address {server.address} is not where balancers connect, {instance['address']}. "
+            "Write computed.instance.address, or set the same address in tomcat_address"
+        )
+    if not server.secret:
+        warnings.append(
+            f"{connector}: without a secret, every host that reaches the AJP port can send requests as a balancer. "
+            "Close the port, for example with node_manage_firewall"
+        )
+    if is_cluster_enabled and not server.replication:
+        errors.append(
+            f"{engine}: there is no <Cluster>, so sessions are not replicated. Add one, or set tomcat_cluster_enabled "
+            "to false"
+        )
+    errors += [
+        f"{parsed.locate(line)}: sessions are received on port {listener.port}, but peers and firewall use "
+        f"{instance['ports']['cluster']}. Write computed.instance.ports.cluster, or set the same port in tomcat_ports"
+        for listener, line in server.listeners
+        if listener.kind == "cluster" and listener.port != instance["ports"]["cluster"]
+    ]
+    root, lines = server.document.root, server.document.lines
+    for other in [element for element in root.iter("Connector") if parser.is_ajp(element)][1:]:
+        warnings.append(f"{parsed.locate(lines[other])}: not checked: only the first AJP connector is compared")
+    classes = {element.get("className", "").rpartition(".")[2]: element for element in root.iter("Interceptor")}
+    if "TcpFailureDetector" in classes and "TcpPingInterceptor" not in classes:
+        warnings.append(
+            f"{parsed.locate(lines[classes['TcpFailureDetector']])}: without TcpPingInterceptor, a restarted peer may "
+            "not get sessions again. Add it above TcpFailureDetector"
+        )
+    return Findings(errors, warnings)
+
+
+def check_across_instances(instances: Mapping[str, ParsedInstance]) -> Findings:
+    """Check that routes and ports are unique, and that each static membership lists all peers."""
+    errors, warnings = [], []
+    route_owners: dict[str, str] = {}
+    port_owners: dict[tuple[str, int], str] = {}
+    for parsed in instances.values():
+        server, where = parsed.server, parsed.locate(parsed.server.engine_line)
+        if not server.route:
+            errors.append(f'{where}: <Engine> has no jvmRoute. Write jvmRoute="{parsed.instance["route"]}"')
+        elif route_owners.setdefault(server.route, where) != where:
+            errors.append(f"{where}: the route {server.route} is also in {route_owners[server.route]}. Change one")
+        for listener, line in server.listeners:
+            key, where = (parsed.instance["host"], listener.port), parsed.locate(line)
+            if key in port_owners:
+                errors.append(f"{where}: the port {listener.port} is also in {port_owners[key]}. Change one")
+            port_owners[key] = where
+        peers = [peer for peer in instances.values() if peer is not parsed]
+        warnings += _check_members(parsed, peers)
+    return Findings(errors, warnings)
+
+
+def _check_members(parsed: ParsedInstance, peers: list[ParsedInstance]) -> list[str]:
+    """These are warnings, because a member may be listed under a name that the role does not know."""
+    root = parsed.server.document.root
+    static = [element for element in root.iter() if "StaticMembership" in element.get("className", "")]
+    listed = {(member.get("host"), member.get("port")) for member in root.iter("Member")}
+    return [
+        f"{parsed.locate(parsed.server.document.lines[element])}: no <Member> has the address "
+        f"{peer.instance['cluster_address']} and the port {receiver.port} of {peer.instance['id']}. Unless it is "
+        "listed under another name, it gets no sessions from here"
+        for element in static[:1]
+        for peer in peers
+        if (receiver := peer.server.receiver) and (peer.instance["cluster_address"], str(receiver.port)) not in listed
+    ]
+
+
+def check_host_files(config: TomcatConfig) -> list[str]:
+    """Return the errors in the unit, the environment files and the context files of a host."""
+    errors = []
+    for name, instance in config["instances"].items():
+        errors += _check_unit(config["unit"], name, instance["environment"]["path"])
+        errors += _check_environment(instance["environment"], config["installation"]["home"], instance["base"])
+        for application, file in instance["contexts"].items():
+            errors += _check_context(file, config["installation"]["archives"][application]["deployed"])
+    return errors
+
+
+def _check_unit(file: RenderedFile, instance_name: str, environment_path: str) -> list[str]:
+    paths = re.findall(r"(?m)^[ \t]*EnvironmentFile[ \t]*=[ \t]*-?(\S+)", file["text"])
+    if environment_path in (path.replace("%i", instance_name) for path in paths):
+        return []
+    return [
+        f"{format_location(file)}: it does not read {environment_path}, which has the directories and the checksum of "
+        "the instance. Add EnvironmentFile={{ tomcat_base_dir }}/%i/conf/environment"
+    ]
+
+
+def _check_environment(file: RenderedFile, home: str, base: str) -> list[str]:
+    environment, errors = parser.parse_environment(file["text"]), []
+    for name, path in (("CATALINA_HOME", home), ("CATALINA_BASE", base)):
+        assignment = environment.get(name, parser.Assignment("", 0))
+        if assignment.value != path:
+            errors.append(f"{format_location(file, assignment.line)}: {name} must be {path}")
+    options = parser.get_java_options(environment)
+    line = next((environment[name].line for name in ("CATALINA_OPTS", "JAVA_OPTS") if name in environment), 0)
+    for option in ("-Xms", "-Xmx"):
+        if len(sizes := set(re.findall(rf"{option}\S+", options))) > 1:
+            errors.append(
+                f"{format_location(file, line)}: the heap is set twice: {' and '.join(sorted(sizes))}. Set it once, "
+                "in tomcat_java_options"
+            )
+    if "-DjvmRoute=" in options:
+        errors.append(
+            f"{format_location(file, line)}: -DjvmRoute has no effect. Remove it, and set route in tomcat_instances"
+        )
+    return errors
+
+
+def _check_context(file: RenderedFile, archive: str) -> list[str]:
+    try:
+        document = parser.parse_xml(file["text"])
+    except parser.ParseError as error:
+        return [f"{format_location(file, error.line)}: {error}"]
+    if document.root.tag == "Context" and document.root.get("docBase") == archive:
+        return []
+    return [
+        f"{format_location(file, document.lines[document.root])}: it does not deploy the archive {archive}. Write "
+        "<Context> with computed.archive as its docBase"
+    ]

@@ -1,0 +1,92 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests the files of an instance with a private Tomcat, which has no applications and no peers.
+
+``catalina.sh configtest`` is not enough: it starts no valve and no cluster, and ignores the options of Java.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import tempfile
+from xml.etree import ElementTree
+
+from ....host.files import read_text
+from ..daemon import try_start
+from ..ports import find_free_port
+from .parser import parse_environment, parse_xml
+from .types import CONTEXTS, InstanceConfig
+
+#: What Tomcat or Java log when they fail, or go on without a setting.
+_ERROR = re.compile(r"(?i:failed to set|did not find a matching|No rules found)|^(SEVERE|Caused by|java\.\S+:)")
+#: A value that could not be set. It may be a secret.
+_VALUE = re.compile(r"(property [\['][^\]']*[\]']) to [\['].*[\]'](?= did not find|$)")
+#: Options of Java that would take ports, files or memory of the live instance.
+_LIVE_ONLY = re.compile(r"-(D\S*jmxremote|javaagent|agent|Xrunjdwp|Xlog|XX:\+AlwaysPreTouch|XX:StartFlight)\S*")
+_READY = "Server startup in"
+#: The user's logging.properties may send the messages elsewhere, and the test reads them from the console.
+_LOGGING = """handlers = java.util.logging.ConsoleHandler
+java.util.logging.SimpleFormatter.format = %4$s [%3$s] %5$s%6$s%n
+"""
+
+
+def isolate_server(text: str, free_port: int) -> str:
+    """Return a server.xml that can run beside the live instance: it takes none of its ports, and joins no cluster."""
+    root = parse_xml(text).root
+    root.set("port", "-1")
+    root.attrib.pop("portOffset", None)
+    for connector in root.iter("Connector"):
+        connector.set("port", "0")
+    for cluster in root.iter("Cluster"):
+        # Start receiver and sender, but no membership.
+        cluster.set("channelStartOptions", "3")
+    for receiver in root.iter("Receiver"):
+        receiver.attrib.update(port=str(free_port), autoBind="20")
+    for parent in list(root.iter()):
+        for child in list(parent):
+            # A static member would be contacted, and a context would start an application.
+            if child.tag in ("Membership", "Deployer", "Context") or "StaticMembership" in child.get("className", ""):
+                parent.remove(child)
+    for host in root.iter("Host"):
+        host.set("appBase", "webapps")
+    return ElementTree.tostring(root, encoding="unicode")
+
+
+def summarize_log(log: str, has_ended: bool) -> str:
+    """Return the first errors of a log and their causes. If Tomcat ``has_ended`` without one, return its last lines."""
+    lines = [_VALUE.sub(r"\1", line.strip())[:300] for line in log.splitlines() if line.strip()]
+    errors = list(dict.fromkeys(line for line in lines if _ERROR.search(line)))
+    causes = [line for line in errors[2:] if line.startswith("Caused by")][:2] or errors[2:][-1:]
+    if errors or not has_ended:
+        return " | ".join(errors[:2] + causes)
+    return " | ".join(lines[-3:]) or "no output"
+
+
+def try_instance(instance: InstanceConfig, home: str, user: str) -> list[str]:
+    """Start a private Tomcat with the files of an instance, and return its errors."""
+    with tempfile.TemporaryDirectory(prefix="steadfast-tomcat-") as base:
+        os.makedirs(f"{base}/{CONTEXTS}")
+        server_xml = isolate_server(instance["server_xml"]["text"], find_free_port())
+        for name, text in (("server.xml", server_xml), ("logging.properties", _LOGGING)):
+            with open(f"{base}/conf/{name}", "w", encoding="utf-8") as file:
+                file.write(text)
+        for directory, _directories, names in os.walk(base):
+            for path in (directory, *(f"{directory}/{name}" for name in names)):
+                shutil.chown(path, user, user)
+        # A server.xml may name files that the operator has put beside it, such as a key store.
+        live_files = os.listdir(f"{instance['base']}/conf") if os.path.isdir(f"{instance['base']}/conf") else []
+        links = {path: f"{instance['base']}/{path}" for path in ("lib", *(f"conf/{name}" for name in live_files))}
+        for path, target in {**links, **instance["links"]}.items():
+            if not os.path.exists(f"{base}/{path}"):
+                os.symlink(target, f"{base}/{path}")
+        environment = {"PATH": os.environ["PATH"]}
+        for name, assignment in parse_environment(instance["environment"]["text"]).items():
+            environment[name] = _LIVE_ONLY.sub("", assignment.value)
+        options = environment.get("CATALINA_OPTS", "") + " -Duser.language=en -XX:TieredStopAtLevel=1"
+        environment.update(CATALINA_BASE=base, CATALINA_TMPDIR=base, CATALINA_OPTS=options)
+        is_up = try_start([f"{home}/bin/catalina.sh", "run"], f"{base}/log", _READY, environment, user)
+        log = read_text(f"{base}/log").partition(_READY)[0].replace(f"{base}/", "")
+    summary = summarize_log(log, has_ended=not is_up)
+    return [f"Tomcat does not accept its configuration: {summary}"] if summary else []

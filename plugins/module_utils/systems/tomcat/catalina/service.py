@@ -1,0 +1,128 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Restarts the Tomcat instances of this node with new files, or stops them for good."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import shutil
+import socket
+from collections.abc import Mapping, Sequence
+
+from ....host.process import HostError, Run, poll
+from ....host.systemd import systemctl
+from .. import ports
+from . import state
+from .files import collect_files
+from .sandbox import summarize_log
+from .types import CONTEXTS, InstanceState, Peer, Restart, TomcatConfig
+
+
+def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_s: float) -> str:
+    """Restart instances with their new files, and roll back if one is not healthy. Return why it failed, or ''."""
+    if errors := _check_peers(restart["peers"]):
+        return f"{'; '.join(errors)}. This host was not changed."
+    service_name, instances = config["service_name"], config["instances"]
+    names = [*restart["start"], *restart["remove"]]
+    were_running = [
+        name for name, unit in state.find_instances(run, service_name).items() if name in names and unit.pid
+    ]
+    file_sets = {name: collect_files(config, name) for name in restart["start"]}
+    pages = {
+        name: {
+            path: [page for page in context_pages if page not in restart["failing"]]
+            for path, context_pages in instances[name]["pages"].items()
+        }
+        for name in file_sets
+    }
+    _try_systemctl(run, ["stop"], service_name, names)
+    try:
+        for name, files in file_sets.items():
+            if name in restart["healthy"]:
+                # An interrupted run may have left a rollback file with older files.
+                files.commit()
+            _remove_unpacked(instances[name]["base"], files.write())
+        errors = _start(run, service_name, pages, timeout_s)
+    except OSError as error:
+        errors = [str(error)]
+    if not errors:
+        _try_systemctl(run, ["enable"], service_name, restart["start"])
+        _try_systemctl(run, ["disable"], service_name, restart["remove"])
+        for files in file_sets.values():
+            files.commit()
+        return ""
+
+    _try_systemctl(run, ["stop"], service_name, restart["start"])
+    for name, files in reversed(file_sets.items()):
+        _remove_unpacked(instances[name]["base"], files.roll_back())
+    if remaining := _start(run, service_name, {name: {} for name in were_running}, timeout_s):
+        result = f"is not healthy: {'; '.join(remaining)}"
+    else:
+        result = "runs as it did before" if were_running else "is stopped, as it was before"
+    return f"{'; '.join(errors)}. It has its former files back, and {result}."
+
+
+def remove_instances(run: Run, service_name: str, names: Sequence[str], drain_seconds: float) -> None:
+    """Stop and disable instances when the balancers have closed their connections. Raises HostError."""
+    units = [unit for name, unit in state.find_instances(run, service_name).items() if name in names]
+    ajp_ports = [state.read_instance(unit.base, False, {})["port"] for unit in units]
+
+    def is_drained() -> bool:
+        return not any(sock.port in ajp_ports for sock in ports.read_sockets(ports.ESTABLISHED))
+
+    poll(is_drained, bool, drain_seconds, 0.1)
+    systemctl(run, "disable", "--now", *(state.format_unit(service_name, name) for name in names))
+
+
+def _check_peers(peers: Sequence[Peer]) -> list[str]:
+    errors = []
+    for peer in peers:
+        try:
+            socket.create_connection((peer["address"], peer["port"]), 10).close()
+        except OSError as error:
+            errors.append(f"sessions cannot be sent to {peer['id']}, port {peer['port']}: {error}. Check the firewall")
+    return errors
+
+
+def _try_systemctl(run: Run, arguments: Sequence[str], service_name: str, names: Sequence[str]) -> None:
+    """A failure must not prevent the rollback. Whether an instance runs is read from its unit afterwards."""
+    if names:
+        with contextlib.suppress(HostError):
+            systemctl(run, *arguments, *(state.format_unit(service_name, name) for name in names))
+
+
+def _remove_unpacked(base: str, changed_paths: Sequence[str]) -> None:
+    """Remove what Tomcat has unpacked of changed applications. It would keep that if the archive has the same date."""
+    for name in (os.path.basename(path).removesuffix(".xml") for path in changed_paths if CONTEXTS in path):
+        for directory in ("webapps", "work/Catalina/localhost"):
+            shutil.rmtree(f"{base}/{directory}/{name}", ignore_errors=True)
+
+
+def _start(run: Run, service_name: str, pages: Mapping[str, state.Pages], timeout_s: float) -> list[str]:
+    """Start instances, wait until each answers for its pages, and return the errors."""
+    with contextlib.suppress(HostError):
+        systemctl(run, "daemon-reload")
+    _try_systemctl(run, ["start"], service_name, list(pages))
+    units = state.read_units(run, [state.format_unit(service_name, name) for name in pages])
+    errors = {name: _wait_until_healthy(run, units[name], pages[name], timeout_s) for name in pages}
+    return [f"instance {name}: {error}" for name, error in errors.items() if error]
+
+
+def _wait_until_healthy(run: Run, unit: state.InstanceUnit, pages: state.Pages, timeout_s: float) -> str:
+    def read_log() -> str:
+        return run(["journalctl", f"_SYSTEMD_INVOCATION_ID={unit.invocation_id}", "--output=cat"])[1]
+
+    def read_state() -> InstanceState:
+        return state.read_instance(unit.base, bool(unit.pid) and os.path.exists(f"/proc/{unit.pid}"), pages)
+
+    def is_settled(instance: InstanceState) -> bool:
+        if not instance["problems"] or not instance["running"]:
+            return True
+        return bool(instance["failing"]) and "startup failed due to previous errors" in read_log()
+
+    instance = poll(read_state, is_settled, timeout_s, 0.5)
+    if not instance["problems"]:
+        return ""
+    summary = summarize_log(read_log(), has_ended=not instance["answers"])
+    return f"{'; '.join(instance['problems'])}. Its log: {summary or 'no error'}"

@@ -1,0 +1,238 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The data about Tomcat instances."""
+
+from __future__ import annotations
+
+from typing import Optional, TypedDict, Union
+
+from ....host.files import FileEntry
+from ....pipeline.templates import RenderedFile
+
+DEFAULT_SERVICE_NAME = "steadfast-tomcat"
+#: below CATALINA_BASE: one file for each application
+CONTEXTS = "conf/Catalina/localhost"
+
+#: XML attribute -> its value, as the user writes it
+Attributes = dict[str, Union[str, int, float, bool, None]]
+
+
+class Source(TypedDict, total=False):
+    """An archive to install: ``tomcat_archive`` or ``mod_jk_source``."""
+
+    url: str
+    file: str
+    checksum: str
+
+
+class InstanceEntry(TypedDict, total=False):
+    """An entry of ``tomcat_instances``."""
+
+    name: str
+    route: str
+    ports: Attributes
+    applications: list[str]
+
+
+class ApplicationEntry(TypedDict, total=False):
+    """An entry of ``tomcat_applications``."""
+
+    name: str
+    file: str
+    url: str
+    checksum: str
+    pages: list[str]
+    convert: bool
+    parameters: Attributes
+    environment: Attributes
+    resources: list[Attributes]
+
+
+class ClassEntry(TypedDict):
+    """A valve or an interceptor, with its class under another name than Python's keyword."""
+
+    class_name: str
+    options: Attributes
+
+
+class Application(TypedDict):
+    """What balancers need to know of an application."""
+
+    name: str
+    #: the pages that have to answer, with the context path
+    pages: list[str]
+    #: None if the archive is not on the controller
+    is_distributable: Optional[bool]
+
+
+class Archive(TypedDict):
+    """The archive of an application. Either ``file`` or ``url`` is set."""
+
+    file: str
+    url: str
+    sha256: str
+    #: where it is stored on the node
+    path: str
+    #: What Tomcat deploys. It differs from ``path`` if the archive is converted.
+    deployed: str
+
+
+class HostSettings(TypedDict):
+    """What other hosts need of a Tomcat host. For a host that is down, it comes from the inventory alone."""
+
+    instances: list[InstanceEntry]
+    ports: Attributes
+    port_step: int
+    address: str
+    cluster_address: str
+    cluster_enabled: bool
+    #: packetSize in ``tomcat_ajp_options``, or ''
+    packet_size: str
+    applications: list[Application]
+    connection_host: str
+
+
+class TomcatParams(TypedDict):
+    """The variables of a Tomcat host that Python needs. Templates read the others themselves."""
+
+    settings: HostSettings
+    user: str
+    home: str
+    #: the directory with web.xml and catalina.properties
+    skeleton: str
+    base_dir: str
+    application_dir: str
+    secret_file: str
+    packages: list[str]
+    archive: Source
+    archives: dict[str, Archive]
+    #: address in ``tomcat_ajp_options``, or ''
+    ajp_address: str
+    has_farm: bool
+    firewall_check_enabled: bool
+
+
+class Ports(TypedDict):
+    """The ports of an instance."""
+
+    #: The port of the HTTP connector, or -1 for none.
+    http: int
+    #: The port of the AJP connector.
+    ajp: int
+    #: The port on which the instance receives sessions.
+    cluster: int
+    #: The shutdown port, or -1 for none.
+    shutdown: int
+
+
+class TomcatInstance(TypedDict):
+    """One Tomcat of the cluster."""
+
+    #: ``HOST/NAME``.
+    id: str
+    #: Its host in the inventory.
+    host: str
+    #: Its name in ``tomcat_instances``.
+    name: str
+    #: Its ``jvmRoute``.
+    route: str
+    #: The address at which balancers reach it.
+    address: str
+    #: The address at which it receives sessions.
+    cluster_address: str
+    #: Its ports.
+    ports: Ports
+    #: The names of the applications that it serves.
+    applications: list[str]
+
+
+class InstanceConfig(TypedDict):
+    """The files of one instance."""
+
+    #: CATALINA_BASE
+    base: str
+    server_xml: RenderedFile
+    environment: RenderedFile
+    logging: RenderedFile
+    #: application -> its context file
+    contexts: dict[str, RenderedFile]
+    #: path below the base -> target
+    links: dict[str, str]
+    #: a checksum of all that needs a restart when it changes
+    revision: str
+    #: context path -> pages that have to answer
+    pages: dict[str, list[str]]
+
+
+class Installation(TypedDict):
+    """What has to be on a Tomcat host before an instance starts."""
+
+    home: str
+    #: files by which an installed Tomcat is recognised
+    programs: list[str]
+    packages: list[str]
+    #: the archive of Tomcat on the controller, or ''
+    archive_file: str
+    converter: str
+    directories: list[FileEntry]
+    archives: dict[str, Archive]
+
+
+class TomcatConfig(TypedDict):
+    """The files of a Tomcat host."""
+
+    user: str
+    service_name: str
+    unit: RenderedFile
+    secret: str
+    secret_file: str
+    allow_unsafe_change: bool
+    installation: Installation
+    instances: dict[str, InstanceConfig]
+
+
+class InstanceState(TypedDict):
+    """What an instance is and serves."""
+
+    running: bool
+    #: whether its AJP connector works
+    answers: bool
+    address: str
+    port: int
+    route: str
+    packet_size: int
+    #: see ``ajp.mark_secret``
+    secret_mark: str
+    #: all TCP ports that it opens
+    ports: list[int]
+    #: Instances share sessions only while this stays the same. Empty without a cluster.
+    replication: list[str]
+    #: the context paths that it has, and those of them that answer
+    paths: list[str]
+    serves: list[str]
+    #: page -> its HTTP status, if that is an error
+    failing: dict[str, int]
+    problems: list[str]
+
+
+class Peer(TypedDict):
+    """Where another instance receives sessions."""
+
+    id: str
+    address: str
+    port: int
+
+
+class Restart(TypedDict):
+    """What the module tomcat_instance does in one turn. Instances are given by their names."""
+
+    host: str
+    start: list[str]
+    #: instances that are stopped for good, because one of ``start`` needs their ports
+    remove: list[str]
+    #: those of ``start`` that are healthy now
+    healthy: list[str]
+    #: pages that need not answer afterwards
+    failing: list[str]
+    #: peers that have to be reachable
+    peers: list[Peer]

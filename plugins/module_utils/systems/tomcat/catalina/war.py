@@ -1,0 +1,119 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads a web application archive before it is deployed."""
+
+from __future__ import annotations
+
+import io
+import re
+import zipfile
+import zlib
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from typing import Literal
+from xml.etree import ElementTree
+
+#: The package of the servlet API; empty if either will do, or if it is not known.
+Api = Literal["javax", "jakarta", ""]
+
+MAX_DESCRIPTOR = 4 << 20
+_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*(#[A-Za-z0-9_.-]+)*(##[A-Za-z0-9_.-]+)?")
+_JNDI = ("Environment", "Resource", "ResourceLink")
+
+
+@dataclass(frozen=True)
+class Content:
+    """What is in an archive. ``context`` is its META-INF/context.xml."""
+
+    is_distributable: bool = False
+    errors: list[str] = field(default_factory=list)
+    api: Api = ""
+    context: ElementTree.Element | None = None
+
+    def check(self, api: Api) -> list[str]:
+        """Return why a Tomcat with this servlet API cannot run it. ``api`` is empty if it is not known yet."""
+        if not api or self.api in ("", api):
+            return self.errors
+        if self.api == "jakarta":
+            return ["it is built for jakarta.servlet, and needs Tomcat 10 or newer"]
+        return [
+            "it is built for javax.servlet (Tomcat 9), but this Tomcat has jakarta.servlet. "
+            "Set 'convert: true' for this application, or install Tomcat 9 with tomcat_archive"
+        ]
+
+
+def to_context_path(name: str) -> str:
+    """Return the path of an application without a slash at its end, which is empty for ROOT."""
+    path = name.partition("##")[0]
+    return "" if path == "ROOT" else "/" + path.replace("#", "/")
+
+
+def is_valid_name(name: str) -> bool:
+    """Tell whether Tomcat makes a context path of a name: ROOT, shop, shop#admin for /shop/admin, shop##2."""
+    return bool(_NAME.fullmatch(name))
+
+
+def _read_xml(archive: zipfile.ZipFile, name: str, tag: str) -> ElementTree.Element | None:
+    if name not in archive.namelist():
+        return None
+    if archive.getinfo(name).file_size > MAX_DESCRIPTOR:
+        raise ValueError(f"{name} has {archive.getinfo(name).file_size} bytes")
+    try:
+        root = ElementTree.fromstring(archive.read(name))
+    except ElementTree.ParseError as error:
+        raise ValueError(f"{name} is not well-formed: {error}") from None
+    if root.tag.rpartition("}")[2] != tag:
+        raise ValueError(f"{name} has the root <{root.tag}>, not <{tag}>")
+    return root
+
+
+def _read_classes(archive: zipfile.ZipFile, named: Sequence[str]) -> Iterator[bytes]:
+    """Yield the application's own classes, then those of its libraries that are ``named``."""
+    yield from (archive.read(name) for name in archive.namelist() if name.endswith(".class"))
+    for name in archive.namelist():
+        if named and name.endswith(".jar") and zipfile.is_zipfile(content := io.BytesIO(archive.read(name))):
+            with zipfile.ZipFile(content) as jar:
+                yield from (jar.read(path) for path in named if path in jar.namelist())
+
+
+def _detect_api(archive: zipfile.ZipFile, descriptor: ElementTree.Element) -> Api:
+    """Classes decide. The old namespace alone does not: Tomcat 10 reads it, and many archives for it still have it."""
+    tags = [tag for kind in ("listener", "servlet", "filter") for tag in descriptor.iterfind(f".//{{*}}{kind}-class")]
+    named = [str(tag.text).strip().replace(".", "/") + ".class" for tag in tags]
+    named = [name for name in named if not name.startswith(("org/apache/catalina/", "org/apache/jasper/"))]
+    is_old = bool(named and re.search(r"/(javaee|j2ee)}", descriptor.tag))
+    for code in _read_classes(archive, named):
+        if b"jakarta/servlet/" in code:
+            return "jakarta"
+        is_old = is_old or b"javax/servlet/" in code
+    return "javax" if is_old else ""
+
+
+def inspect(path: str, is_thorough: bool = True) -> Content:
+    """Read an archive; ``errors`` says what is wrong with it. ``is_thorough``: test the checksum of each file in it."""
+    try:
+        with zipfile.ZipFile(path) as archive:
+            if is_thorough and (broken := archive.testzip()):
+                raise ValueError(f"{broken} in it is damaged")
+            web_xml = _read_xml(archive, "WEB-INF/web.xml", "web-app")
+            descriptor = ElementTree.Element("web-app") if web_xml is None else web_xml
+            context = _read_xml(archive, "META-INF/context.xml", "Context")
+            return Content(
+                descriptor.find("{*}distributable") is not None, [], _detect_api(archive, descriptor), context
+            )
+    except ValueError as error:
+        return Content(errors=[str(error)])
+    except (zipfile.BadZipFile, zlib.error, OSError, EOFError, RuntimeError) as error:
+        return Content(errors=[f"it is not a web application archive: {error}"])
+
+
+def merge_contexts(rendered: ElementTree.Element, packed: ElementTree.Element) -> ElementTree.Element:
+    """Return a rendered context with the entries of the archive's own. Of two with one name, the rendered one wins."""
+
+    def identify(child: ElementTree.Element) -> tuple[str, str]:
+        return "JNDI" if child.tag in _JNDI else child.tag, child.get("name", "")
+
+    attributes = {name: value for name, value in packed.attrib.items() if name != "path"}
+    root = ElementTree.Element("Context", {**attributes, **rendered.attrib})
+    root.extend([*(child for child in packed if identify(child) not in map(identify, rendered)), *rendered])
+    return root

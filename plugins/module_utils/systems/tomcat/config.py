@@ -1,0 +1,74 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Renders the files of one host."""
+
+from __future__ import annotations
+
+from ...pipeline.templates import Render
+from ...pipeline.types import Host
+from .catalina import config as catalina
+from .catalina.types import TomcatConfig, TomcatParams
+from .mod_jk import config as mod_jk
+from .types import Config, Expected, Params, State, Values
+
+TEMPLATES = (*catalina.TEMPLATES, *mod_jk.TEMPLATES)
+
+
+def render_config(host: Host[Params, State, Values], render: Render) -> Config:
+    """Return the files of a host, and what it has to serve with them. Raises ValidationError."""
+    params, values = host.params, host.values
+    tomcat = _render_tomcat(host, params["tomcat"], render) if params["tomcat"] else None
+    balancer, expected_balancer = None, None
+    if params["balancer"]:
+        os_family = host.state["os_family"]
+        balancer, expected_balancer = mod_jk.render_balancer(params["balancer"], os_family, values["steps"], render)
+    checks_firewall = params["tomcat"] and params["tomcat"]["firewall_check_enabled"] and not balancer
+    others = [instance["id"] for instance in values["instances"] if instance["host"] != params["host"]]
+    expected = Expected(
+        host=params["host"],
+        members=sorted(params["members"]),
+        balancers=sorted(params["balancers"]),
+        tomcats=values["known_tomcats"],
+        instances={name: instance["pages"] for name, instance in tomcat["instances"].items()} if tomcat else {},
+        closed=others if checks_firewall else [],
+        balancer=expected_balancer,
+    )
+    return Config(tomcat=tomcat, balancer=balancer, expected=expected, record_file=params["record_file"])
+
+
+def _render_tomcat(host: Host[Params, State, Values], tomcat: TomcatParams, render: Render) -> TomcatConfig:
+    params, values = host.params, host.values
+    unit_path = f"/etc/systemd/system/{params['service_name']}@.service"
+    unit = render(catalina.UNIT, catalina.UnitValues(home=tomcat["home"]), unit_path)
+    instances = {}
+    for instance in values["instances"]:
+        if instance["host"] == params["host"]:
+            server_values = catalina.ServerValues(
+                instance=instance,
+                ajp_secret=values["secret"],
+                packet_size=values["packet_size"],
+                members=catalina.list_members(instance, values["instances"]),
+            )
+            instances[instance["name"]] = catalina.render_instance(tomcat, server_values, unit["text"], render)
+    bases = [instance["base"] for instance in instances.values()]
+    return TomcatConfig(
+        user=tomcat["user"],
+        service_name=params["service_name"],
+        unit=unit,
+        secret=values["secret"],
+        secret_file=tomcat["secret_file"],
+        allow_unsafe_change=params["allow_unsafe_change"],
+        installation=catalina.describe_installation(tomcat, host.state["os_family"], bases),
+        instances=instances,
+    )
+
+
+def list_secrets(host: Host[Params, State, Values]) -> list[str]:
+    """Return the present and the new AJP secrets, and those of workers outside of the inventory."""
+    params, balancer = host.params, host.params["balancer"]
+    secrets = [host.values["secret"], *params["declared_secrets"].values(), *params["stored_secrets"].values()]
+    if balancer:
+        secrets += [entry["secret"] for entry in balancer["live_secrets"]]
+        workers = [*balancer["added_workers"].values(), *balancer["worker_overrides"].values()]
+        secrets += [directives.get("secret", "") for directives in workers]
+    return sorted(set(filter(None, secrets)))

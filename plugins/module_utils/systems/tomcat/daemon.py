@@ -1,0 +1,46 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Starts a private daemon, to find out whether it accepts its configuration."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import signal
+import subprocess
+from collections.abc import Mapping, Sequence
+from typing import Optional
+
+from ...host.files import read_text
+from ...host.process import poll
+
+_START_TIMEOUT_S = 120
+
+
+def try_start(
+    command: Sequence[str], log: str, ready_text: str, environment: Optional[Mapping[str, str]] = None, user: str = ""
+) -> bool:
+    """Start a daemon, and stop it when ``ready_text`` is in the file ``log``. Return False if it ended by itself."""
+    with open(log, "ab") as output:
+        process = subprocess.Popen(
+            command,
+            stdin=subprocess.DEVNULL,
+            stdout=output,
+            stderr=output,
+            start_new_session=True,
+            cwd=os.path.dirname(log),
+            env=environment,
+            user=user or None,
+            group=user or None,
+            extra_groups=[] if user else None,
+        )
+    with process:
+        try:
+            poll(lambda: process.poll() is not None or ready_text in read_text(log), bool, _START_TIMEOUT_S, 0.03)
+            return process.poll() is None
+        finally:
+            # SIGTERM first, so that Apache removes its semaphores.
+            process.terminate()
+            poll(lambda: process.poll() is not None, bool, 5, 0.01)
+            with contextlib.suppress(ProcessLookupError):
+                os.killpg(process.pid, signal.SIGKILL)

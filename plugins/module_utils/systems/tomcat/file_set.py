@@ -1,0 +1,151 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Files that change together, and can be rolled back together. All paths are absolute."""
+
+from __future__ import annotations
+
+import contextlib
+import grp
+import json
+import os
+import re
+import stat
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Optional
+
+from ...host.files import diff_texts, write_atomically
+from ...pipeline.templates import mask_secrets
+
+#: The content of a symbolic link is this prefix and its target. Rollback files store it that way.
+_LINK = "-> "
+#: An attribute of server.xml or a directive of workers.properties whose value is a secret.
+_SECRET = re.compile(r"""(?i)((?:secret|pass|password|key)[ \t]*=[ \t]*)("[^"]*"|'[^']*'|.*)""")
+
+
+@dataclass(frozen=True)
+class File:
+    """What a path has to be: a file with ``content``, a link to ``target``, or absent if both are missing."""
+
+    content: Optional[str] = None
+    mode: int = 0o644
+    group: str = ""
+    target: str = ""
+    #: any line may be a secret, so the diff shows none
+    is_hidden: bool = False
+
+    @property
+    def text(self) -> Optional[str]:
+        """What ``read_path`` returns for this file."""
+        return _LINK + self.target if self.target else self.content
+
+
+def read_path(path: str) -> Optional[str]:
+    """Return the content of a file, ``-> TARGET`` for a link, or None if the path does not exist."""
+    if os.path.islink(path):
+        return _LINK + os.readlink(path)
+    try:
+        with open(path, encoding="utf-8", errors="surrogateescape", newline="") as file:
+            return file.read()
+    except FileNotFoundError:
+        return None
+
+
+def write_path(path: str, text: Optional[str], mode: int = 0o644, group: str = "") -> None:
+    """Make ``read_path`` return this text. A reader finds either the old or the new one. Raises OSError."""
+    if text is None:
+        with contextlib.suppress(FileNotFoundError):
+            os.unlink(path)
+        return
+    os.makedirs(os.path.dirname(path), exist_ok=True)
+    if text.startswith(_LINK):
+        temporary = os.path.join(os.path.dirname(path), ".steadfast-link")
+        write_path(temporary, None)
+        os.symlink(text.removeprefix(_LINK), temporary)
+        os.replace(temporary, path)
+    else:
+        write_atomically(path, text.encode(errors="surrogateescape"), mode, group=group or "root")
+
+
+class FileSet:
+    """Files by their paths. ``rollback_file`` keeps what they have replaced, until the change is committed."""
+
+    def __init__(self, files: Mapping[str, File], rollback_file: str) -> None:
+        self.files = dict(files)
+        self.rollback_file = rollback_file
+
+    def find_differing(self) -> list[str]:
+        """Return the paths whose content, mode or owner has to change."""
+        return [path for path, file in self.files.items() if _differs(path, file)]
+
+    def build_diffs(self, secrets: Sequence[str] = ()) -> list[str]:
+        """Return a diff for each file that differs. It shows neither ``secrets`` nor the values of secret keywords."""
+        diffs = []
+        for path in self.find_differing():
+            file = self.files[path]
+            before, after = (text.rstrip("\n") + "\n" if text else "" for text in (read_path(path), file.text))
+            if not after:
+                diffs.append(f"{path}: is removed\n")
+            elif file.is_hidden:
+                diffs.append(f"{path}: changes (hidden, may have secrets)\n")
+            elif diff := diff_texts(path, before, after):
+                diffs.append(mask_secrets(_SECRET.sub(r"\1***", diff), secrets))
+        return diffs
+
+    def write(self) -> list[str]:
+        """Write the files, and return the paths that changed.
+
+        What an earlier call has saved stays saved until ``commit``: its files have not been seen to work.
+        """
+        changed = self.find_differing()
+        if changed:
+            saved = {path: (read_path(path), *_read_access(path)) for path in self.files}
+            saved.update(json.loads(read_path(self.rollback_file) or "{}"))
+            write_path(self.rollback_file, json.dumps(saved), mode=0o600)
+            for path in changed:
+                file = self.files[path]
+                write_path(path, file.text, file.mode, file.group)
+        return changed
+
+    def roll_back(self) -> list[str]:
+        """Restore the files of the last ``commit``, and return the paths that changed."""
+        saved: dict[str, tuple[Optional[str], int, str]] = json.loads(read_path(self.rollback_file) or "{}")
+        changed = []
+        for path, (text, mode, group) in saved.items():
+            if (read_path(path), *_read_access(path)) != (text, mode, group):
+                write_path(path, text, mode, group)
+                changed.append(path)
+        self.commit()
+        return changed
+
+    def commit(self) -> None:
+        """Make the present files the ones that a later ``roll_back`` restores."""
+        write_path(self.rollback_file, None)
+
+
+def _differs(path: str, file: File) -> bool:
+    text = read_path(path)
+    if text != file.text:
+        return True
+    if text is None or file.target:
+        return False
+    status = os.stat(path)
+    return stat.S_IMODE(status.st_mode) != file.mode or (status.st_uid, status.st_gid) != (0, _find_gid(file.group))
+
+
+def _find_gid(group: str) -> int:
+    try:
+        return grp.getgrnam(group).gr_gid
+    except KeyError:
+        return 0
+
+
+def _read_access(path: str) -> tuple[int, str]:
+    """Return mode and group of a file. A link or a missing file gets the defaults."""
+    if os.path.islink(path) or not os.path.exists(path):
+        return 0o644, ""
+    status = os.stat(path)
+    try:
+        return stat.S_IMODE(status.st_mode), grp.getgrgid(status.st_gid).gr_name
+    except KeyError:
+        return stat.S_IMODE(status.st_mode), ""

@@ -1,0 +1,48 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Finds certificates that Apache accepts and browsers do not: expired, or made for another name."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+from collections.abc import Mapping, Sequence
+
+from ....host.files import read_text
+from ....pipeline.types import Findings
+from ..lines import read_lines
+from .apache_parser import parse_apache
+from .parser import ParsedSite
+
+
+def _find_flaws(pem: str, names: Sequence[str]) -> list[str]:
+    def run_openssl(*arguments: str) -> str:
+        command = ["openssl", "x509", "-noout", *arguments]
+        return subprocess.run(command, input=pem, capture_output=True, text=True, check=False).stdout
+
+    flaws = [
+        f"is not valid for {name}" for name in names if "*" not in name and "NOT" in run_openssl("-checkhost", name)
+    ]
+    return flaws + (["has expired"] if "will expire" in run_openssl("-checkend", "0") else [])
+
+
+def check_certificates(sites: Sequence[ParsedSite], new_files: Mapping[str, str]) -> Findings:
+    """Check the certificate of each site. ``new_files``: path -> PEM text of those that the role is going to write.
+
+    A flaw is an error only if the certificate in use does not have it.
+    """
+    errors: list[str] = []
+    warnings: list[str] = []
+    for site in sites:
+        path, where = site.host.scope.get("sslcertificatefile"), site.host.where
+        if not path:
+            continue
+        if not shutil.which("openssl"):
+            warnings.append(f"{where}: not checked: the certificate, because openssl is not installed")
+            continue
+        live_hosts = parse_apache(read_lines(site.path), {}).virtual_hosts
+        in_use = "".join(read_text(host.scope.get("sslcertificatefile")) for host in live_hosts if host.is_tls)
+        for flaw in _find_flaws(new_files.get(path) or read_text(path), site.host.names):
+            messages = errors if in_use and flaw not in _find_flaws(in_use, site.host.names) else warnings
+            messages.append(f"{where}: the certificate {flaw}. Browsers will refuse it. Check tls in mod_jk_sites")
+    return Findings(errors, warnings)

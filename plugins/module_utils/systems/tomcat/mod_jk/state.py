@@ -1,0 +1,130 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads the state of this node's Apache, and requests the pages that it has to serve."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from .. import ajp, ports
+from . import sessions, status
+from .parser import read_live
+from .types import BalancerState, ExpectedBalancer, Page, WorkerState
+from .workers_parser import WorkersFile
+
+
+def read_balancer(expected: ExpectedBalancer, absent: Sequence[str], addresses: Sequence[str]) -> BalancerState:
+    """Return the state of a balancer. ``absent``: hosts that are down on purpose. ``addresses``: those of this node."""
+    parsed = read_live(expected["layout"])
+    url, live, wanted = parsed.status_url, parsed.workers.workers, expected["workers"]
+    all_members = status.try_read_members(url) if url else None
+    if all_members is None:
+        problem = f"Apache does not answer at {url}" if url else "; ".join(parsed.errors) or "mod_jk is not set up"
+        return BalancerState(running=False, status_url=url, workers={}, problems=[problem])
+
+    away = [name for name, use in wanted.items() if use["instance"].partition("/")[0].lower() in absent]
+    activations = {name: worker.activation for name, worker in live.items()}
+    activations.update({name: use["activation"] for name, use in wanted.items()})
+    members = [
+        member
+        for member in all_members
+        if member.name not in away and (member.activation, activations.get(member.name)) != ("stopped", "stopped")
+    ]
+    in_service = [*(member.name for member in members), *(name for name in wanted if activations[name] != "stopped")]
+    checked = {name: live[name] for name in in_service if name in live and name not in away}
+    unreachable = ajp.find_unreachable({name: worker.endpoint for name, worker in checked.items()}, 3)
+
+    problems = list(parsed.errors)
+    problems += [
+        f"there is no worker {name}. Run the playbook steadfast.ha.tomcat" for name in wanted if name not in live
+    ]
+    problems += [f"worker {name} is not in the inventory" for name in checked if wanted and name not in wanted]
+    problems += ["all workers are stopped: users get 503"] if wanted and not in_service else []
+    problems += [f"cannot reach worker {name} at {error}" for name, error in unreachable.items()]
+    problems += status.check_members([member for member in members if member.name not in unreachable], activations)
+    failed = [member.name for member in members if not member.is_healthy or member.activation == "stopped"]
+    usable = [name for name in checked if name not in (*unreachable, *failed)]
+    for page in expected["pages"]:
+        # An application whose Tomcats are all down or stopped on purpose is not requested.
+        if not page["members"] or not set(page["members"]).isdisjoint(checked):
+            problems += _check_page(page, parsed.workers, usable, addresses)
+    workers = {
+        name: WorkerState(
+            instance=wanted[name]["instance"] if name in wanted else "",
+            address=worker.endpoint[0],
+            port=worker.endpoint[1],
+            route=worker.route,
+            packet_size=worker.packet_size,
+            secret_mark=ajp.mark_secret(parsed.workers.get_secret(name)),
+            is_member=any(member.name == name for member in members),
+            answers=name not in unreachable,
+        )
+        for name, worker in checked.items()
+    }
+    return BalancerState(running=True, status_url=url, workers=workers, problems=problems)
+
+
+def _check_page(page: Page, file: WorkersFile, usable: Sequence[str], addresses: Sequence[str]) -> Iterator[str]:
+    """Request a page at each address, under each name and at each worker. Then carry a session through the workers."""
+    members, urls = [name for name in page["members"] if name in usable], _list_urls(page, addresses)
+    if page["members"] and not members:
+        yield f"{page['path']}: no worker can serve it"
+        return
+    visits = [(url, host, "") for url, host in urls]
+    visits += [(url, host, file.workers[name].route) for url, host in urls[:1] for name in members]
+    for url, host, route in visits:
+        if problems := _visit(page, url, host, route):
+            yield f"{url}{host and ' as ' + host}{route and ' at ' + route}: {'; '.join(problems)}"
+            return
+    if page["replicated"] and len(members) > 1:
+        yield from (f"{page['path']}: {problem}" for problem in _check_replication(page, file, members))
+
+
+def _list_urls(page: Page, addresses: Sequence[str]) -> list[tuple[str, str]]:
+    """Return each URL of a page with each host name. A site on a VIP that another balancer holds has none."""
+    if page["address"] == "*":
+        listening = [sock.address for sock in ports.read_sockets() if sock.port == page["port"]] or [""]
+        # A listener on all addresses may be one for IPv4 only.
+        reachable = [
+            address for address in addresses if address in listening or ("" in listening and ":" not in address)
+        ]
+        own = [address for address in reachable if address not in page["excluded_addresses"]]
+    else:
+        own = [page["address"]] if page["address"] in addresses else []
+    scheme = "https" if page["is_tls"] else "http"
+    urls = [f"{scheme}://{ports.format_endpoint(address, page['port'])}{page['path']}" for address in own]
+    return [(url, name) for url in urls for name in page["names"]]
+
+
+def _visit(page: Page, url: str, host: str, route: str) -> list[str]:
+    """Start a session at the worker of ``route``. Without a route, the page only has to answer."""
+    first_route = route if page["sticky"] else ""
+    try:
+        code, seen = sessions.visit(url, host, page["cookie"], first_route, page["requests"] if route else 1)
+    except OSError as error:
+        return [f"no answer: {error}"]
+    if code >= 400:
+        return [] if page["may_deny"] and code in (401, 403) else [f"answers with {code}"]
+    if not route or not (page["sticky"] or page["replicated"]) or not (page["session"] or seen[0].name):
+        return []
+    if not page["session"]:
+        # A page that was not named for this test may start a new session each time, as login pages do.
+        seen = [sessions.Session(seen[0].name, session.route) for session in seen]
+    return sessions.check_sessions(seen, page["sticky"], first_route)
+
+
+def _check_replication(page: Page, file: WorkersFile, members: list[str]) -> list[str]:
+    def build_request(path: str) -> sessions.Request:
+        def request(name: str, session_id: str) -> ajp.Response:
+            address, port = file.workers[name].endpoint
+            host, cookie = page["names"][0] or "localhost", session_id and f"{page['cookie']}={session_id}"
+            return ajp.get(address, port, path, file.get_secret(name) or None, host=host, cookie=cookie, has_body=True)
+
+        return request
+
+    request = build_request(page["path"])
+    if not page["session"] and sessions.carry_session(members[:1] * 2, request, page["cookie"])[1]:
+        # The page keeps no session even at one Tomcat.
+        return []
+    read = build_request(page["read"]) if page["read"] else None
+    return sessions.carry_session(members, request, page["cookie"], read)[1]

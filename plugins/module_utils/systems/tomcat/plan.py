@@ -1,0 +1,54 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Plans the change of Tomcats and balancers together."""
+
+from __future__ import annotations
+
+from ...pipeline.plan import Plan, Step
+from .rolling import RollingChange
+from .types import TomcatCluster
+
+
+def plan_change(cluster: TomcatCluster) -> Plan:
+    """Return what the run does. Raises ValidationError if users would lose the service without consent."""
+    change = RollingChange(cluster)
+    change.plan()
+    install_steps = [
+        Step(host, f"install {', '.join(validation['missing'])}", "missing")
+        for host, validation in cluster.validations.items()
+        if validation["missing"]
+    ]
+    tasks = ["rolling"] if change.turns else []
+    if not all(validation["is_recorded"] for validation in cluster.validations.values()):
+        tasks.append("record")
+    return Plan(
+        install_steps=install_steps,
+        install_tasks=["install", "replan_both_roles"] if install_steps else [],
+        steps=change.steps,
+        tasks=tasks,
+        turns=change.turns,
+        warnings=_list_warnings(cluster, change),
+        expected={
+            host: {"expected": config["expected"], "absent": cluster.values[host]["absent"]}
+            for host, config in cluster.configs.items()
+        },
+    )
+
+
+def _list_warnings(cluster: TomcatCluster, change: RollingChange) -> list[str]:
+    warnings = []
+    if change.has_cluster and change.not_replicated:
+        names = ", ".join(change.not_replicated)
+        warnings.append(f"the web.xml of {names} has no <distributable/>: these sessions end with their Tomcat")
+    if change.has_cluster and len({tuple(target["paths"]) for target in change.rollout.targets.values()}) > 1:
+        warnings.append(
+            "the Tomcats have different applications. One that starts asks only one peer for sessions, and gets none "
+            "of an application that this peer lacks"
+        )
+    recorded = {host for state in cluster.states.values() for host in state["balancers"]}
+    for host in sorted(recorded - set(cluster.shared_params["balancers"])):
+        warnings.append(f"{host} is no longer a balancer. Move its VIP away, then stop its Apache")
+    absent = [host for host in cluster.members if host not in cluster.params]
+    if absent and change.turns:
+        warnings.append(f"{', '.join(absent)}: not changed. Run this again as soon as it is back")
+    return warnings

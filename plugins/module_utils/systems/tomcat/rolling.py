@@ -1,0 +1,317 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Builds the turns of a change.
+
+One rule orders it: a balancer speaks to each Tomcat as that Tomcat is at the moment. So the balancers go first, and
+load the next step of their files after each restart. ``schedule.py`` has worked out these steps.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import TypedDict
+
+from ...pipeline.plan import Step, Turn, shorten_reasons
+from . import safety
+from .catalina.state import describe_server
+from .catalina.types import Peer, Restart
+from .health import collect_instances
+from .mod_jk.parser import parse_rendered
+from .rollout import ANY_PATH, Batch, Rollout
+from .rules import parse_instances
+from .types import ScheduleEntry, TomcatCluster
+
+
+class LoadTurn(TypedDict):
+    """The arguments of ``load_apache.yml``."""
+
+    step: int
+
+
+class DrainTurn(TypedDict):
+    """The arguments of ``drain.yml``: those of the module mod_jk_worker."""
+
+    names: list[str]
+    url: str
+    activation: str
+    drain_seconds: int
+    quiet_seconds: int
+    spare_seconds: int
+
+
+class RestartTurn(TypedDict, total=False):
+    """The arguments of ``restart.yml``. A Tomcat host has ``restart``, and a balancer has the steps.
+
+    All hosts take part, so that all of them fail after a rollback. A rescue then goes on with all of them.
+    """
+
+    #: the hosts that restart instances in this turn
+    tomcat_hosts: list[str]
+    restart: Restart
+    step_on_success: int
+    step_on_failure: int
+
+
+class RemoveTurn(TypedDict):
+    """The arguments of ``remove_instances.yml``."""
+
+    host: str
+    #: where to connect if the inventory no longer has the host
+    address: str
+    names: list[str]
+    #: For a host that has left: it is stopped only if it was last set up with one of these members.
+    members: list[str]
+    drain_seconds: int
+
+
+def _to_names(ids: Sequence[str]) -> list[str]:
+    return [name.rpartition("/")[2] for name in ids]
+
+
+class RollingChange:
+    """Goes through a change on a model, and collects its ``steps`` and ``turns``."""
+
+    def __init__(self, cluster: TomcatCluster) -> None:
+        self._cluster = cluster
+        self._parsed = parse_instances(cluster)
+        self._balancers = {host: config["balancer"] for host, config in cluster.configs.items() if config["balancer"]}
+        self._params = next((params for params in cluster.params.values() if params["tomcat"]), cluster.shared_params)
+        self._is_unsafe = any(params["allow_unsafe_change"] for params in cluster.params.values())
+        self._reasons = {
+            f"{host}/{name}": reasons
+            for host, validation in cluster.validations.items()
+            for name, reasons in validation["instances"].items()
+        }
+        targets = {
+            name: describe_server(parsed.server, sorted(parsed.config["pages"]))
+            for name, parsed in self._parsed.items()
+        }
+        expected = {host: cluster.configs[host]["expected"]["balancer"] for host in self._balancers}
+        workers = {host: balancer["workers"] for host, balancer in expected.items() if balancer}
+        states = {host: cluster.states[host] for host in cluster.members if host in cluster.states}
+        self.rollout = Rollout(states, targets, workers, self._reasons)
+        order = next(iter(cluster.values.values()))["order"]
+        self.rollout.batches.sort(key=lambda batch: min(map(order.index, batch.start)))
+        self.has_cluster = all(target["replication"] for target in targets.values())
+        self.not_replicated = self._list_not_replicated()
+        self.steps: list[Step] = []
+        self.turns: list[Turn] = []
+
+    def _list_not_replicated(self) -> list[str]:
+        tomcats = [params["tomcat"] for params in self._cluster.params.values() if params["tomcat"]]
+        applications = [application for tomcat in tomcats for application in tomcat["settings"]["applications"]]
+        names = {application["name"] for application in applications if application["is_distributable"] is False}
+        return sorted(names.union(*(validation["not_replicated"] for validation in self._cluster.validations.values())))
+
+    def plan(self) -> None:
+        """Fill ``steps`` and ``turns``. Raises ValidationError."""
+        rollout, leaving = self.rollout, self._find_leaving()
+        if not self._is_unsafe:
+            safety.check_leaving(rollout, list(leaving))
+            safety.check_active_workers(self._cluster, rollout)
+        if self._is_unsafe or not any(state["answers"] for state in rollout.instances.values()):
+            self._remove(leaving, drain_seconds=0)
+            self._restart_all_at_once()
+            self._load_balancers(is_forced=bool(self.turns))
+            return
+        safety.check_routes_are_free(rollout)
+        self._let_users_finish(list(leaving))
+        self._load_balancers(is_forced=bool(rollout.batches))
+        self._remove(leaving, self._params["drain_seconds"])
+        while rollout.batches:
+            self._restart(rollout.batches[0])
+
+    def _find_leaving(self) -> dict[str, str]:
+        """Return the instances that the inventory no longer has, with the address for Ansible.
+
+        A host that has only got another name does not leave.
+        """
+        cluster, rollout = self._cluster, self.rollout
+        own_addresses = {name for state in cluster.states.values() for name in ("127.0.0.1", *state["names"])}
+        own_addresses.update(instance["address"] for instance in next(iter(cluster.values.values()))["instances"])
+        leaving = {
+            name: known["ansible_host"]
+            for state in cluster.states.values()
+            for name, known in state["tomcats"].items()
+            if known["host"] not in cluster.members and known["address"] not in own_addresses
+        }
+        staying = [*rollout.targets, *(name for batch in rollout.batches for name in batch.remove)]
+        return {**leaving, **{name: name.rpartition("/")[0] for name in rollout.instances if name not in staying}}
+
+    def _get_schedule_entry(self, balancer: str) -> ScheduleEntry:
+        """Return the steps of a balancer for the next batch, or the final step if there is none."""
+        next_ids = {name for batch in self.rollout.batches[:1] for name in batch.start}
+        entries = (entry for entry in self._cluster.values[balancer]["schedule"] if next_ids & set(entry["instances"]))
+        return next(entries, ScheduleEntry(instances=[], before=0, during=0))
+
+    def _get_step(self, balancer: str) -> int:
+        """Return the step that a balancer needs at this moment. Raises ValidationError if its files do not fit."""
+        step = self._get_schedule_entry(balancer)["before"]
+        if self.rollout.batches:
+            safety.check_step(balancer, self._balancers[balancer], step, self.rollout)
+        return step
+
+    def _load_balancers(self, is_forced: bool) -> None:
+        """Balancers that do not run start together. The others follow one at a time."""
+        actions = {host: self._cluster.validations[host]["apache_action"] for host in self._balancers}
+        starting = [host for host, action in actions.items() if action == "start"]
+        running = [
+            [host] for host, action in actions.items() if host not in starting and (action != "none" or is_forced)
+        ]
+        for hosts in filter(None, [starting, *running]):
+            arguments = {host: LoadTurn(step=self._get_step(host)) for host in hosts}
+            self.turns.append(Turn(", ".join(hosts), arguments, ["load_apache"]))
+            for host in (host for host in hosts if actions[host] != "none"):
+                action = "activate workers" if actions[host] == "activate" else f"{actions[host]} Apache"
+                reason = shorten_reasons(self._cluster.validations[host]["apache_reasons"])
+                self.steps.append(
+                    Step(host, action, reason, "connections end" if actions[host] == "restart" else "nothing")
+                )
+
+    def _describe_drain(self, names: list[str], url: str, needs_spare: bool) -> DrainTurn:
+        """Sessions that are replicated go on elsewhere. Other users get time to finish."""
+        return DrainTurn(
+            names=names,
+            url=self._params["status_url"] or url,
+            activation="stopped" if self.has_cluster else "disabled",
+            drain_seconds=self._params["drain_seconds"],
+            quiet_seconds=0 if self.has_cluster else self._params["quiet_seconds"],
+            spare_seconds=self._params["settle_timeout"] if needs_spare else 0,
+        )
+
+    def _let_users_finish(self, leaving: list[str]) -> None:
+        if self.has_cluster or not self._params["quiet_seconds"]:
+            return
+        drains = {}
+        for host in self._balancers:
+            balancer = self._cluster.states[host]["balancer"]
+            workers = balancer["workers"] if balancer else {}
+            names = [name for name, worker in workers.items() if worker["instance"] in leaving]
+            if balancer and names:
+                drains[host] = self._describe_drain(names, balancer["status_url"], needs_spare=False)
+        if drains:
+            self.turns.append(Turn(", ".join(leaving), drains, ["drain"]))
+
+    def _remove(self, leaving: Mapping[str, str], drain_seconds: int) -> None:
+        cluster = self._cluster
+        for host in dict.fromkeys(name.rpartition("/")[0] for name in leaving):
+            ids = [name for name in leaving if name.rpartition("/")[0] == host]
+            arguments = RemoveTurn(
+                host=host,
+                address=leaving[ids[0]],
+                names=_to_names(ids),
+                members=[] if host in cluster.members else list(cluster.members),
+                drain_seconds=drain_seconds,
+            )
+            acting_host = host if host in cluster.params else cluster.shared_params["host"]
+            self.turns.append(Turn(", ".join(ids), {acting_host: arguments}, ["remove_instances"]))
+            action, clients = (
+                ("stop", "its sessions may end") if self._is_unsafe else ("drain, stop", self._describe_sessions())
+            )
+            self.steps.append(Step(", ".join(ids), action, "no longer in the inventory", clients))
+        for name in leaving:
+            self.rollout.instances.pop(name, None)
+
+    def _describe_sessions(self) -> str:
+        if not self.has_cluster:
+            return "its sessions end"
+        return f"its sessions of {', '.join(self.not_replicated)} end" if self.not_replicated else "nothing"
+
+    def _describe_restart(self, batch: Batch, peers: Sequence[str]) -> Restart:
+        states = {name: state for name, state in self.rollout.instances.items() if name in batch.ids}
+        answering = [state for state in collect_instances(self._cluster.states).values() if state["answers"]]
+
+        def fails_everywhere(page: str) -> bool:
+            # Such a page must not hold up the change that may repair it.
+            serving = [state for state in answering if any(page.startswith(f"{path}/") for path in state["serves"])]
+            return all(page in state["failing"] for state in serving)
+
+        receivers = {name: self._parsed[name].server.receiver for name in peers}
+        return Restart(
+            host=batch.host,
+            start=_to_names(batch.start),
+            remove=_to_names(batch.remove),
+            healthy=_to_names([name for name in batch.start if name in states and not states[name]["problems"]]),
+            failing=sorted({page for state in states.values() for page in state["failing"] if fails_everywhere(page)}),
+            peers=[
+                Peer(
+                    id=name,
+                    address=receiver.address or self._parsed[name].instance["cluster_address"],
+                    port=receiver.port,
+                )
+                for name, receiver in receivers.items()
+                if receiver
+            ],
+        )
+
+    def _add_step(self, batch: Batch, action: str, clients: str) -> Step:
+        reasons = [f"it replaces {name}" for name in batch.remove]
+        reasons = reasons or list(dict.fromkeys(reason for name in batch.start for reason in self._reasons[name]))
+        is_running = any(state["running"] for name, state in self.rollout.instances.items() if name in batch.ids)
+        clients = clients if self.rollout.list_served(batch.ids) else "nothing"
+        self.steps.append(
+            Step(", ".join(batch.start), action if is_running else "start", shorten_reasons(reasons), clients)
+        )
+        return self.steps[-1]
+
+    def _restart_all_at_once(self) -> None:
+        by_host: dict[str, Batch] = {}
+        for batch in self.rollout.batches:
+            self._add_step(batch, "restart, all at once", "an interruption; sessions end")
+            earlier = by_host.get(batch.host, Batch(batch.host, [], []))
+            by_host[batch.host] = Batch(batch.host, earlier.start + batch.start, earlier.remove + batch.remove)
+        arguments = {host: RestartTurn(tomcat_hosts=list(by_host)) for host in self._cluster.params}
+        for host, batch in by_host.items():
+            arguments[host]["restart"] = self._describe_restart(batch, [])
+        if by_host:
+            self.turns.append(Turn("all Tomcats", arguments, ["restart"]))
+        self.rollout.batches.clear()
+
+    def _describe_clients(self, batch: Batch) -> str:
+        rollout = self.rollout
+        paths = sorted(rollout.list_served(batch.ids) - {ANY_PATH})
+        ending = [f"{path}/" for path in paths if not rollout.list_spares(batch.ids, path)]
+        workers = [entry for host in self._balancers for entry in rollout.find_workers(host, batch.start).items()]
+        ending += sorted({f"mounts of {name}" for name, use in workers if use["is_direct"]})
+        if ending:
+            return f"no answer for {', '.join(ending)}"
+        for name in batch.start:
+            if (state := rollout.find_serving(name)) and state["replication"] != rollout.targets[name]["replication"]:
+                return "sessions may end"
+        return self._describe_sessions()
+
+    def _restart(self, batch: Batch) -> None:
+        rollout, name = self.rollout, ", ".join(batch.start)
+        step = self._add_step(batch, "drain, restart", self._describe_clients(batch))
+        safety.check_takeover(rollout, batch, step.reason)
+        if self._balancers and any(map(rollout.find_serving, batch.start)):
+            drains = {
+                host: self._describe_drain(
+                    list(rollout.find_workers(host, batch.start)),
+                    parse_rendered(config["steps"][0]).status_url,
+                    needs_spare=bool(rollout.list_served(batch.ids)),
+                )
+                for host, config in self._balancers.items()
+            }
+            self.turns.append(Turn(name, drains, ["drain"]))
+        entries = {host: self._get_schedule_entry(host) for host in self._balancers}
+        stops = {
+            host: LoadTurn(step=entry["during"])
+            for host, entry in entries.items()
+            # A template that ignores the activation gives the same files, and to load them would end the drain.
+            if self._balancers[host]["steps"][entry["during"]] != self._balancers[host]["steps"][entry["before"]]
+        }
+        if stops:
+            self.turns.append(Turn(name, stops, ["load_apache"]))
+        peers = [
+            other
+            for other, state in rollout.instances.items()
+            if other in rollout.targets and other not in batch.ids and state["answers"]
+            if state["replication"] == rollout.targets[other]["replication"]
+        ]
+        arguments = {host: RestartTurn(tomcat_hosts=[batch.host]) for host in self._cluster.params}
+        arguments[batch.host]["restart"] = self._describe_restart(batch, peers)
+        rollout.finish(batch)
+        for host, entry in entries.items():
+            arguments[host].update({"step_on_success": self._get_step(host), "step_on_failure": entry["before"]})
+        self.turns.append(Turn(name, arguments, ["restart"]))

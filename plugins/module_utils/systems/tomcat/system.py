@@ -1,0 +1,48 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The system tomcat, for the table of systems."""
+
+from __future__ import annotations
+
+from ...pipeline.system import System
+from ...pipeline.types import Arguments, StateQuery
+from .config import TEMPLATES, list_secrets, render_config
+from .health import check_health, list_served
+from .params import parse_params
+from .plan import plan_change
+from .rules import check_configs
+from .types import Config, Params, State, Validation, Values
+from .values import compute_values
+
+
+def build_state_arguments(query: StateQuery[Params]) -> Arguments:
+    """Return the arguments for the module tomcat_info. A drill has no params, and reads the inventory."""
+    params = query.params
+    if params:
+        layout = params["balancer"]["layout"] if params["balancer"] else {}
+        arguments = {"service_name": params["service_name"], "record_file": params["record_file"], "layout": layout}
+    else:
+        variables = {
+            "service_name": "tomcat_service_name",
+            "record_file": "tomcat_record_file",
+            "layout": "mod_jk_layout",
+        }
+        arguments = {argument: query.get_variable(query.host, name) for argument, name in variables.items()}
+    return {"absent": list(query.absent), **{argument: value for argument, value in arguments.items() if value}}
+
+
+TOMCAT = System[Params, State, Values, Config, Validation](
+    name="tomcat",
+    templates=TEMPLATES,
+    parse_params=parse_params,
+    build_state_arguments=build_state_arguments,
+    compute_values=compute_values,
+    render_config=render_config,
+    check_configs=check_configs,
+    plan_change=plan_change,
+    check_health=check_health,
+    list_served=list_served,
+    list_secrets=list_secrets,
+    logs="'journalctl -u steadfast-tomcat@NAME', mod_jk.log and Apache's error log",
+    other_roles=("mod_jk",),
+)

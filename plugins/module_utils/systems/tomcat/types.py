@@ -1,0 +1,145 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The data between the steps of the system tomcat. An instance is identified as ``HOST/NAME``."""
+
+from __future__ import annotations
+
+from typing import Literal, Optional, TypedDict
+
+from ...host.network import Interfaces
+from ...host.packages import OsFamily
+from ...pipeline.types import Cluster, CommonParams, CommonState, CommonValidation
+from .catalina.types import InstanceState, TomcatConfig, TomcatInstance, TomcatParams
+from .mod_jk.types import (
+    Backend,
+    BalancerConfig,
+    BalancerParams,
+    BalancerState,
+    ExpectedBalancer,
+)
+
+#: What a run can find missing on a node.
+Missing = Literal["Tomcat", "Apache", "mod_jk", "user", "group", "directories", "applications", "units"]
+#: What Apache needs. "activate" only changes workers through the status worker.
+ApacheAction = Literal["none", "activate", "reload", "restart", "start"]
+
+
+class Params(CommonParams):
+    """The variables of one host. ``members`` has the Tomcat hosts and the balancers."""
+
+    tomcats: list[str]
+    balancers: list[str]
+    allow_unsafe_change: bool
+    drain_seconds: int
+    quiet_seconds: int
+    status_url: str
+    service_name: str
+    record_file: str
+    #: variable -> the AJP secret that it sets, or ''
+    declared_secrets: dict[str, str]
+    #: file on the node -> the AJP secret in it, or ''
+    stored_secrets: dict[str, str]
+    tomcat: Optional[TomcatParams]
+    balancer: Optional[BalancerParams]
+    warnings: list[str]
+
+
+class KnownTomcat(TypedDict):
+    """What every node remembers of an instance. The next run needs it if that host is down, or has left."""
+
+    host: str
+    ansible_host: str
+    route: str
+    address: str
+    port: int
+
+
+class Expected(TypedDict):
+    """What a node has to serve. Each complete run records it on the node. It has no secrets."""
+
+    host: str
+    members: list[str]
+    balancers: list[str]
+    tomcats: dict[str, KnownTomcat]
+    #: name of an instance -> context path -> pages that have to answer
+    instances: dict[str, dict[str, list[str]]]
+    #: instances whose AJP port this node must not reach
+    closed: list[str]
+    balancer: Optional[ExpectedBalancer]
+
+
+class State(CommonState):
+    """What the module tomcat_info returns."""
+
+    os_family: OsFamily
+    #: false on a distribution without apt and dnf
+    is_supported: bool
+    interfaces: Interfaces
+    #: the first address of the interface with the default route
+    address: str
+    #: the host name and the global addresses
+    names: list[str]
+    #: all instances and all balancers, as the last complete run recorded them
+    tomcats: dict[str, KnownTomcat]
+    balancers: list[str]
+    instances: dict[str, InstanceState]
+    balancer: Optional[BalancerState]
+    not_checked: list[str]
+
+
+class ScheduleEntry(TypedDict):
+    """Instances that restart together, and the steps of a balancer for them. A step is an index of ``Values.steps``."""
+
+    instances: list[str]
+    #: the step until these instances restart
+    before: int
+    #: the step while they restart
+    during: int
+
+
+class Values(TypedDict):
+    """What one host needs to know of the others."""
+
+    secret: str
+    packet_size: int
+    #: all instances of the cluster
+    instances: list[TomcatInstance]
+    known_tomcats: dict[str, KnownTomcat]
+    #: members that are down on purpose
+    absent: list[str]
+    #: the instances of this run in the order in which they restart, if they have to
+    order: list[str]
+    #: On a balancer: all instances in each step of a rolling change. Step 0 is the end of the change.
+    steps: list[list[Backend]]
+    #: On a balancer: its steps for each restart.
+    schedule: list[ScheduleEntry]
+
+
+class Config(TypedDict):
+    """All that a node needs to validate and apply the change."""
+
+    tomcat: Optional[TomcatConfig]
+    balancer: Optional[BalancerConfig]
+    expected: Expected
+    record_file: str
+
+
+class Validation(CommonValidation):
+    """What the module tomcat_validate returns."""
+
+    missing: list[Missing]
+    packages: list[str]
+    #: applications whose archive is not on the node
+    applications: list[str]
+    #: units that do not start at boot
+    units: list[str]
+    #: applications without ``<distributable/>``
+    not_replicated: list[str]
+    #: each instance that has to start or restart -> the reasons
+    instances: dict[str, list[str]]
+    apache_action: ApacheAction
+    apache_reasons: list[str]
+    is_recorded: bool
+
+
+TomcatCluster = Cluster[Params, State, Values, Config, Validation]

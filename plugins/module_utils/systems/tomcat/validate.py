@@ -1,0 +1,193 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compares this node with the rendered files, and tests those that differ with a private Tomcat or Apache."""
+
+from __future__ import annotations
+
+import grp
+import os
+import pwd
+import re
+import stat
+import zipfile
+from typing import Optional
+
+from ...host import systemd
+from ...host.files import FileEntry, hash_file
+from ...host.process import Run
+from ...pipeline.types import Unmet
+from . import ports
+from .catalina import files, parser, war
+from .catalina.sandbox import try_instance
+from .catalina.state import find_instances, format_unit, read_server
+from .catalina.types import InstanceConfig, TomcatConfig
+from .file_set import read_path
+from .mod_jk.certificates import check_certificates
+from .mod_jk.service import Apache
+from .mod_jk.types import BalancerConfig
+from .record import read_record
+from .types import Config, Validation
+
+
+def validate(run: Run, config: Config) -> Validation:
+    """Return what the rendered files take on this node, and why they would not work. Changes nothing."""
+    validation = Validation(
+        errors=[],
+        unmet=[],
+        warnings=[],
+        diffs=[],
+        is_pending=False,
+        missing=[],
+        packages=[],
+        applications=[],
+        units=[],
+        not_replicated=[],
+        instances={},
+        apache_action="none",
+        apache_reasons=[],
+        is_recorded=read_record(config["record_file"]) == config["expected"],
+    )
+    if config["tomcat"]:
+        _check_installation(config["tomcat"], validation)
+        _check_instances(run, config["tomcat"], validation)
+    if config["balancer"]:
+        _check_apache(run, config["balancer"], validation)
+    if validation["applications"]:
+        validation["missing"].append("applications")
+    if validation["units"]:
+        validation["missing"].append("units")
+    has_changes = validation["missing"] or validation["instances"] or validation["apache_action"] != "none"
+    validation["is_pending"] = bool(has_changes) or not validation["is_recorded"]
+    return validation
+
+
+def _check_installation(config: TomcatConfig, validation: Validation) -> None:
+    installation, missing = config["installation"], validation["missing"]
+    if not all(map(os.path.exists, installation["programs"])):
+        missing.append("Tomcat")
+        validation["packages"] += installation["packages"]
+    try:
+        grp.getgrnam(config["user"])
+    except KeyError:
+        missing.append("group")
+    try:
+        uid = pwd.getpwnam(config["user"]).pw_uid
+    except KeyError:
+        uid = -1
+        missing.append("user")
+    if not all(_has_directories(entry, uid) for entry in installation["directories"]):
+        missing.append("directories")
+    for name, archive in installation["archives"].items():
+        is_present = hash_file(archive["path"]) == archive["sha256"] and os.path.exists(archive["deployed"])
+        if not is_present or "directories" in missing:
+            validation["applications"].append(name)
+        elif not war.inspect(archive["path"], is_thorough=False).is_distributable:
+            validation["not_replicated"].append(name)
+
+
+def _has_directories(entry: FileEntry, tomcat_uid: int) -> bool:
+    expected = (tomcat_uid if "owner" in entry else 0, int(entry["mode"], 8))
+    return all(
+        os.path.isdir(path) and (os.stat(path).st_uid, stat.S_IMODE(os.stat(path).st_mode) & 0o777) == expected
+        for path in entry["path"]
+    )
+
+
+def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> None:
+    units = find_instances(run, config["service_name"])
+    for name, instance in config["instances"].items():
+        file_set, pid = files.collect_files(config, name), units[name].pid if name in units else 0
+        reasons = files.list_restart_reasons(instance, config["installation"]["home"], file_set.find_differing(), pid)
+        if pid and not units[name].is_enabled:
+            validation["units"].append(format_unit(config["service_name"], name))
+        if (
+            reasons == ["server.xml differs"]
+            and files.has_only_lost_peers(instance)
+            and not config["allow_unsafe_change"]
+        ):
+            validation["warnings"].append(
+                "the last Tomcat is not restarted, so it keeps its sessions. It looks for its former peers until its "
+                "next change. Before you use these in another cluster, run with tomcat_allow_unsafe_change=true"
+            )
+            continue
+        if not reasons:
+            continue
+        try:
+            server = parser.parse_server(instance["server_xml"]["text"], instance["environment"]["text"])
+        except parser.ParseError:
+            # The rules on the controller report this with file and line.
+            continue
+        validation["instances"][name] = reasons
+        diffs = file_set.build_diffs([server.secret, _read_live_secret(instance) or ""])
+        validation["diffs"] += [diff for diff in diffs if diff not in validation["diffs"]]
+        listeners = [listener for listener, _line in server.listeners]
+        unmet = ports.check_listeners(listeners, [unit.pid for unit in units.values()]) + _check_agents(instance)
+        errors = [
+            f"port {listener.port} needs root. Choose one above 1023"
+            for listener in listeners
+            if listener.port < 1024 and "CAP_NET_BIND_SERVICE" not in config["unit"]["text"]
+        ]
+        if not errors and not unmet and {"Tomcat", "user", "group"}.isdisjoint(validation["missing"]):
+            errors = _check_applications(config, instance) or _try_if_changed(config, instance)
+        validation["errors"] += [f"instance {name}: {error}" for error in errors]
+        validation["unmet"] += [{**entry, "message": f"instance {name}: {entry['message']}"} for entry in unmet]
+
+
+def _read_live_secret(instance: InstanceConfig) -> Optional[str]:
+    try:
+        return read_server(instance["base"]).secret
+    except parser.ParseError:
+        return None
+
+
+def _check_agents(instance: InstanceConfig) -> list[Unmet]:
+    agents = re.findall(r'-(?:javaagent|agentpath):(/[^=\s"]+)', instance["environment"]["text"])
+    return [
+        Unmet(prerequisites=["packages", "disks"], message=f"the Java agent {path} does not exist")
+        for path in agents
+        if not os.path.exists(path)
+    ]
+
+
+def _check_applications(config: TomcatConfig, instance: InstanceConfig) -> list[str]:
+    """Applications are read and never started here, because they would write to their databases."""
+    installation = config["installation"]
+    with zipfile.ZipFile(f"{installation['home']}/lib/servlet-api.jar") as jar:
+        api: war.Api = "jakarta" if "jakarta/servlet/Servlet.class" in jar.namelist() else "javax"
+    paths = {name: installation["archives"][name]["deployed"] for name in instance["contexts"]}
+    return [
+        f"application {name}: {error}"
+        for name, path in paths.items()
+        if os.path.exists(path)
+        for error in war.inspect(path).check(api)
+    ]
+
+
+def _try_if_changed(config: TomcatConfig, instance: InstanceConfig) -> list[str]:
+    server_xml = instance["server_xml"]
+    if read_path(server_xml["path"]) == server_xml["content"] and files.has_same_environment(instance):
+        return []
+    return try_instance(instance, config["installation"]["home"], config["user"])
+
+
+def _check_apache(run: Run, config: BalancerConfig, validation: Validation) -> None:
+    apache, service_name = Apache(run, config), config["layout"]["service_name"]
+    findings = check_certificates(apache.parsed.sites, config["certificates"])
+    validation["errors"] += findings.errors
+    validation["warnings"] += findings.warnings
+    pid = apache.read_pid()
+    action, reasons = apache.decide_action(pid)
+    validation["apache_action"], validation["apache_reasons"] = action, reasons
+    if not apache.is_installed:
+        validation["missing"].append("Apache")
+        validation["packages"] += config["packages"]
+        if config["builds_module"] and not os.path.exists(config["module_file"]):
+            validation["missing"].append("mod_jk")
+    elif apache.errors or action not in ("none", "activate"):
+        errors, unmet = apache.validate(pid)
+        validation["errors"] += errors
+        validation["unmet"] += unmet
+    if systemd.read_unit(run, service_name, "UnitFileState").get("UnitFileState") != "enabled":
+        validation["units"].append(service_name)
+    if action != "none":
+        validation["diffs"] += apache.files.build_diffs(apache.secrets)

@@ -1,3 +1,0 @@
-# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
-# SPDX-License-Identifier: GPL-3.0-or-later
-"""Tomcat behind Apache with mod_jk: one system. The files here are its steps, see docs/roles/cluster.md."""

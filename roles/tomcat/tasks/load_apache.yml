@@ -1,0 +1,8 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Load the configuration into Apache, and activate its workers
+  steadfast.ha.mod_jk_config:
+    config: "{{ __tomcat_config.balancer }}"
+    step: "{{ cluster_turn.step }}"

@@ -1,0 +1,28 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# A host that the inventory no longer has is reached at its last address, as the user of this member.
+- name: Stop the Tomcat that left the inventory
+  steadfast.ha.tomcat_instance:
+    remove:
+      names: "{{ cluster_turn.names }}"
+      host: "{{ cluster_turn.host }}"
+      members: "{{ cluster_turn.members }}"
+    service_name: "{{ tomcat_service_name }}"
+    record_file: "{{ tomcat_record_file }}"
+    timeout: "{{ cluster_turn.drain_seconds }}"
+  delegate_to: "{{ cluster_turn.host if cluster_turn.host in groups.all else cluster_turn.address }}"
+  remote_user: "{{ hostvars[inventory_hostname].ansible_user | default(omit) }}"
+  register: __tomcat_removal
+  ignore_unreachable: true
+  # Otherwise an unreachable host ends the play here, with success.
+  any_errors_fatal: false
+  failed_when: false
+
+- name: Warn about a Tomcat that could not be stopped
+  ansible.builtin.debug:
+    msg: >-
+      WARNING: {{ cluster_turn.host }} gets no users any more, but its Tomcat could not be stopped: {{ __tomcat_removal.msg | default('') }}
+      Run there: systemctl disable --now {{ cluster_turn.names | map('regex_replace', '^', tomcat_service_name ~ '@') | join(' ') }}
+  when: __tomcat_removal.failure is not defined

@@ -1,0 +1,24 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# All hosts go through this file together.
+- name: Start Tomcat with its new files, and wait until it is healthy
+  steadfast.ha.tomcat_instance:
+    config: "{{ __tomcat_config.tomcat }}"
+    restart: "{{ cluster_turn.restart }}"
+    timeout: "{{ tomcat_settle_timeout }}"
+  register: __tomcat_restart
+  when: cluster_turn.restart is defined
+
+# A Tomcat that has failed runs with its former files again, and gets users again too.
+- name: Send users to the Tomcat again
+  steadfast.ha.mod_jk_config:
+    config: "{{ __tomcat_config.balancer }}"
+    step: "{{ cluster_turn.step_on_failure if __tomcat_restart_failure else cluster_turn.step_on_success }}"
+  when: cluster_turn.step_on_success is defined
+
+- name: Fail if Tomcat was rolled back
+  ansible.builtin.fail:
+    msg: "{{ (inventory_hostname == ansible_play_hosts[0]) | ternary(__tomcat_restart_failure, 'See ' ~ ansible_play_hosts[0] ~ '.') }}"
+  when: __tomcat_restart_failure | length > 0

@@ -1,0 +1,186 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Files of a CATALINA_BASE, applications, and several files that change together."""
+
+from __future__ import annotations
+
+import os
+import zipfile
+from pathlib import Path
+from typing import Any
+from xml.etree import ElementTree
+
+import pytest
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.tomcat.catalina.parser import parse_environment
+from module_utils.systems.tomcat.catalina.war import inspect, is_valid_name
+from module_utils.systems.tomcat.file_set import File, FileSet, read_path
+from tomcat_cluster import application, get_instance, render_cluster
+
+SHOP = application("shop", checksum="sha256:" + "0123456789abcdef" * 4)
+
+
+def render_instance(address: str = "192.0.2.1", **variables: Any) -> dict[str, Any]:
+    return get_instance(render_cluster({"app1": {"address": address}}, **variables))
+
+
+def test_an_archive_from_a_url_needs_its_sha256() -> None:
+    with pytest.raises(ValidationError, match="needs a checksum"):
+        render_instance(applications=[{**SHOP, "checksum": "sha1:" + "a" * 40}])
+
+
+def test_a_context_points_at_the_archive() -> None:
+    instance = render_instance(applications=[{**SHOP, "parameters": {"mode": "<x>\n"}}])
+    context = ElementTree.fromstring(instance["contexts"]["shop"]["content"])
+    assert (context.get("docBase") or "").endswith("/applications/shop-0123456789abcdef.war")
+    assert [(child.get("name"), child.get("value")) for child in context] == [("mode", "<x>\n")]
+    assert instance["links"]["conf/web.xml"] == "/usr/share/tomcat10/skel/conf/web.xml"
+
+
+@pytest.mark.parametrize(
+    ("variables", "is_ipv4_only"),
+    [
+        ({}, False),
+        ({"membership": "multicast"}, True),
+        ({"membership": "multicast", "cluster_enabled": False}, False),
+        ({"membership": "multicast", "address": "2001:db8::1"}, False),
+    ],
+)
+def test_java_uses_only_ipv4_for_multicast(variables: dict[str, Any], is_ipv4_only: bool) -> None:
+    assert ("-Djava.net.preferIPv4Stack=true" in render_instance(**variables)["environment"]["text"]) == is_ipv4_only
+
+
+def test_each_change_gives_another_revision() -> None:
+    changes = [
+        {},
+        {"java_options": "-Xmx1g"},
+        {"applications": [SHOP]},
+        {"environment": {"A": "b"}},
+        {"unit_extra": "Nice=1"},
+    ]
+    revisions = {render_instance(**variables)["revision"] for variables in changes}
+    assert len(revisions) == 5
+    assert render_instance()["revision"] in revisions
+
+
+def test_the_environment_is_quoted_for_systemd() -> None:
+    text = render_instance(environment={"GREETING": 'a "b" \\c', "JAVA_OPTS": "x"})["environment"]["text"]
+    assert {'GREETING="a \\"b\\" \\\\c"', 'JAVA_OPTS="x"'} <= set(text.splitlines())
+    assert parse_environment(text)["GREETING"].value == 'a "b" \\c'
+    with pytest.raises(ValidationError, match="control character"):
+        render_instance(environment={"A": "x\ny"})
+
+
+@pytest.mark.parametrize("name", ["CATALINA_OPTS", "CATALINA_BASE", "CATALINA_HOME", "STEADFAST_REVISION"])
+def test_an_environment_variable_of_the_role_is_refused(name: str) -> None:
+    with pytest.raises(ValidationError, match=f"tomcat_environment: {name} is set by the role"):
+        render_instance(environment={name: "x"})
+
+
+def test_pages_are_below_their_application() -> None:
+    instance = render_instance(applications=[SHOP, application("ROOT", pages=["/a"]), application("a#b")])
+    assert instance["pages"] == {"/shop": ["/shop/"], "": ["/a"], "/a/b": ["/a/b/"]}
+
+
+def test_an_instance_may_have_some_applications_only() -> None:
+    applications = [SHOP, application("blog")]
+    instance = render_instance(applications=applications, instances=[{"name": "main", "applications": ["shop"]}])
+    assert list(instance["contexts"]) == ["shop"]
+    with pytest.raises(ValidationError, match="has no 'shops'"):
+        render_instance(applications=applications, instances=[{"name": "main", "applications": ["shops"]}])
+
+
+@pytest.mark.parametrize(
+    ("name", "good"), [("ROOT", True), ("a#b", True), ("../x", False), ("a##2", True), ("", False)]
+)
+def test_names_become_paths(name: str, good: bool) -> None:
+    assert is_valid_name(name) is good
+
+
+def war(path: Path, descriptor: str | None) -> str:
+    with zipfile.ZipFile(path, "w") as archive:
+        archive.writestr("index.jsp", "hello")
+        if descriptor is not None:
+            archive.writestr("WEB-INF/web.xml", descriptor)
+    return str(path)
+
+
+@pytest.mark.parametrize(
+    ("descriptor", "distributable"),
+    [
+        ("<web-app><distributable/></web-app>", True),
+        ('<web-app xmlns="https://jakarta.ee/xml/ns/jakartaee"><distributable/></web-app>', True),
+        (
+            '<web-app xmlns="http://java.sun.com/xml/ns/javaee"><display-name>distributable</display-name></web-app>',
+            False,
+        ),
+        ("<web-app><!-- <distributable/> --></web-app>", False),
+        (None, False),
+    ],
+)
+def test_sessions_travel_only_when_the_application_says_so(
+    tmp_path: Path, descriptor: str | None, distributable: bool
+) -> None:
+    found = inspect(war(tmp_path / "a.war", descriptor))
+    assert found.errors == []
+    assert found.is_distributable is distributable
+
+
+def test_a_broken_archive_is_refused(tmp_path: Path) -> None:
+    whole = Path(war(tmp_path / "a.war", "<web-app/>")).read_bytes()
+    cut = tmp_path / "cut.war"
+    cut.write_bytes(whole[:-30])
+    assert "not a web application archive" in inspect(str(cut)).errors[0]
+    damaged = tmp_path / "damaged.war"
+    damaged.write_bytes(whole.replace(b"hello", b"hullo"))
+    assert inspect(str(damaged)).errors == ["index.jsp in it is damaged"]
+    assert "not well-formed" in inspect(war(tmp_path / "b.war", "<web-app>")).errors[0]
+    assert "not <web-app>" in inspect(war(tmp_path / "c.war", "<server/>")).errors[0]
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="files have to belong to root")
+def test_files_change_together_and_go_back_together(tmp_path: Path) -> None:
+    (tmp_path / "kept").write_text("old")
+    (tmp_path / "kept").chmod(0o640)
+    (tmp_path / "gone").write_text("bye")
+    wanted = {
+        str(tmp_path / "kept"): File(content="new"),
+        str(tmp_path / "fresh"): File(content="x", mode=0o640),
+        str(tmp_path / "gone"): File(),
+        str(tmp_path / "link"): File(target="kept"),
+    }
+    files_here = FileSet(wanted, str(tmp_path / ".previous"))
+    assert sorted(files_here.write()) == sorted(wanted)
+    assert (tmp_path / "link").read_text() == "new"
+    assert (tmp_path / "fresh").stat().st_mode & 0o777 == 0o640
+    assert read_path(str(tmp_path / "gone")) is None
+    assert files_here.find_differing() == files_here.write() == []
+
+    again = FileSet({}, str(tmp_path / ".previous"))
+    assert sorted(again.roll_back()) == sorted(wanted)
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["gone", "kept"]
+    assert (tmp_path / "kept").read_text() == "old"
+    # who could not read it before can't now
+    assert (tmp_path / "kept").stat().st_mode & 0o777 == 0o640
+    assert again.roll_back() == []
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="files have to belong to root")
+def test_the_way_back_leads_to_what_worked_last(tmp_path: Path) -> None:
+    path = tmp_path / "a"
+    path.write_text("first")
+
+    def put(text: str) -> FileSet:
+        found = FileSet({str(path): File(content=text)}, str(tmp_path / ".previous"))
+        found.write()
+        return found
+
+    # the second was interrupted, and nobody knows whether it worked
+    put("second")
+    put("third").roll_back()
+    assert path.read_text() == "first"
+    put("second").commit()
+    # it fails although nothing of it differs: the files are not the reason
+    assert put("second").roll_back() == []
+    put("third").roll_back()
+    assert path.read_text() == "second"

@@ -1,0 +1,87 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Ports, routes and addresses of instances."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import pytest
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.tomcat.catalina.instances import check_distinct, compute_unique_id, list_instances
+from module_utils.systems.tomcat.catalina.params import parse_settings
+from role_defaults import defaults_of
+
+ADDRESS = {"address": "192.0.2.1"}
+
+
+def instances(host: str, variables: dict[str, Any]) -> list[Any]:
+    return list_instances(host, parse_settings(variables))
+
+
+def test_the_defaults_are_those_of_the_role() -> None:
+    assert instances("web", ADDRESS) == instances("web", {**defaults_of("tomcat"), **ADDRESS})
+
+
+def test_two_on_one_machine_have_the_ports_of_the_tutorial() -> None:
+    one, two = instances("web", {**ADDRESS, "instances": [{"name": "worker1"}, {"name": "worker2"}]})
+    assert (one["ports"]["ajp"], two["ports"]["ajp"]) == (8009, 8109)
+    assert (one["ports"]["http"], two["ports"]["http"]) == (8080, 8180)
+    assert (one["ports"]["cluster"], two["ports"]["cluster"]) == (4000, 4100)
+    assert one["ports"]["shutdown"] == two["ports"]["shutdown"] == -1
+    assert (one["route"], two["route"]) == ("web-worker1", "web-worker2")
+
+
+def test_a_shutdown_port_is_spread_too() -> None:
+    given = {**ADDRESS, "instances": [{"name": "a"}, {"name": "b"}], "ports": {"shutdown": 8005}}
+    assert [instance["ports"]["shutdown"] for instance in instances("web", given)] == [8005, 8105]
+
+
+def test_the_only_instance_of_a_host_is_called_like_it_without_dots() -> None:
+    (instance,) = instances("app1.example.org", dict(ADDRESS))
+    assert instance["route"] == "app1-example-org"
+
+
+@pytest.mark.parametrize(
+    ("given", "complaint"),
+    [
+        ({}, "Set tomcat_address"),
+        ({**ADDRESS, "port_step": 1}, None),
+        (
+            {**ADDRESS, "instances": [{"name": "a"}, {"name": "b", "ports": {"ajp": 8009}}]},
+            "the ajp port of a and the ajp port of b are both 8009",
+        ),
+        ({**ADDRESS, "ports": {"http": 8009}}, "the http port of main and the ajp port of main are both 8009"),
+        ({**ADDRESS, "ports": {"apj": 8009}}, "did you mean 'ajp'?"),
+        ({**ADDRESS, "ports": {"ajp": 70000}}, "ajp port 70000 is outside 1-65535"),
+        ({**ADDRESS, "ports": {"ajp": -1}}, "ajp port -1"),
+        ({**ADDRESS, "instances": []}, "web: tomcat_instances is empty"),
+        ({"address": "0.0.0.0"}, "web: tomcat_address must be one address"),
+        ({**ADDRESS, "cluster_address": "::"}, "web: tomcat_cluster_address must be one address"),
+        ({**ADDRESS, "instances": [{"name": "a"}, {"name": "a"}]}, "two instances are called a"),
+        ({**ADDRESS, "instances": [{"name": "A b"}]}, "invalid instance name"),
+        ({**ADDRESS, "instances": [{"name": "a", "route": "web.1"}]}, "route 'web.1'"),
+    ],
+)
+def test_what_can_not_be_is_refused(given: dict[str, Any], complaint: str | None) -> None:
+    if complaint is None:
+        instances("web", given)
+        return
+    with pytest.raises(ValidationError, match=re.escape(complaint)):
+        instances("web", given)
+
+
+def test_a_route_that_two_hosts_have_is_refused() -> None:
+    second = instances("app2", {"address": "192.0.2.2", "instances": [{"name": "main", "route": "app1"}]})
+    with pytest.raises(ValidationError, match="app1/main and app2/main both have the route app1"):
+        check_distinct(instances("app1", ADDRESS) + second)
+
+
+def test_members_have_ids_of_sixteen_signed_bytes_of_their_own() -> None:
+    ids = {compute_unique_id(route) for route in ("app1", "app2", "app3")}
+    assert len(ids) == 3
+    for text in ids:
+        numbers = [int(number) for number in text.strip("{}").split(",")]
+        assert len(numbers) == 16
+        assert all(-128 <= number <= 127 for number in numbers)
