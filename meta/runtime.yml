@@ -11,9 +11,11 @@ plugin_routing:
     heartbeat_validate: {action_plugin: steadfast.ha.hide_arguments}
     keepalived_validate: {action_plugin: steadfast.ha.hide_arguments}
     node_apply: {action_plugin: steadfast.ha.hide_arguments}
+    mod_jk_config: {action_plugin: steadfast.ha.hide_arguments}
     node_files: {action_plugin: steadfast.ha.hide_arguments}
     pacemaker_corosync: {action_plugin: steadfast.ha.hide_arguments}
     redis_instance: {action_plugin: steadfast.ha.hide_arguments}
+    tomcat_instance: {action_plugin: steadfast.ha.hide_arguments}
 
 action_groups:
   elasticsearch:

@@ -12,6 +12,7 @@ from ..module_utils.systems.keepalived.system import KEEPALIVED
 from ..module_utils.systems.node.system import NODE
 from ..module_utils.systems.pacemaker.system import PACEMAKER
 from ..module_utils.systems.redis_cluster.system import REDIS_CLUSTER
+from ..module_utils.systems.tomcat.system import TOMCAT
 
 #: A system of any type. The actions pass the data between its steps without looking at the system's own keys.
 AnySystem = System[Any, Any, Any, Any, Any]
@@ -22,6 +23,7 @@ _ALL: list[AnySystem] = [
     NODE,
     PACEMAKER,
     REDIS_CLUSTER,
+    TOMCAT,
 ]
 
 SYSTEMS = {system.name: system for system in _ALL}
