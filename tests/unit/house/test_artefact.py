@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import io
 import json
+import re
 import tarfile
 from pathlib import Path
 
@@ -98,3 +99,14 @@ def test_no_upper_bound_and_no_dependencies(project: Path) -> None:
     assert "<" not in bound
     assert "!" not in bound
     assert yaml.safe_load((project / "galaxy.yml").read_text())["dependencies"] == {}
+
+
+def test_the_install_commands_in_the_docs_need_no_published_collection(project: Path) -> None:
+    pages = [project / "README.md", *project.glob("docs/*.md")]
+    sources = [
+        arguments.split()
+        for page in pages
+        for arguments in re.findall(r"(?m)^(?:\$ )?ansible-galaxy collection install (.*)", page.read_text())
+    ]
+    assert sources
+    assert all("steadfast.ha" not in arguments for arguments in sources)
