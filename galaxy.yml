@@ -46,6 +46,9 @@ build_ignore:
   - "__pycache__"
   - "*/__pycache__"
   - changelogs/.plugin-cache.yaml
+  # Reports of drills would be more than half of the collection. That of `make demo` stays as an example.
+  - docs/reports/[!h]*
+  - docs/reports/heartbeat-*
   # tests and the lab: they need the checkout around them
   - molecule
   - inventories/lab

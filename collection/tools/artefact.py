@@ -38,11 +38,12 @@ REQUIRED = frozenset(
     "CHANGELOG.md FILES.json LICENSE MANIFEST.json README.md docs meta/runtime.yml "
     "plugins/module_utils/heartbeat/__init__.py".split()
 )
-#: Never in an artefact, at any depth: caches, and the tests that need the checkout around them.
+#: Never in an artefact, at any depth: caches, the tests that need the checkout around them, and all reports but one.
 FORBIDDEN = re.compile(
     r"(^|/)(__pycache__|\.[^/]+|[^/]+\.py[co]|[^/]+\.retry)(/|$)"
     r"|^tests/(?!config\.yml$|sanity(/|$))[^/]+"
     r"|^inventories/lab(/|$)"
+    r"|^docs/reports/(?!heartbeat\.\w+$)"
 )
 
 

@@ -32,6 +32,7 @@ def test_a_good_artefact_raises_no_objection() -> None:
         "docs/.cache/x",
         "tests/unit/test_x.py",
         "inventories/lab/hosts.yml",
+        "docs/reports/keepalived.html",
         "site.retry",
         "molecule/lab/lab",
         "build",
