@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Does the chores of the role node without a system: -e target=GROUP. The playbook of each system does them, too.
+# Runs the role node without a system: -e target=GROUP. The playbook of each system runs it, too.
 - name: Nodes of a cluster
   hosts: "{{ __target_found }}"
   vars:

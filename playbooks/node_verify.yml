@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Prints network, time source and offset, and disks of each node: -e target=GROUP. Fails unless all chores of the role node work.
+# Prints network, time source and offset, and disks of each node: -e target=GROUP. Fails unless all prerequisites of the role node work.
 - name: Hosts to check
   hosts: localhost
   connection: local

@@ -21,7 +21,6 @@ Drills = dict[str, dict[str, Any]]
 PLANNED = (
     "steadfast.ha.node",
     "steadfast.ha.cluster",
-    "steadfast.ha.rolling",
     "steadfast.ha.elasticsearch",
     "steadfast.ha.heartbeat",
     "steadfast.ha.keepalived",

@@ -143,7 +143,7 @@
         src: "{{ heartbeat_config_dir | default('/etc/ha.d') }}/{{ item }}"
       loop: [ha.cf, haresources]
       register: from_heartbeat_read
-      no_log: "{{ steadfast_no_log | default(true) }}"
+      no_log: "{{ ha_no_log | default(true) }}"
 
     - name: See what is mounted
       ansible.builtin.shell:

@@ -27,7 +27,6 @@ TRIES, PAUSE_S = 6, 0.5
 class ActionModule(StepAction):
     _requires_connection = False
     options: ClassVar[Mapping[str, Option]] = {
-        "requests": {"type": "str"},
         "results": {"type": "list", "elements": "dict"},
         "is_partial": {"type": "bool", "default": False},
         "address": {"type": "str", "default": ""},

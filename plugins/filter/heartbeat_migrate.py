@@ -4,30 +4,38 @@
 
 from __future__ import annotations
 
-from typing import Any, Callable
+from collections.abc import Callable, Mapping
+from typing import TypedDict
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.steadfast.ha.plugins.plugin_utils.late import Late
-
-migrate = Late("heartbeat.cli.migrate")
-pacemaker = Late("heartbeat.migrate.pacemaker")
 
 
-def heartbeat_to_pacemaker(ha_cf: str, haresources: str) -> dict[str, Any]:
-    """The text of a variables file, the variables themselves, and sentences about what is left to do."""
-    found = pacemaker.convert(ha_cf, haresources)
-    if not found.variables:
-        raise AnsibleFilterError("; ".join(str(diagnostic) for diagnostic in found.diagnostics))
+class Conversion(TypedDict):
+    """The variables of the role pacemaker, as a file and as data, and what is left to do by hand."""
+
+    text: str
+    variables: Mapping[str, object]
+    left: list[str]
+
+
+def heartbeat_to_pacemaker(ha_cf: str, haresources: str) -> Conversion:
+    """Convert the texts of both files. Raises AnsibleFilterError."""
+    from ..module_utils.heartbeat.cli import migrate
+    from ..module_utils.heartbeat.migrate import pacemaker
+
+    conversion = pacemaker.convert(ha_cf, haresources)
+    if not conversion.variables:
+        raise AnsibleFilterError("; ".join(str(diagnostic) for diagnostic in conversion.diagnostics))
     return {
-        "text": migrate.as_yaml(found, "pacemaker"),
-        "variables": found.variables,
-        "left": [fate.sentence() for fate in found.fates if fate.is_open],
+        "text": migrate.as_yaml(conversion, "pacemaker"),
+        "variables": conversion.variables,
+        "left": [fate.sentence() for fate in conversion.fates if fate.is_open],
     }
 
 
 class FilterModule:
     """What Ansible looks for."""
 
-    def filters(self) -> dict[str, Callable[..., Any]]:
+    def filters(self) -> dict[str, Callable[..., object]]:
         """Name -> function."""
         return {"heartbeat_to_pacemaker": heartbeat_to_pacemaker}

@@ -5,12 +5,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils.pipeline.errors import ValidationError
-from ..module_utils.pipeline.types import Variables
-from ..module_utils.systems.keepalived.timing import Bounds, compute_failover_bounds
+if TYPE_CHECKING:
+    from ..module_utils.pipeline.types import Variables
+    from ..module_utils.systems.keepalived.timing import Bounds
 
 DOCUMENTATION = r"""
 name: keepalived_failover_bounds
@@ -45,6 +46,9 @@ _value:
 
 def get_failover_bounds(variables: Variables, members: Sequence[str]) -> dict[str, Bounds]:
     """Return instance -> bounds. Raises AnsibleFilterError."""
+    from ..module_utils.pipeline.errors import ValidationError
+    from ..module_utils.systems.keepalived.timing import compute_failover_bounds
+
     try:
         return compute_failover_bounds(variables, members)
     except (ValidationError, ValueError, KeyError) as error:

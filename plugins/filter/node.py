@@ -1,21 +1,26 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters of the role node: thin wrappers around module_utils/systems/node."""
+"""Filter of the role node.
+
+Ansible loads all filter files of the collection in each task. So each filter imports its code when it is called.
+"""
 
 from __future__ import annotations
 
-from typing import Any, Callable
+from collections.abc import Callable
+from typing import Any
 
-from ansible_collections.steadfast.ha.plugins.plugin_utils.late import Late
 
-addresses = Late("systems.node.addresses")
+def list_own_addresses(*arguments: Any) -> list[str]:
+    """See the function of the same name in ``systems/node/addresses.py``."""
+    from ..module_utils.systems.node import addresses
+
+    return addresses.list_own_addresses(*arguments)
 
 
 class FilterModule:
-    """What Ansible looks for."""
+    """The filters of this file."""
 
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name -> function."""
-        return {
-            "node_own_addresses": addresses.function("list_own_addresses"),
-        }
+    def filters(self) -> dict[str, Callable[..., object]]:
+        """Return each filter by its name."""
+        return {"node_own_addresses": list_own_addresses}

@@ -1,22 +1,30 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters that work out times from corosync's timers: for a default of the role pacemaker, and for drill budgets."""
+"""Filters that compute times from corosync's timers: for a default of the role pacemaker, and for drill budgets."""
 
 from __future__ import annotations
 
-from typing import Any, Callable
+from collections.abc import Callable
+from typing import Any
 
-from ansible_collections.steadfast.ha.plugins.plugin_utils.late import Late
 
-timers = Late("systems.pacemaker.corosync.timers")
+def compute_detection_time(*arguments: Any, **keywords: Any) -> object:
+    """See the function of the same name in ``systems/pacemaker/corosync/timers.py``."""
+    from ..module_utils.systems.pacemaker.corosync import timers
+
+    return timers.compute_detection_time(*arguments, **keywords)
+
+
+def compute_settling_time(*arguments: Any, **keywords: Any) -> object:
+    """See the function of the same name in ``systems/pacemaker/corosync/timers.py``."""
+    from ..module_utils.systems.pacemaker.corosync import timers
+
+    return timers.compute_settling_time(*arguments, **keywords)
 
 
 class FilterModule:
-    """What Ansible looks for."""
+    """The filters of this file."""
 
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name -> function."""
-        return {
-            "pacemaker_detection_ms": timers.function("compute_detection_time"),
-            "pacemaker_settling_ms": timers.function("compute_settling_time"),
-        }
+    def filters(self) -> dict[str, Callable[..., object]]:
+        """Return each filter by its name."""
+        return {"pacemaker_detection_ms": compute_detection_time, "pacemaker_settling_ms": compute_settling_time}

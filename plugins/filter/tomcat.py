@@ -5,8 +5,6 @@
 Ansible loads all filter files of the collection in each task. So each filter imports its code when it is called.
 """
 
-# ruff: noqa: PLC0415
-
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module cluster_health. The work is done by the action plugin of this name."""
+"""Documentation of the action plugin cluster_health."""
 
 from __future__ import annotations
 
@@ -24,14 +24,10 @@ options:
     description: Name of the system, which is that of its role.
     type: str
     required: true
-    choices: [elasticsearch, heartbeat, keepalived, pacemaker, redis_cluster, tomcat]
-  requests:
-    description:
-      - In a play on the nodes, the name under which they have registered M(steadfast.ha.cluster_request).
-      - Their states are taken from C(__cluster_state).
-    type: str
   results:
-    description: In any other play, the results of a loop of M(steadfast.ha.cluster_state) over the nodes.
+    description:
+      - The results of a loop of M(steadfast.ha.cluster_state) over the nodes.
+      - Without it, the states that the hosts of the play have registered as C(__cluster_state).
     type: list
     elements: dict
   is_partial:

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module cluster_state. The work is done by the action plugin of this name."""
+"""Documentation of the action plugin cluster_state."""
 
 from __future__ import annotations
 
@@ -23,16 +23,14 @@ options:
     description: Name of the system, which is that of its role.
     type: str
     required: true
-    choices: [elasticsearch, heartbeat, keepalived, pacemaker, redis_cluster, tomcat]
   wait:
     description: Seconds to wait until the node has no problems.
     type: float
     default: 0.0
   absent:
-    description: Inventory names of members that are down on purpose.
+    description: Inventory names of members that are down on purpose. The default is C(SYSTEM_absent_members).
     type: list
     elements: str
-    default: []
   expected:
     description: More arguments for C(SYSTEM_info).
     type: dict

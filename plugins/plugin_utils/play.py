@@ -8,7 +8,7 @@ from ansible.playbook.play import Play
 from ansible.playbook.role import Role
 
 from ..module_utils.pipeline.types import Variables
-from .cluster import SYSTEMS
+from .systems import SYSTEMS
 
 PREFIX = "steadfast.ha."
 

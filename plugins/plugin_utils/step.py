@@ -14,7 +14,6 @@ from ansible.plugins.action import ActionBase
 from ansible.vars.clean import namespace_facts
 
 from ..module_utils.pipeline.types import Arguments, Variables
-from . import legacy
 from .no_log import Result, run_hidden
 from .systems import SYSTEMS, AnySystem
 from .tags import select_tags
@@ -36,8 +35,6 @@ class StepAction(ActionBase):
 
     def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> Result:
         """Check the arguments, and run the step."""
-        if self._task.args.get("system") not in SYSTEMS and (old := legacy.find_action(self)):
-            return dict(old.run(tmp, task_vars))
         result = super().run(tmp, task_vars)
         spec = {"system": {"type": "str", "required": True, "choices": list(SYSTEMS)}, **self.options}
         self.arguments = to_builtin(self.validate_argument_spec(argument_spec=spec)[1])

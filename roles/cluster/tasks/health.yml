@@ -13,7 +13,6 @@
 - name: Check the health of the whole cluster
   steadfast.ha.cluster_health:
     system: "{{ cluster_system }}"
-    requests: "{{ __cluster_requests }}"
     last: "{{ __cluster_health | default({}) }}"
   register: __cluster_health
   run_once: true

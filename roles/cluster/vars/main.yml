@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Task files of a plan that are in this role. All others are in the role of the system.
-__cluster_shared: [rolling, load, wait_healthy, replan, remove_members, health, refused, departed, act, in_turn]
+__cluster_shared: [rolling, load, wait_healthy, replan, remove_members, health]
 # By way of the directory of all roles, so that both are right in whichever role they are used.
 __cluster_shared_tasks: "{{ role_path | dirname }}/cluster/tasks"
 __cluster_system_tasks: "{{ role_path | dirname }}/{{ cluster_system }}/tasks"
@@ -21,9 +21,3 @@ __cluster_progress: >-
   Done: {{ __cluster_other_turns[:__cluster_turn_number] | reject('eq', __cluster_turn.name) | unique | join(', ') | default('none', true) }}.
   Not touched: {{ __cluster_other_turns[__cluster_turn_number:] | reject('eq', __cluster_turn.name) | unique | join(', ') | default('none', true) }}.
   Fix the cause and run this again. It goes on where it has stopped.
-
-# For systems that do not use the typed pipeline yet.
-__cluster_requests: "__{{ cluster_system }}_request"
-__cluster_action: "{{ lookup('ansible.builtin.vars', '__' ~ cluster_system ~ '_trial').action }}"
-__cluster_is_enabled: "{{ lookup('ansible.builtin.vars', cluster_system ~ '_is_enabled') }}"
-__cluster_refusal: "{{ __cluster_plan.msg }}"

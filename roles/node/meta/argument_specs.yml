@@ -267,4 +267,4 @@ argument_specs:
       node_settle_timeout:
         type: int
         default: 60
-        description: Seconds to wait after a change until the clock is synchronised and all chores work.
+        description: Seconds to wait after a change until the clock is synchronised and all prerequisites work.

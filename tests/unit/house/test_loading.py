@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What Ansible loads in each worker of each task is little: see plugins/plugin_utils/late.py."""
+"""Ansible loads all filter files in each worker of each task. So they import no code until a filter is called."""
 
 from __future__ import annotations
 

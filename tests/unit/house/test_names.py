@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 import yaml
-from module_utils.common.refusal import names_twice
+from module_utils.pipeline.errors import check_unique_names
 
 SPECS = sorted(Path(__file__).resolve().parents[3].glob("roles/*/meta/argument_specs.yml"))
 
@@ -29,11 +29,11 @@ def lists_with_names(options: dict[str, Any], second: str) -> Iterator[tuple[str
 def test_a_name_is_refused_exactly_when_it_is_there_twice(second: str) -> None:
     specs = [yaml.load(path.read_text(encoding="utf-8"), yaml.CSafeLoader)["argument_specs"]["main"] for path in SPECS]
     cases = [case for spec in specs for case in lists_with_names(spec["options"], second)]
-    refused = [case for case in cases if "shop is listed twice" in str(names_twice(*case))]
+    refused = [case for case in cases if "shop is listed twice" in str(check_unique_names(*case))]
     assert cases
     assert refused == (cases if second == "shop" else [])
 
 
 def test_one_agent_may_run_twice_in_a_group() -> None:
     services = [{"name": "Filesystem", "args": [disk]} for disk in ("/dev/sdb", "/dev/sdc")]
-    assert names_twice("heartbeat_vip_groups", [{"services": services}]) == []
+    assert check_unique_names("heartbeat_vip_groups", [{"services": services}]) == []

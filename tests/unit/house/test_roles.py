@@ -163,9 +163,7 @@ def put_together_twice(role: Path) -> list[str]:
 
 
 def test_what_was_checked_is_what_is_written() -> None:
-    # their units, which are put together once more for a checksum
-    not_yet = {"keepalived"}
-    assert {role.name for role in role_docs.roles() if put_together_twice(role)} <= not_yet
+    assert {role.name for role in role_docs.roles() if put_together_twice(role)} == set()
 
 
 def test_a_template_that_is_rendered_twice_is_found(tmp_path: Path) -> None:

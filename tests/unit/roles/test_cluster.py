@@ -214,3 +214,24 @@ def test_a_play_that_would_give_a_wrong_plan_is_refused(tmp_path: Path) -> None:
     assert "keepalived_instnces has no effect: did you mean keepalived_instances?" in output
     assert "keepalived_vip" not in output
     assert not (copy.etc / "keepalived.conf").exists()
+
+
+@pytest.mark.parametrize(
+    ("options", "is_installed", "is_configured", "message"),
+    [
+        ("--tags=install", True, False, "1 more steps are left out. They need the tag config."),
+        ("--tags=config", False, False, "the tag install is left out, but these steps are needed"),
+        ("--tags=verify", False, False, "n1 holds web"),
+        ("--skip-tags=verify", True, True, "n1 holds web"),
+    ],
+)
+def test_tags_select_parts_of_a_run(
+    tmp_path: Path, options: str, is_installed: bool, is_configured: bool, message: str
+) -> None:
+    copy = Copy(tmp_path, "keepalived")
+    output = copy.run([{"hosts": "n1", "gather_facts": False, "roles": ["steadfast.ha.keepalived"]}], options)
+    assert message in " ".join(output.split())
+    assert [(copy.etc / name).exists() for name in ("steadfast-check", "keepalived.conf")] == [
+        is_installed,
+        is_configured,
+    ]

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 HERE = Path(__file__).resolve().parent
-TASKS = HERE.parents[2] / "roles" / "cluster" / "tasks" / "departed.yml"
+TASKS = HERE.parents[2] / "roles" / "cluster" / "tasks" / "remove_members.yml"
 
 spec = importlib.util.spec_from_file_location("roles_conftest", HERE / "conftest.py")
 assert spec is not None
@@ -25,9 +25,10 @@ def test_a_node_that_cannot_be_reached(tmp_path: Path, state: str) -> None:
     here = {
         "ansible_connection": "local",
         "cluster_system": "heartbeat",
-        "__cluster_plan": {"departed": [{"name": "gone", "host": "gone", "state": state}]},
+        "__cluster_plan": {"details": {"former_members": [{"name": "gone", "host": "gone", "state": state}]}},
+        "__cluster_params": {"service_name": "heartbeat"},
     }
-    gone = {"ansible_host": "127.0.0.1", "ansible_port": 1}  # nobody listens there
+    gone = {"ansible_host": "127.0.0.1", "ansible_port": 1}  # nothing listens there
     (tmp_path / "inventory.json").write_text(json.dumps({"all": {"hosts": {"stays": here, "gone": gone}}}))
     play = [{"hosts": "stays", "gather_facts": False, "tasks": [{"ansible.builtin.include_tasks": str(TASKS)}]}]
     (tmp_path / "play.json").write_text(json.dumps(play))

@@ -83,7 +83,14 @@ def run_keepalived(project: Path, directory: Path) -> Any:
         "LD_LIBRARY_PATH": os.pathsep.join({str(path.parent) for path in root.rglob("*.so.*")}),
         "TMPDIR": str(directory),
     }
-    namespaces = ["unshare", "--net", "--mount", "--pid", "--kill-child", *(["--map-root-user"] if os.geteuid() else [])]
+    namespaces = [
+        "unshare",
+        "--net",
+        "--mount",
+        "--pid",
+        "--kill-child",
+        *(["--map-root-user"] if os.geteuid() else []),
+    ]
     output = subprocess.check_output([*namespaces, "sh", "-ec", START], env=environment, text=True, timeout=60)
     return dump.parse_dump(output)
 

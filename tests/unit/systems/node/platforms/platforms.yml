@@ -52,22 +52,22 @@ variables:
   selinux_contexts: {/srv/redis: redis_var_lib_t}
   stagger_updates: true
 
-# `shows`: words of a rendered plan. `chores`, `guest`, `tutorials`: the test in molecule/*/tests/test_NAME.py that runs it.
-run_on: {chores: [Debian 12, Debian 13], guest: [Debian 12], tutorials: [Debian 12, Debian 13]}
+# `shows`: words of a rendered plan. `prerequisites`, `guest`, `tutorials`: the test in molecule/*/tests/test_NAME.py that runs it.
+run_on: {prerequisites: [Debian 12, Debian 13], guest: [Debian 12], tutorials: [Debian 12, Debian 13]}
 rows:
   the tutorials, each in one play: {tutorials: &play test_one_play_sets_it_up}
   packages and services: {shows: === services, tutorials: *play}
-  host name and hosts file: {shows: === hosts, chores: test_members_know_and_admit_each_other}
-  "address and rollback: networkd": {shows: by networkd, chores: &cut test_a_wrong_address_that_cuts_ssh_is_rolled_back_by_the_timer}
-  "address and rollback: ifupdown": {shows: by ifupdown, chores: *cut}
-  "address and rollback: NetworkManager": {shows: by NetworkManager, chores: *cut}
+  host name and hosts file: {shows: === hosts, prerequisites: test_members_know_and_admit_each_other}
+  "address and rollback: networkd": {shows: by networkd, prerequisites: &cut test_a_wrong_address_that_cuts_ssh_is_rolled_back_by_the_timer}
+  "address and rollback: ifupdown": {shows: by ifupdown, prerequisites: *cut}
+  "address and rollback: NetworkManager": {shows: by NetworkManager, prerequisites: *cut}
   "bond: networkd": {shows: Kind=bond, guest: test_an_active_backup_bond_survives_its_active_cable}
   "bond: ifupdown": {shows: type bond, guest: test_a_broadcast_bond_loses_no_probe}
   "bond: NetworkManager": {shows: type=bond, guest: test_a_broadcast_bond_loses_no_probe}
   802.3ad, take-over of a DHCP interface: {}
   chrony sets the clock: {shows: === time, guest: test_chrony_replaces_timesyncd_sets_the_clock_and_leaves_again}
-  chrony's source and offset: {shows: === time, chores: test_verify_shows_source_and_offset_and_an_hour_for_each}
-  kernel settings: {shows: === sysctl, chores: test_verify_finds_a_cable_and_a_setting}
+  chrony's source and offset: {shows: === time, prerequisites: test_verify_shows_source_and_offset_and_an_hour_for_each}
+  kernel settings: {shows: === sysctl, prerequisites: test_verify_finds_a_cable_and_a_setting}
   iSCSI, multipath, names: {shows: === disks, guest: &all test_disks_watchdog_selinux_and_updates_are_set_up}
   Fibre Channel, SCSI reservations, CHAP: {}
   watchdog driver: {shows: === watchdog, guest: *all}

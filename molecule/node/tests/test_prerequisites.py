@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The chores on three containers, one for each network manager. In this order: the last test undoes them."""
+"""The prerequisites on three containers, one for each network manager. In this order: the last test undoes them."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def test_verify_shows_source_and_offset_and_an_hour_for_each(play: Play) -> None
     assert sorted(re.findall(r"updates at (\d\d)", said)) == ["01", "03", "05"]
 
 
-def test_a_wrong_variable_of_the_system_stops_the_chores(play: Play) -> None:
+def test_a_wrong_variable_of_the_system_stops_the_prerequisites(play: Play) -> None:
     said = play("heartbeat", fails=True, heartbeat_deadtime="soon", node_aliases=["new"])
     assert "'soon'" in said
     assert said.count("changed=0") == 3

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Verify network, time and the other chores of the nodes
+- name: Verify network, time and the other prerequisites of the nodes
   ansible.builtin.include_role:
     name: steadfast.ha.node
     tasks_from: verify
