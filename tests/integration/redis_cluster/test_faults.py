@@ -234,13 +234,13 @@ def test_a_snapshot_is_restored_with_its_functions(six: Any, tmp_path: Path) -> 
     binary, file = tmp_path / "redis-server", tmp_path / "taken.rdb"
     binary.symlink_to("/usr/bin/redis-check-rdb")
     file.write_bytes(b"REDIS0009\xff" + bytes(8))
-    with snapshot.served(str(binary), getpass.getuser(), str(file)) as alone:
+    with snapshot.serve_snapshot(str(binary), getpass.getuser(), str(file)) as alone:
         alone.pipeline([*(["SET", key, key] for key in KEYS), ["HSET", "hash", "a", "b"], ["EXPIRE", "hash", 600]])
         alone.pipeline([["FUNCTION", "LOAD", LIBRARY], ["SAVE"]])
         shutil.copy(Path(alone.call("CONFIG", "GET", "dir")[1]) / "dump.rdb", file)
     with (
         contextlib.closing(Target(seeds, servers.credentials)) as target,
-        snapshot.served(str(binary), getpass.getuser(), str(file)) as source,
+        snapshot.serve_snapshot(str(binary), getpass.getuser(), str(file)) as source,
     ):
         for expected in ((302, 0, ["greetings"]), (0, 302, [])):
             for is_check in (True, False):

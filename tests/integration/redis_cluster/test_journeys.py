@@ -94,11 +94,11 @@ class Journey:
             nonlocal count, is_ours
             if not is_ours and commands and counted & set(commands[0][:2]):
                 count, is_ours = count + 1, True
-                self.involved = [*self.involved[-3:], client.where]
+                self.involved = [*self.involved[-3:], client.address]
                 if self.values and count < 100:
                     self.write([commands[0][2] if "SETSLOT" in commands[0] else self.chance.choice(self.hot)])
                 if count == at:
-                    print("  interrupt before", client.where, commands[0][:5])
+                    print("  interrupt before", client.address, commands[0][:5])
                     if fault is None:
                         raise Interrupted
                     fault()

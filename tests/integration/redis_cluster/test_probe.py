@@ -98,7 +98,8 @@ def test_planned_changes_under_load_lose_nothing(six: Any, start: Run) -> None:
     servers.operate(desired, lambda wanted, topology: plan_failover(wanted, topology, [leading.name], to_master=False))
     # A light shard gets 500 slots. Every moved slot costs each member a write of nodes.conf.
     more = build_desired_topology(
-        [{**row, "weight": 0.1 if row["name"][1] == "2" else 1} for row in servers.rows("aaabbbcc")]
+        [{**row, "weight": 0.1 if row["name"][1] == "2" else 1} for row in servers.rows("aaabbbcc")],
+        allow_data_move=True,
     )
     servers.start(*(i.address for i in more.instances if i.address not in servers.processes))
     servers.operate(more)
