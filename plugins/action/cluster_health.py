@@ -10,18 +10,27 @@ from __future__ import annotations
 import ipaddress
 import time
 from collections.abc import Mapping
-from typing import Any, ClassVar
+from typing import ClassVar, Literal, TypedDict
 
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import ValidationError, format_list
-from ..plugin_utils.no_log import Result
+from ..module_utils.pipeline.types import CommonState
 from ..plugin_utils.results import collect_cluster
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option
 
 #: Nodes are read one after the other, and an address may just be moving. So a disagreement is checked again.
 TRIES, PAUSE_S = 6, 0.5
+
+
+class Verdict(TypedDict, total=False):
+    """See RETURN in ``modules/cluster_health.py``."""
+
+    verdict: Literal["healthy", "unhealthy", "again"]
+    msg: str
+    holders: list[str]
+    tries: int
 
 
 class ActionModule(StepAction):
@@ -33,7 +42,7 @@ class ActionModule(StepAction):
         "last": {"type": "dict", "default": {}},
     }
 
-    def run_step(self) -> Result:
+    def run_step(self) -> Verdict:
         try:
             if self.arguments["results"] is None:
                 states = collect_cluster(self, "__cluster_state").states
@@ -43,12 +52,12 @@ class ActionModule(StepAction):
             return {"verdict": "unhealthy", "msg": format_list("Not all nodes could be asked.", error.messages)}
         return {"holders": self._find_holders(states), **self._judge(states)}
 
-    def _find_holders(self, states: Mapping[str, Any]) -> list[str]:
+    def _find_holders(self, states: Mapping[str, CommonState]) -> list[str]:
         served = {node: self.system.list_served(state) for node, state in states.items()}
         address = self.arguments["address"] and str(ipaddress.ip_interface(self.arguments["address"]).ip)
         return [node for node, names in served.items() if (address in names if address else names)]
 
-    def _judge(self, states: Mapping[str, Any]) -> Result:
+    def _judge(self, states: Mapping[str, CommonState]) -> Verdict:
         node_problems = [f"{node}: {problem}" for node, state in states.items() for problem in state["problems"]]
         health = self.system.check_health(states)
         problems = node_problems if self.arguments["is_partial"] else health.problems

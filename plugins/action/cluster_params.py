@@ -13,8 +13,7 @@ from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import NEEDS_ROOT, ValidationError, raise_errors
 from ..module_utils.pipeline.types import HostInput, Variables
-from ..plugin_utils.no_log import Result
-from ..plugin_utils.step import SKIPPED, StepAction
+from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.variables import NODE_OPTIONS, Option, find_misspelt, load_options, resolve_variables, to_builtin
 
 
@@ -25,7 +24,7 @@ class ActionModule(StepAction):
         "extra": {"type": "dict", "default": {}},
     }
 
-    def run_step(self) -> Result:
+    def run_step(self) -> StepResult:
         if not self.selected_tags:
             return SKIPPED
         facts = self.gather_missing_facts()
@@ -42,7 +41,7 @@ class ActionModule(StepAction):
             params = self.system.parse_params(host_input)
         except ValidationError as error:
             return {**facts, "errors": error.messages}
-        return self.hide_result({**facts, "params": params, "variables": variables, "errors": []})
+        return {**facts, "params": params, "variables": variables, "errors": [], "_ansible_no_log": self.is_hidden}
 
     def _resolve_variables(self) -> Variables:
         """Return the variables of the system's roles by their full names. Raises ValidationError."""

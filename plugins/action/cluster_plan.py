@@ -56,7 +56,7 @@ class ActionModule(StepAction):
                 "error": mask_secrets(format_list(self._describe_changes(), error.messages), self._secrets),
             }
         if is_dry_run:
-            return self.hide_result({**result, "details": to_builtin(plan.details)})
+            return {**result, "details": to_builtin(plan.details), "_ansible_no_log": self.is_hidden}
         health = self.system.check_health({host: cluster.states[host] for host in cluster.configs})
         self._show(cluster, plan, health, warnings)
         return {**result, **self._to_result(plan, health)}
@@ -164,4 +164,4 @@ class ActionModule(StepAction):
         result.update(tasks=tasks, logs=self.system.logs, play=self._play_id, performed=list(dict.fromkeys(performed)))
         if self._task.check_mode:
             result.update(install_tasks=[], tasks=[], performed=[])
-        return self.hide_result(result)
+        return {**result, "_ansible_no_log": self.is_hidden}

@@ -16,8 +16,7 @@ from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.templates import mask_secrets
 from ..module_utils.pipeline.types import Host
 from ..plugin_utils import prerequisites
-from ..plugin_utils.no_log import Result
-from ..plugin_utils.step import SKIPPED, StepAction
+from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.templates import Renderer
 from ..plugin_utils.variables import Option, to_builtin
 
@@ -26,7 +25,7 @@ class ActionModule(StepAction):
     _requires_connection = False
     options: ClassVar[Mapping[str, Option]] = {"always": {"type": "bool", "default": False}}
 
-    def run_step(self) -> Result:
+    def run_step(self) -> StepResult:
         values = self.get_result("values").get("by_host", {})
         if not (self.may_change or self.arguments["always"]) or self.host not in values:
             return SKIPPED
@@ -43,4 +42,4 @@ class ActionModule(StepAction):
             return {"errors": [mask_secrets(message, secrets) for message in error.messages]}
         for warning in render.warnings:
             Display().warning(warning)
-        return self.hide_result({"config": config, "secrets": secrets, "errors": []})
+        return {"config": config, "secrets": secrets, "errors": [], "_ansible_no_log": self.is_hidden}

@@ -8,8 +8,7 @@ import time
 from collections.abc import Mapping
 from typing import Any, ClassVar
 
-from ..module_utils.pipeline.types import StateQuery
-from ..plugin_utils.no_log import Result
+from ..module_utils.pipeline.types import Arguments, StateQuery
 from ..plugin_utils.step import SKIPPED, StepAction
 from ..plugin_utils.variables import Option, to_builtin
 
@@ -21,7 +20,7 @@ class ActionModule(StepAction):
         "expected": {"type": "dict", "default": {}},
     }
 
-    def run_step(self) -> Result:
+    def run_step(self) -> Arguments:
         # A drill delegates the task, and runs without the role.
         params = None if self._task.delegate_to else to_builtin(self.get_result("params").get("params"))
         if params is None and not self._task.delegate_to and f"__{self.system.name}_params" in self.task_vars:
@@ -36,7 +35,11 @@ class ActionModule(StepAction):
         state = self.run_module(f"steadfast.ha.{self.system.name}_info", arguments)
         # With this, the clocks of the nodes can be compared.
         state["read_between"] = [started, time.time()]
-        return self.hide_result(state) if self.system.has_secret_state and not state.get("failed") else state
+        return (
+            {**state, "_ansible_no_log": self.is_hidden}
+            if self.system.has_secret_state and not state.get("failed")
+            else state
+        )
 
     def _get_variable(self, host: str, name: str) -> Any:
         if host == self.host:

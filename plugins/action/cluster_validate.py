@@ -6,13 +6,16 @@ from __future__ import annotations
 
 from ..module_utils.pipeline.templates import mask_secrets
 from ..plugin_utils import prerequisites
-from ..plugin_utils.no_log import Result
-from ..plugin_utils.step import SKIPPED, StepAction
+from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.variables import to_builtin
 
 
+def _describe_failure(*texts: object) -> str:
+    return " ".join(str(text).strip() for text in texts if text)
+
+
 class ActionModule(StepAction):
-    def run_step(self) -> Result:
+    def run_step(self) -> StepResult:
         rendered = to_builtin(self.get_result("render"))
         if not rendered:
             return SKIPPED
@@ -22,7 +25,10 @@ class ActionModule(StepAction):
         else:
             result = self.run_module(f"steadfast.ha.{self.system.name}_validate", {"config": rendered["config"]})
         if result.get("failed"):
-            return {**result, "msg": mask_secrets(str(result.get("msg")), secrets)}
+            return {
+                "failed": True,
+                "msg": mask_secrets(_describe_failure(result.get("msg"), result.get("module_stderr")), secrets),
+            }
         validation = to_builtin(result["validation"])
         for key in ("errors", "warnings", "diffs"):
             validation[key] = [mask_secrets(text, secrets) for text in validation[key]]

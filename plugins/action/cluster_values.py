@@ -8,15 +8,14 @@ import dataclasses
 
 from ..module_utils.pipeline.errors import ValidationError
 from ..plugin_utils import prerequisites
-from ..plugin_utils.no_log import Result
 from ..plugin_utils.results import collect_cluster, read_inventory
-from ..plugin_utils.step import SKIPPED, StepAction
+from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 
 
 class ActionModule(StepAction):
     _requires_connection = False
 
-    def run_step(self) -> Result:
+    def run_step(self) -> StepResult:
         if not self.selected_tags:
             return SKIPPED
         try:
@@ -27,6 +26,10 @@ class ActionModule(StepAction):
                 inventory=read_inventory(self, excluded=cluster.params) if self.system.needs_all_members else {},
                 pending_prerequisites=prerequisites.list_pending(self),
             )
-            return self.hide_result({"by_host": dict(self.system.compute_values(cluster)), "errors": []})
+            return {
+                "by_host": dict(self.system.compute_values(cluster)),
+                "errors": [],
+                "_ansible_no_log": self.is_hidden,
+            }
         except ValidationError as error:
             return {"errors": error.messages}

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import os
 import tempfile
+from collections.abc import Mapping
 
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
@@ -21,6 +22,7 @@ class ActionModule(ActionBase):
 
     def run(self, tmp: str | None = None, task_vars: Variables | None = None) -> Result:
         super().run(tmp, task_vars)
+        self._task_vars = task_vars
         _validated, arguments = self.validate_argument_spec(
             argument_spec={
                 "dest": {"type": "path", "required": True},
@@ -33,8 +35,8 @@ class ActionModule(ActionBase):
             daemon = zipapp.build_zipapp(zipapp.find_sources())
         except OSError as error:
             raise AnsibleActionFail(str(error)) from error
-        before = self._read_checksum(arguments["dest"], task_vars)
-        copied = self._copy(daemon.content, arguments, task_vars)
+        before = self._read_checksum(arguments["dest"])
+        copied = self._copy(daemon.content, arguments)
         after, version = daemon.sha256, daemon.version
         copied.pop("diff", None)
         copied.update(version=version, sha256=after, differs=before != after)
@@ -47,18 +49,18 @@ class ActionModule(ActionBase):
             }
         return copied
 
-    def _read_checksum(self, path: str, task_vars: Variables | None) -> str:
+    def _read_checksum(self, path: str) -> str:
         """Return the SHA-256 of the node's copy, or '' if it has none."""
         result = self._execute_module(
             module_name="ansible.builtin.stat",
             module_args={"path": path, "checksum_algorithm": "sha256", "get_mime": False, "get_attributes": False},
-            task_vars=task_vars,
+            task_vars=self._task_vars,
         )
         if result.get("failed"):
             raise AnsibleActionFail(f"{path}: {result.get('msg')}")
         return str(result["stat"].get("checksum", ""))
 
-    def _copy(self, content: bytes, arguments: Variables, task_vars: Variables | None) -> Result:
+    def _copy(self, content: bytes, arguments: Mapping[str, str]) -> Result:
         """Let ansible.builtin.copy do what it does well: transfer, permissions, check mode, atomic replacement."""
         handle, local = tempfile.mkstemp(prefix="heartbeat-", suffix=".pyz")
         try:
@@ -77,7 +79,7 @@ class ActionModule(ActionBase):
                 templar=self._templar,
                 shared_loader_obj=self._shared_loader_obj,
             )
-            result: Result = action.run(task_vars=task_vars)
+            result: Result = action.run(task_vars=self._task_vars)
         finally:
             os.unlink(local)
         return result

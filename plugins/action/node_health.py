@@ -13,18 +13,18 @@ from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import format_list
 from ..module_utils.systems.node import health
-from ..plugin_utils.no_log import Result
+from ..module_utils.systems.node.types import State
 from ..plugin_utils.results import read_results
 from ..plugin_utils.step import StepAction
-from ..plugin_utils.variables import Option
+from ..plugin_utils.variables import Option, to_builtin
 
 
 class ActionModule(StepAction):
     _requires_connection = False
     options: ClassVar[Mapping[str, Option]] = {"strict": {"type": "bool", "default": False}}
 
-    def run_step(self) -> Result:
-        states = read_results(self, "__node_state", self.task_vars["ansible_play_batch"])
+    def run_step(self) -> dict[str, str]:
+        states: dict[str, State] = to_builtin(read_results(self, "__node_state"))
         if not states:
             return {"error": ""}
         problems = health.find_problems(states)

@@ -13,15 +13,15 @@ from ansible import constants
 from ansible.playbook.role import Role
 
 from ..module_utils.host.files import write_atomically
+from ..module_utils.pipeline.types import Arguments
 from ..module_utils.systems.node.params import PlayInput
-from ..plugin_utils.no_log import Result
 from ..plugin_utils.play import get_own_variables, list_systems
 from ..plugin_utils.step import SKIPPED, StepAction
 from ..plugin_utils.variables import to_builtin
 
 
 class ActionModule(StepAction):
-    def run_step(self) -> Result:
+    def run_step(self) -> Arguments:
         if not self.selected_tags:
             return SKIPPED
         facts = self.gather_missing_facts()
@@ -51,7 +51,7 @@ class ActionModule(StepAction):
                 play["errors"].append(f"a variable of the role {name} is invalid: {error}. {advice}")
         self._templar.available_variables = task_variables
         result = {"play": play, "system_variables": system_variables, "dry_run_file": self._write_dry_run_tasks()}
-        return self.hide_result({**facts, **result})
+        return {**facts, **result, "_ansible_no_log": self.is_hidden}
 
     def _resolve(self, variable: str) -> Any:
         return to_builtin(self._templar.template(self._templar.available_variables.get(variable, {})))

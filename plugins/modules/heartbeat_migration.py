@@ -87,8 +87,9 @@ def run_step(node: Node, step: str, holds: list[str], lacks: list[str]) -> tuple
         was_running = bool(node.read_view().daemon)
         node.stop()
         return was_running, []
-    waits = {"alone": node.wait_alone, "join": node.wait_joined, "wait": lambda: node.wait(holds, lacks)}
-    return False, waits[step]().list_held()
+    if step == "wait":
+        return False, node.wait(holds, lacks).list_held()
+    return False, (node.wait_alone() if step == "alone" else node.wait_joined()).list_held()
 
 
 def main() -> None:

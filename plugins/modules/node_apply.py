@@ -50,7 +50,8 @@ problems:
 """
 
 import os
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from typing import Optional
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
@@ -73,9 +74,10 @@ def main() -> None:
     os.umask(0o022)
 
     def run(command: Sequence[str]) -> tuple[int, str, str]:
-        return module.run_command([*state.ENV, *command], expand_user_and_vars=False)
+        result: tuple[int, str, str] = module.run_command([*state.ENV, *command], expand_user_and_vars=False)
+        return result
 
-    steps = {
+    steps: dict[str, Callable[[], Optional[list[str]]]] = {
         "apply": lambda: apply.apply_change(run, change),
         "record": lambda: apply.record_begin(change),
         "start": lambda: rollback.start_change(run, change),

@@ -241,7 +241,8 @@ def change_cluster(module: AnsibleModule, desired: DesiredTopology, goal: Goal) 
         errors, message = [str(error)], f"{error}. Done before: {'; '.join(executor.done) or 'nothing'}"
         message += ". Run it again to go on." if executor.done or progress.moved else ""
     touched = bool(executor.done or progress.moved)
-    return module.fail_json(msg=message, errors=errors, touched=touched, plan=[], done=executor.done)
+    module.fail_json(msg=message, errors=errors, touched=touched, plan=[], done=executor.done)
+    raise AssertionError("fail_json does not return")
 
 
 def main() -> None:

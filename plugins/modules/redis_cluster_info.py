@@ -211,7 +211,8 @@ def main() -> None:
         mutually_exclusive=[("password", "password_file")],
         supports_check_mode=True,
     )
-    params = {**module.params, "write_test": module.params["write_test"] and not module.check_mode}
+    params = module.params
+    params["write_test"] = params["write_test"] and not module.check_mode
     try:
         state = poll(lambda: read_state(params), lambda state: not state["problems"], params["wait"], POLL_SECONDS)
     except PermissionError as error:

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import abc
 from collections.abc import Mapping
-from typing import ClassVar, Optional
+from typing import ClassVar, Optional, TypedDict
 
 from ansible.errors import AnsibleActionFail
 from ansible.module_utils.parsing.convert_bool import boolean
@@ -19,8 +19,33 @@ from .systems import SYSTEMS, AnySystem
 from .tags import select_tags
 from .variables import Option, to_builtin
 
+
+class StepResult(TypedDict, total=False):
+    """What a step returns to Ansible, and its role registers. ``object`` stands for a type of the system."""
+
+    skipped: bool
+    failed: bool
+    changed: bool
+    msg: str
+    #: why the step has no result; the plan shows the errors of all steps
+    errors: list[str]
+    ansible_facts: object
+    _ansible_no_log: bool
+    # params
+    params: object
+    variables: object
+    # values
+    by_host: object
+    # render
+    config: object
+    secrets: list[str]
+    # validate
+    validation: object
+    diff: list[dict[str, str]]
+
+
 #: The result of a step that cannot run, because an earlier one has errors or the tags leave it out.
-SKIPPED: Result = {"skipped": True}
+SKIPPED: StepResult = {"skipped": True}
 
 
 class StepAction(ActionBase):
@@ -43,7 +68,7 @@ class StepAction(ActionBase):
         return {**result, **self.run_step()}
 
     @abc.abstractmethod
-    def run_step(self) -> Result:
+    def run_step(self) -> Arguments:
         """Return the result of the task."""
 
     @property
@@ -70,7 +95,7 @@ class StepAction(ActionBase):
         """Run a module on the node. Its arguments may contain secrets."""
         return run_hidden(self, name, arguments, self.task_vars)
 
-    def gather_missing_facts(self) -> Result:
+    def gather_missing_facts(self) -> StepResult:
         """Gather the facts that the defaults use, unless the play has done so. Return them for the result."""
         if not self.system.facts or "interfaces" in self.task_vars["ansible_facts"]:
             return {}
@@ -80,6 +105,7 @@ class StepAction(ActionBase):
         self._templar.available_variables = {**self.task_vars, **namespace_facts(result["ansible_facts"])}
         return {"ansible_facts": result["ansible_facts"]}
 
-    def hide_result(self, result: Result) -> Result:
-        """Return a result that is registered but not printed, unless the user has set ``ha_no_log`` to false."""
-        return {**result, "_ansible_no_log": boolean(self._templar.template(self.task_vars.get("ha_no_log", True)))}
+    @property
+    def is_hidden(self) -> bool:
+        """The value of ``_ansible_no_log`` for a result with secrets: true, unless ``ha_no_log`` is false."""
+        return bool(boolean(self._templar.template(self.task_vars.get("ha_no_log", True))))

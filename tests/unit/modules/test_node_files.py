@@ -103,6 +103,6 @@ def test_who_is_not_root_is_told_how_to_become_it(user: int, has_advice: bool, m
     assert spec.loader is not None
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
-    said = module.complaint("/etc/hosts", PermissionError(13, "Permission denied"), user, [])
+    said = module.describe_error("/etc/hosts", PermissionError(13, "Permission denied"), user, [])
     assert said.startswith("/etc/hosts: Permission denied. ")
     assert ("become: true" in said) is has_advice

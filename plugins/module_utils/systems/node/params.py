@@ -17,7 +17,19 @@ from .prerequisites.hosts import is_address
 from .prerequisites.managers import UNITS, list_devices
 from .prerequisites.members import FIREWALL_TOOL, FIREWALL_UNIT_PATH
 from .prerequisites.services import MODES
-from .types import Needs, Network, Opening, Params, SharedDisk
+from .types import (
+    DiskParams,
+    FirewallParams,
+    IdentityParams,
+    Needs,
+    NeedsParams,
+    Network,
+    NetworkParams,
+    Opening,
+    Params,
+    ServiceParams,
+    SharedDisk,
+)
 
 CLUSTER_BOND = "habond"
 _BOND_MODES = ("active-backup", "802.3ad", "broadcast", "balance-rr", "balance-xor", "balance-tlb", "balance-alb")
@@ -53,7 +65,7 @@ class PlayInput(TypedDict):
 def parse_params(host_input: HostInput) -> Params:
     """Return the checked variables, each in one spelling. Raises ValidationError with the first error of each topic."""
     raise_errors(host_input.variables["play"]["errors"])
-    params, errors = dict(host_input.variables), []
+    params, errors = {**host_input.variables, "absent_members": []}, []
     for parse_topic in (_parse_identity, _parse_firewall, _parse_networks, _parse_disks, _parse_needs, _parse_services):
         try:
             params.update(parse_topic(host_input))
@@ -109,7 +121,7 @@ def _parse_address_with_prefix(variable: str, value: str) -> str:
     return str(address)
 
 
-def _parse_identity(host_input: HostInput) -> Variables:
+def _parse_identity(host_input: HostInput) -> IdentityParams:
     variables = host_input.variables
     name, addresses = variables["name"], variables["addresses"]
     if variables["host"] not in variables["members"]:
@@ -127,13 +139,12 @@ def _parse_identity(host_input: HostInput) -> Variables:
         "name": _check_format("node_name", "host name", name) if variables["manage_hostname"] else name,
         "addresses": addresses,
         "aliases": [_check_format("node_aliases", "name", alias) for alias in variables["aliases"]],
-        "absent_members": [],
         "systems": sorted(variables["play"]["needs"]),
         "is_limited": variables["play"]["is_limited"],
     }
 
 
-def _parse_firewall(host_input: HostInput) -> Variables:
+def _parse_firewall(host_input: HostInput) -> FirewallParams:
     variables = host_input.variables
     play: PlayInput = variables["play"]
     files = {}
@@ -155,7 +166,7 @@ def _parse_firewall(host_input: HostInput) -> Variables:
     }
 
 
-def _parse_networks(host_input: HostInput) -> Variables:
+def _parse_networks(host_input: HostInput) -> NetworkParams:
     variables = host_input.variables
     address, interfaces = variables["cluster_address"] or "", variables["cluster_interfaces"]
     address = address and _parse_address_with_prefix("node_cluster_address", address)
@@ -192,7 +203,7 @@ def _parse_network(variable: str, entry: Variables, default_mode: str) -> Networ
     }
 
 
-def _parse_disks(host_input: HostInput) -> Variables:
+def _parse_disks(host_input: HostInput) -> DiskParams:
     variables = host_input.variables
     sessions = []
     for target in variables["iscsi_targets"] or ():
@@ -215,7 +226,7 @@ def _parse_disks(host_input: HostInput) -> Variables:
     return {"sessions": sessions, "shared_disks": disks}
 
 
-def _parse_services(host_input: HostInput) -> Variables:
+def _parse_services(host_input: HostInput) -> ServiceParams:
     variables = host_input.variables
     services = {}
     for name, mode in (variables["services"] or {}).items():
@@ -228,7 +239,7 @@ def _parse_services(host_input: HostInput) -> Variables:
     return {"packages": packages, "services": services}
 
 
-def _parse_needs(host_input: HostInput) -> Variables:
+def _parse_needs(host_input: HostInput) -> NeedsParams:
     variables = host_input.variables
     for server in variables["time_servers"]:
         _check_format("node_time_servers", "server", server)

@@ -56,49 +56,83 @@ class Needs(TypedDict, total=False):
     watchdog: list[str]
 
 
-class Params(CommonParams):
-    """The checked variables of one host, and what the systems of the play need."""
+class IdentityParams(TypedDict):
+    """Who this host is, and the play that it is in."""
 
     name: str
     addresses: list[str]
     aliases: list[str]
+    #: the systems of this play
+    systems: list[str]
+    #: whether the run has --limit
+    is_limited: bool
+
+
+class FirewallParams(TypedDict):
+    """What the firewall opens, and for whom."""
+
+    #: those of the systems, then those of the inventory
+    firewall_openings: list[Opening]
+    system_openings: list[Opening]
     firewall_addresses: list[str]
+    #: path -> text of the firewall tool and its unit
+    firewall_files: dict[str, str]
+
+
+class NetworkParams(TypedDict):
+    """The networks that the role configures."""
+
+    networks: list[Network]
+    cluster_address: str
+
+
+class DiskParams(TypedDict):
+    """The shared disks."""
+
+    #: each is 'TARGET ADDRESS:PORT'
+    sessions: list[str]
+    shared_disks: list[SharedDisk]
+
+
+class ServiceParams(TypedDict):
+    """Packages and services."""
+
+    packages: list[str]
+    #: unit -> 'started' or 'cluster'
+    services: dict[str, str]
+
+
+class NeedsParams(TypedDict):
+    """What the host and its systems need."""
+
+    own_needs: Needs
+    #: system -> its needs
+    needs: dict[str, Needs]
+
+
+class PlainParams(CommonParams):
+    """The variables that are taken as they are."""
+
     manage_hostname: bool
     manage_hosts: bool
     manage_ssh_trust: bool
     manage_firewall: bool
-    #: those of the systems, then those of the inventory
-    firewall_openings: list[Opening]
-    system_openings: list[Opening]
-    #: path -> text of the firewall tool and its unit
-    firewall_files: dict[str, str]
-    networks: list[Network]
-    cluster_address: str
     cluster_interfaces: list[str]
     network_manager: str
     replace_network_config: bool
     rollback_seconds: int
     time_servers: list[str]
     time_max_offset: float
-    #: each is 'TARGET ADDRESS:PORT'
-    sessions: list[str]
     iscsi_initiator: str
-    shared_disks: list[SharedDisk]
     manage_multipath: bool
-    packages: list[str]
-    #: unit -> 'started' or 'cluster'
-    services: dict[str, str]
     stagger_updates: bool
     update_hour: int
     allow_unsafe_change: bool
-    own_needs: Needs
-    #: system -> its needs
-    needs: dict[str, Needs]
-    #: the systems of this play
-    systems: list[str]
     ignored_systems: list[str]
-    #: whether the run has --limit
-    is_limited: bool
+
+
+class Params(PlainParams, IdentityParams, FirewallParams, NetworkParams, DiskParams, ServiceParams, NeedsParams):
+    """The checked variables of one host, and what the systems of the play need."""
 
 
 class Link(TypedDict):
