@@ -9,7 +9,7 @@
     that:
       - node is defined or operation not in ['move', 'standby', 'unstandby']
       - node is not defined or query('ansible.builtin.inventory_hostnames', node) | length == 1
-    fail_msg: Name one node with -e node=NAME. NAME must be a host of the inventory.
+    fail_msg: Name one node with -e node=NAME. NAME has to be a host of the inventory.
     quiet: true
 
 - name: Read the state of the node

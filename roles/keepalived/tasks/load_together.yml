@@ -6,11 +6,11 @@
   ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/synchronized_reload.yml"
   when: __keepalived_node.action == 'reload'
 
-- name: Write the configuration, and start or restart the daemon
-  ansible.builtin.include_tasks: "{{ __keepalived_tasks }}"
-  loop:
-    - "{{ __cluster_system_tasks }}/apply.yml"
-    - "{{ __cluster_shared_tasks }}/load.yml"
-  loop_control:
-    loop_var: __keepalived_tasks
+- name: Start or restart the daemon
   when: __keepalived_node.action in ['start', 'restart']
+  block:
+    - name: Write the configuration
+      ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/apply.yml"
+
+    - name: Load the configuration
+      ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/load.yml"

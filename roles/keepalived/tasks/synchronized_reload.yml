@@ -55,7 +55,7 @@
         __keepalived_unready: >-
           {{ __keepalived_hosts | map('extract', hostvars)
              | rejectattr('__keepalived_timer_set.rc', 'in', [0]) | map(attribute='inventory_hostname') | list
-             if __keepalived_hosts is subset(ansible_play_hosts) else __keepalived_hosts | difference(ansible_play_hosts) }}
+             if __keepalived_hosts is subset(ansible_play_hosts) else __keepalived_hosts | reject('in', ansible_play_hosts) | list }}
         __keepalived_is_in_time: "{{ now(fmt='%s') | int < __keepalived_moment | int - 1 }}"
       run_once: true
 

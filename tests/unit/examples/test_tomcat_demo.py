@@ -11,7 +11,7 @@ from types import ModuleType
 
 import pytest
 import yaml
-from module_utils.tomcat.catalina.war import inspect
+from module_utils.systems.tomcat.catalina.war import inspect
 
 DEMO = Path(__file__).resolve().parents[3] / "examples" / "tomcat_demo"
 
