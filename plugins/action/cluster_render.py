@@ -39,7 +39,12 @@ class ActionModule(StepAction):
         try:
             config = self.system.render_config(host, render)
         except ValidationError as error:
-            return {"errors": [mask_secrets(message, secrets) for message in error.messages]}
+            return {"errors": [mask_secrets(message, [*secrets, *render.secrets]) for message in error.messages]}
         for warning in render.warnings:
             Display().warning(warning)
-        return {"config": config, "secrets": secrets, "errors": [], "_ansible_no_log": self.is_hidden}
+        return {
+            "config": config,
+            "secrets": [*secrets, *render.secrets],
+            "errors": [],
+            "_ansible_no_log": self.is_hidden,
+        }

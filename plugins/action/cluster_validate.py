@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ..module_utils.pipeline.templates import mask_secrets
+from ..module_utils.pipeline.templates import mask_likely_secrets, mask_secrets
 from ..plugin_utils import prerequisites
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.variables import to_builtin
@@ -32,6 +32,7 @@ class ActionModule(StepAction):
         validation = to_builtin(result["validation"])
         for key in ("errors", "warnings", "diffs"):
             validation[key] = [mask_secrets(text, secrets) for text in validation[key]]
+        validation["diffs"] = [mask_likely_secrets(diff) for diff in validation["diffs"]]
         for unmet in validation["unmet"]:
             unmet["message"] = mask_secrets(unmet["message"], secrets)
         # In check mode no later task runs, so this one reports what would change. Otherwise the plan shows the diffs.

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import re
 import traceback
@@ -22,10 +23,11 @@ from jinja2 import TemplateSyntaxError
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.templates import ComputedT, RenderedFile, Template, add_header, format_mark
 from ..module_utils.pipeline.types import Variables
-from .variables import ROLES
+from .variables import ROLES, to_builtin
 
 #: Before 2.19, Ansible renders every string that is not marked as unsafe, and turns output into lists or dictionaries.
 _TRUSTS_ALL_STRINGS = tuple(map(int, ansible_version.split(".")[:2])) < (2, 19)
+_SECRET_NAME = re.compile(r"(?i)^vault_|passw(or)?d|secret|token|(^|_)(pass|pw|key)$")
 _UNDEFINED_NAME = re.compile(r"'(\w+)' is undefined|has no attribute '(\w+)'|filter named '([\w.]+)'")
 
 
@@ -48,11 +50,17 @@ class Renderer:
         self._search_path = list(dict.fromkeys([*map(str, search_path), *_list_user_directories(task_vars)]))
         #: what the user should know, although the files were rendered
         self.warnings: list[str] = []
+        #: the values of the user's own secret variables that the templates use
+        self.secrets: list[str] = []
 
     def __call__(self, template: Template[ComputedT], computed: ComputedT, path: str) -> RenderedFile:
         """Return the file for ``path`` on the node. Raises ValidationError."""
         name = str(self._role_variables.get(template.variable) or template.name)
         source = self._find(template, name)
+        if name != template.name:
+            self.secrets += self._find_secrets(source)
+            if not template.is_parsed:
+                self.warnings.append(f"not checked: the role does not parse {path}, which is rendered from {name}")
         # Includes are searched beside the template, in the role, and among the templates that all roles share.
         search_path = [str(ROLES / template.role), *self._search_path, str(ROLES / "cluster")]
         lookup = lookup_loader.get("ansible.builtin.template", loader=self._loader, templar=self._templar)
@@ -70,6 +78,16 @@ class Renderer:
             text += "\n"
         content = add_header(text, [format_mark(template.role)], template.comment_style)
         return {"path": path, "template": name, "text": text, "content": content}
+
+    def _find_secrets(self, source: str) -> Iterator[str]:
+        """Yield the variables in a template that come from Ansible Vault, or have the name of a secret."""
+        words = set(re.findall(r"[A-Za-z_]\w*", Path(source).read_text(encoding="utf-8", errors="replace")))
+        for name in sorted(words & self._variables.keys() - self._role_variables.keys()):
+            variable = self._variables[name]
+            if _SECRET_NAME.search(name) or "Encrypted" in type(variable).__name__:
+                # If it cannot be resolved, rendering fails too, and says why.
+                with contextlib.suppress(AnsibleError):
+                    yield from _list_strings(to_builtin(self._templar.template(variable)))
 
     def _find(self, template: Template[Any], name: str) -> str:
         """Return the path of a template. As with any role, the role's own directory is searched first."""
@@ -91,6 +109,14 @@ class Renderer:
                 f"set {template.variable} to the new name"
             )
         return paths[0]
+
+
+def _list_strings(value: object) -> list[str]:
+    if isinstance(value, (dict, list)):
+        return [
+            text for entry in (value.values() if isinstance(value, dict) else value) for text in _list_strings(entry)
+        ]
+    return [] if value is None or isinstance(value, bool) else [str(value)]
 
 
 def _list_user_directories(task_vars: Variables) -> list[str]:

@@ -18,6 +18,10 @@ CommentStyle = Literal["hash", "xml", "none"]
 _FIRST_LINE = re.compile(r"#!.*\n|<\?xml\s[^>]*\?>\n?")
 #: Shorter secrets are not masked: they would match ordinary words and numbers.
 _SHORTEST_SECRET = 4
+#: Text that is probably followed by a secret: ``DB_PASSWORD=``, ``API_TOKEN=``, and the user in a URL.
+_BEFORE_SECRET = re.compile(
+    r"(?i)(\w*(?:passw(?:or)?d|secret|token|api_?key)=[\"']?|://[^/\s:@]+:(?=[^/\s@]+@))[^\s\"'@]+"
+)
 
 
 class NoValues(TypedDict):
@@ -36,6 +40,8 @@ class Template(Generic[ComputedT]):
     #: the variable that names the user's template; empty for a file that cannot be replaced
     variable: str = ""
     comment_style: CommentStyle = "hash"
+    #: Whether the rules read the rendered text. If not, a user's template gets the warning "not checked".
+    is_parsed: bool = True
 
 
 class RenderedFile(TypedDict):
@@ -85,3 +91,8 @@ def mask_secrets(text: str, secrets: Iterable[str]) -> str:
         if len(secret) >= _SHORTEST_SECRET:
             text = text.replace(secret, "***")
     return text
+
+
+def mask_likely_secrets(diff: str) -> str:
+    """Return a diff with *** for values that look like secrets. A user's template may have some that no role knows."""
+    return _BEFORE_SECRET.sub(r"\1***", diff)

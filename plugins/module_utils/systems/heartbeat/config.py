@@ -35,8 +35,10 @@ class UnitValues(TypedDict):
 HA_CF = Template("heartbeat", "ha.cf.j2", HaCfValues, "heartbeat_config_template")
 HARESOURCES = Template("heartbeat", "haresources.j2", NoValues, "heartbeat_haresources_template")
 AUTHKEYS = Template("heartbeat", "authkeys.j2", AuthkeysValues, "heartbeat_authkeys_template")
-UNIT = Template("heartbeat", "heartbeat.service.j2", UnitValues, "heartbeat_unit_template")
-METRICS_UNIT = Template("heartbeat", "heartbeat-metrics.service.j2", NoValues, "heartbeat_metrics_unit_template")
+UNIT = Template("heartbeat", "heartbeat.service.j2", UnitValues, "heartbeat_unit_template", is_parsed=False)
+METRICS_UNIT = Template(
+    "heartbeat", "heartbeat-metrics.service.j2", NoValues, "heartbeat_metrics_unit_template", is_parsed=False
+)
 HBCTL = Template("heartbeat", "hbctl.j2", NoValues)
 TEMPLATES = (HA_CF, HARESOURCES, AUTHKEYS, UNIT, METRICS_UNIT, HBCTL)
 

@@ -40,7 +40,10 @@ def check_configs(cluster: KeepalivedCluster) -> Findings:
     }
     if unreadable:
         return Findings(group_by_message(errors), [*warnings, *(f"not checked: {entry}" for entry in unreadable)])
-    return Findings(group_by_message(errors) or list(check_agreement(routers, cluster.states)), warnings)
+    disagreements = list(check_agreement(routers, cluster.states))
+    if not cluster.shared_params["allow_unsafe_change"]:
+        disagreements += _check_segments(routers, cluster.states)
+    return Findings(group_by_message(errors) or disagreements, warnings)
 
 
 def check_agreement(routers: Routers, states: Mapping[str, State]) -> Iterator[str]:
@@ -59,6 +62,11 @@ def check_agreement(routers: Routers, states: Mapping[str, State]) -> Iterator[s
                     f"{host}: {locate(router, keyword)}: {name} has another {keyword} than on {first_host}, so both "
                     "would become master. Make them equal"
                 )
+            if set(list_vips([router])) != set(list_vips([first])) and not list_advert_differences(first, router):
+                yield (
+                    f"{host}: {locate(router, 'virtual_ipaddress_excluded')}: {name} has other excluded addresses than "
+                    f"on {first_host}, so a failover would lose some. Make them equal"
+                )
         for (host, router), (other_host, other) in itertools.combinations(by_host.items(), 2):
             if router["priority"] == other["priority"]:
                 yield (
@@ -75,13 +83,41 @@ def check_agreement(routers: Routers, states: Mapping[str, State]) -> Iterator[s
                 )
 
 
+def _check_segments(routers: Routers, states: Mapping[str, State]) -> Iterator[str]:
+    """Multicast adverts stay on their segment. Interfaces without a common IPv4 network are probably on two."""
+
+    def list_networks(host: str, router: Router) -> list[str]:
+        entries = states[host]["interfaces"].get(router["interface"], [])
+        own = [entry for entry in entries if entry["address"] not in states[host]["vips"]]
+        return [
+            f"{entry['address']}/{entry['prefix']}" for entry in own if "." in entry["address"] and entry["prefix"] < 32
+        ]
+
+    for first_host, host in itertools.combinations(routers, 2):
+        for first, router in itertools.product(routers[first_host], routers[host]):
+            pairs = list(itertools.product(list_networks(first_host, first), list_networks(host, router)))
+            is_multicast = first["name"] == router["name"] and not router["unicast_peers"]
+            if is_multicast and pairs and not any(_is_same_segment(*pair) for pair in pairs):
+                yield (
+                    f"{host}: {locate(router, 'interface')}: {router['interface']} has no network in common with "
+                    f"{first['interface']} on {first_host}, so both would become master of {router['name']}. Correct "
+                    "the interface. If both are on one segment, use unicast, or set keepalived_allow_unsafe_change=true"
+                )
+
+
 def _check_interfaces(cluster: KeepalivedCluster, host: str) -> Iterator[str]:
     validation, interfaces = cluster.validations[host], cluster.states[host]["interfaces"]
     if validation["has_dynamic_interfaces"] or "network" in cluster.pending_prerequisites:
         return
+    own = [entry["address"] for entries in interfaces.values() for entry in entries]
     for router in validation["routers"]:
         if router["interface"] not in ("", *interfaces):
             yield f"{locate(router, 'interface')}: there is no interface {suggest(router['interface'], interfaces)}"
+        if router["unicast_src_ip"] not in ("", *own):
+            yield (
+                f"{locate(router, 'unicast_src_ip')}: {router['unicast_src_ip']} is not an address of this node, so "
+                f"its adverts would not arrive. Correct it, or keepalived_addresses"
+            )
 
 
 def _check_own_addresses(routers: Sequence[Router], state: State) -> Iterator[str]:

@@ -26,7 +26,7 @@ from .config_test import has_user, run_config_test
 from .file_rules import check_file
 from .header import parse_header
 from .listen import find_id_conflicts
-from .parser import Document, find_last, merge_blocks, parse_config
+from .parser import Document, find_all, find_last, merge_blocks, parse_config
 from .preprocessor import read_matching_files
 from .routers import list_passwords, list_vips, read_routers
 from .state import Options, read_options
@@ -65,6 +65,7 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
         for probe in new_addresses
         if not probe["is_local"]
     ]
+    warnings += _find_missing_scripts(wanted, config) if is_changing else []
     for message in check_services(run, config["services"] if is_changing else []):
         # In check mode, an earlier task of the play has not installed its service.
         if is_check_mode:
@@ -113,6 +114,18 @@ def check_services(run: Run, names: Sequence[str]) -> list[str]:
         f"keepalived_scripts: {name} is not installed, so its check would fail. Correct the name, or install it first"
         for name, unit in systemd.read_units(run, names, "LoadState").items()
         if unit.get("LoadState") == "not-found"
+    ]
+
+
+def _find_missing_scripts(document: Document, config: Config) -> list[str]:
+    """Keepalived ignores a check whose program it cannot find, and version 2.2 does not say so in its test."""
+    own = [path for entry in config["support_files"] for path in entry["path"]]
+    scripts = find_all(merge_blocks(document.statements, "vrrp_script"), "script")
+    programs = [(script.location, script.value.partition(" ")[0]) for script in scripts]
+    return [
+        f"{location}: {program} is not on the node, so keepalived would ignore this check. Install it first"
+        for location, program in programs
+        if program not in own and not shutil.which(program)
     ]
 
 

@@ -18,8 +18,8 @@ from .types import InstanceConfig, InstanceValues, NodeConfig, Params, Server, S
 ROLE = "redis_cluster"
 CONFIG = Template(ROLE, "redis.conf.j2", InstanceValues, "redis_cluster_config_template")
 ACL = Template(ROLE, "users.acl.j2", InstanceValues, "redis_cluster_acl_template", comment_style="none")
-UNIT = Template(ROLE, "steadfast-redis@.service.j2", InstanceValues, "redis_cluster_unit_template")
-TMPFILES = Template(ROLE, "tmpfiles.conf.j2", NoValues, "redis_cluster_tmpfiles_template")
+UNIT = Template(ROLE, "steadfast-redis@.service.j2", InstanceValues, "redis_cluster_unit_template", is_parsed=False)
+TMPFILES = Template(ROLE, "tmpfiles.conf.j2", NoValues, "redis_cluster_tmpfiles_template", is_parsed=False)
 
 RedisHost = Host[Params, State, Values]
 

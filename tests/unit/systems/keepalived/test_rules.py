@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from keepalived_group import VIP, WEB, Group
+from keepalived_group import VIP, WEB, Group, make_idle
 
 PLAIN = """\
 vrrp_instance VI_1 {
@@ -48,6 +48,8 @@ def test_a_plain_file_works_and_a_second_run_has_nothing_to_do(tmp_path: Path) -
         ("2.100/24", "2.10{{ inventory_hostname[1] }}", 9, "another virtual_ipaddress than on n1"),
         ("advert_int 1", "unicast_peer { 192.0.2.12 }", 6, "unicast_peer of VI_1 has no address of n1"),
         ("advert_int 1", "@n2 unicast_peer { 192.0.2.11 }", 1, "another mode (unicast or multicast) than on n1"),
+        ("advert_int 1", "unicast_src_ip 192.0.2.11", 6, "192.0.2.11 is not an address of this node"),
+        ("advert_int 1", "@n2 virtual_ipaddress_excluded { 192.0.2.7 }", 6, "other excluded addresses than on n1"),
         ("advert_int 1", "advert_int 0.5", 6, "whole seconds"),
         ("advert_int 1", "track_script { chk }", 6, "there is no 'chk'"),
         ("id 51", "id 256", 3, "between 1 and 255, not 256"),
@@ -78,6 +80,12 @@ def test_an_instance_that_one_node_lacks_is_refused(tmp_path: Path) -> None:
     assert (
         "n1: keepalived.conf:1 (rendered from my.j2): VI_n1 is missing on n2" in make_group(tmp_path, text).get_error()
     )
+
+
+def test_multicast_between_different_networks_is_refused(tmp_path: Path) -> None:
+    group = make_group(tmp_path, PLAIN)
+    group.states["n2"] = make_idle("n2", "198.51.100")
+    assert "n2: keepalived.conf:2 (rendered from my.j2): eth0 has no network in common with eth0" in group.get_error()
 
 
 def test_the_rules_see_included_files(tmp_path: Path) -> None:

@@ -74,8 +74,8 @@ class UnitValues(TypedDict):
 SERVER_XML = Template("tomcat", "server.xml.j2", ServerValues, "tomcat_config_template", "xml")
 CONTEXT_XML = Template("tomcat", "context.xml.j2", ContextValues, "tomcat_context_template", "xml")
 ENVIRONMENT = Template("tomcat", "environment.j2", EnvironmentValues, "tomcat_environment_template")
-LOGGING = Template("tomcat", "logging.properties.j2", NoValues, "tomcat_logging_template")
-UNIT = Template("tomcat", "steadfast-tomcat@.service.j2", UnitValues, "tomcat_unit_template")
+LOGGING = Template("tomcat", "logging.properties.j2", NoValues, "tomcat_logging_template", is_parsed=False)
+UNIT = Template("tomcat", "steadfast-tomcat@.service.j2", UnitValues, "tomcat_unit_template", is_parsed=False)
 TEMPLATES = (SERVER_XML, CONTEXT_XML, ENVIRONMENT, LOGGING, UNIT)
 
 
