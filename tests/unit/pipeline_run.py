@@ -12,6 +12,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Optional
 
+import jinja2
 from module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
 from module_utils.pipeline.system import System
 from module_utils.pipeline.types import Cluster, Host, HostInput
@@ -37,6 +38,21 @@ with warnings.catch_warnings():
 AnyCluster = Cluster[Any, Any, Any, Any, Any]
 ByHost = Mapping[str, Mapping[str, Any]]
 _LOADER = DataLoader()
+_compile_uncached = jinja2.Environment.compile
+_compiled: dict[tuple[object, ...], Any] = {}
+
+
+def _compile(environment: Any, source: Any, *arguments: Any, **keywords: Any) -> Any:
+    """Compile each template file once. Ansible does it for each use, which was three quarters of these tests' time."""
+    if keywords or not isinstance(source, str) or "SPDX" not in source:
+        return _compile_uncached(environment, source, *arguments, **keywords)
+    key = (type(environment), environment.lstrip_blocks, environment.trim_blocks, str(source), *arguments)
+    if key not in _compiled:
+        _compiled[key] = _compile_uncached(environment, source, *arguments)
+    return _compiled[key]
+
+
+jinja2.Environment.compile = _compile
 
 
 @contextmanager

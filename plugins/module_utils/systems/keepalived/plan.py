@@ -174,19 +174,18 @@ def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool
     """Return what clients will notice."""
     state, validation = cluster.states[host], cluster.validations[host]
     held, kept, wanted = state["held_here"], _list_kept(cluster, host), set(list_vips(validation["routers"]))
-    if ending := [
-        name for name in held if name not in kept and wanted.isdisjoint(state["instances"][name]["addresses"])
-    ]:
-        return f"{', '.join(ending)} ends"
-    if validation["action"] != "restart" or not held:
-        return "nothing"
-    is_interrupted = is_all_at_once or len(cluster.members) == 1
-    bounds = [
-        compute_bounds(router["advert_int"], router["version"], router["priority"])
-        for entry in cluster.validations.values()
-        for router in entry["routers"]
-        if router["name"] in kept
-    ]
-    longest_ms = max((entry["silent_loss"] if is_interrupted else entry["clean_stop"] for entry in bounds), default=0)
-    duration = f", up to {longest_ms / 1000:.1f} s" if longest_ms else ""
-    return f"{', '.join(held)} {'interrupted' if is_interrupted else 'moves'}{duration}"
+    ending = [name for name in held if name not in kept and wanted.isdisjoint(state["instances"][name]["addresses"])]
+    effects = [f"{', '.join(ending)} ends"] if ending else []
+    moving = [name for name in held if name not in ending] if validation["action"] == "restart" else []
+    if moving:
+        is_interrupted = is_all_at_once or len(cluster.members) == 1
+        bounds = [
+            compute_bounds(router["advert_int"], router["version"], router["priority"])
+            for entry in cluster.validations.values()
+            for router in entry["routers"]
+            if router["name"] in kept
+        ]
+        longest_ms = max((each["silent_loss"] if is_interrupted else each["clean_stop"] for each in bounds), default=0)
+        duration = f", up to {longest_ms / 1000:.1f} s" if longest_ms else ""
+        effects.append(f"{', '.join(moving)} {'interrupted' if is_interrupted else 'moves'}{duration}")
+    return "; ".join(effects) or "nothing"

@@ -33,7 +33,7 @@ from .state import Options, read_options
 from .types import Config, FileSummary, Validation
 
 _RUNTIME_DIR = "/run/steadfast-keepalived"
-_PROPERTIES = ("ActiveState", "MainPID", "UnitFileState", "NeedDaemonReload", "StateChangeTimestamp")
+_PROPERTIES = ("LoadState", "ActiveState", "MainPID", "UnitFileState", "NeedDaemonReload", "StateChangeTimestamp")
 #: errors of keepalived's test that may go away when the node has its interfaces and packages
 _IS_MISSING = re.compile(r"(?i)not found|n.t exist|non-existent|unable to access|cannot find|no such file")
 #: The hashes in the header would allow to guess a short password.
@@ -188,6 +188,9 @@ def _list_missing(run: Run, config: Config, unit: systemd.Unit) -> list[str]:
     for name in names:
         if (units.get(name, {}).get("ActiveState"), units.get(name, {}).get("UnitFileState")) != ("active", "enabled"):
             missing.append(f"unit {name}")
+    # systemd refuses every request for such a unit. The tag config replaces the drop-in, and enables the unit.
+    if unit.get("LoadState") == "bad-setting":
+        return missing
     if any(entry.get("NeedDaemonReload") == "yes" for entry in (unit, *units.values())):
         missing.append("systemd has not read changed unit files")
     if (unit.get("UnitFileState") == "enabled") != config["enabled"]:

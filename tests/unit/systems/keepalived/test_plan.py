@@ -48,6 +48,13 @@ def test_an_address_that_ends_is_shown() -> None:
     assert [step.clients for step in group.plan().steps] == ["nothing", "nothing", "web ends"]
 
 
+def test_the_removal_of_one_instance_shows_that_the_other_moves() -> None:
+    other = {"name": "other", "virtual_router_id": 52, "addresses": [{"ip": "192.0.2.101"}]}
+    group = Group(instances=[WEB, other]).start()
+    group.set_variables()
+    assert group.plan().steps[-1].clients == "other ends; web moves, up to 0.8 s"
+
+
 @pytest.mark.parametrize(("size", "reloads"), [(1, ["n1"]), (2, ["n2", "n1"])])
 def test_a_new_node_starts_when_all_others_know_it(size: int, reloads: list[str]) -> None:
     group = Group(size).start()

@@ -80,7 +80,8 @@ def compute_lab_bounds() -> dict[str, float]:
     variables = yaml.safe_load(
         (ROOT / "molecule/keepalived/inventory/group_vars/keepalived.yml").read_text(encoding="utf-8")
     )
-    web = {**variables["keepalived_instances"][0], "addresses": [{"ip": "192.0.2.9"}, {"ip": "2001:db8::9"}]}
+    addresses = [{"ip": "192.0.2.9"}, {"ip": "2001:db8::9"}]
+    web = {**variables["keepalived_instances"][0], "network": "", "addresses": addresses}
     wanted = {**variables, "keepalived_instances": [web]}
     return timing.compute_failover_bounds(wanted, ["node1", "node2", "node3"])["web"]
 
