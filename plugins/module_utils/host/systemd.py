@@ -7,7 +7,9 @@ from __future__ import annotations
 import datetime
 import hashlib
 import re
+import tempfile
 from collections.abc import Mapping, Sequence
+from pathlib import Path
 
 from .process import Run, read_environment, run_checked
 
@@ -73,6 +75,21 @@ def parse_timestamp(unit: Unit, name: str) -> float:
 def read_journal(run: Run, unit: str, lines: int = 20) -> str:
     """Return the last lines that a unit has logged."""
     return run(["journalctl", f"--unit={unit}", f"--lines={lines}", "--no-pager", "--output=cat"])[1].strip()
+
+
+def verify_drop_in(run: Run, unit: str, path: str, content: str) -> list[str]:
+    """Return what systemd would reject in a new drop-in of an installed unit. Changes nothing."""
+    with tempfile.TemporaryDirectory(prefix="steadfast-unit-") as directory:
+        # It hides the present drop-in of the same name. The colon keeps systemd's own directories in the search path.
+        copy = Path(directory, f"{unit}.d", Path(path).name)
+        copy.parent.mkdir()
+        copy.write_text(content, encoding="utf-8")
+        _code, output, error_output = run(
+            ["env", f"SYSTEMD_UNIT_PATH={directory}:", "systemd-analyze", "verify", "--man=no", unit]
+        )
+    lines = (output + error_output).replace(str(copy), path).splitlines()
+    is_fatal = re.compile(rf"{re.escape(unit)}: .*(Refusing|is not executable)").match
+    return list(dict.fromkeys(line for line in lines if line.startswith(f"{path}:") or is_fatal(line)))
 
 
 def add_revision(unit_text: str, other_checksum: str = "") -> str:

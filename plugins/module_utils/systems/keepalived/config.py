@@ -14,7 +14,7 @@ from .parser import Statement, find_all, parse_config
 from .types import Config, ConfValues, KeepalivedHost, Params, UnitValues
 
 CONF = Template("keepalived", "keepalived.conf.j2", ConfValues, "keepalived_config_template")
-DROP_IN = Template("keepalived", "steadfast.conf.j2", UnitValues, "keepalived_unit_template", is_parsed=False)
+DROP_IN = Template("keepalived", "steadfast.conf.j2", UnitValues, "keepalived_unit_template")
 SYSCTL = Template("keepalived", "sysctl.conf.j2", NoValues, "keepalived_sysctl_template", is_parsed=False)
 TMPFILES = Template("keepalived", "tmpfiles.conf.j2", NoValues)
 CHECK = Template("keepalived", "steadfast-check.j2", NoValues)
@@ -40,6 +40,7 @@ def render_config(host: KeepalivedHost, render: Render) -> Config:
     return {
         "conf": conf,
         "drop_in": {"path": [drop_in["path"]], "content": add_revision(drop_in["content"])},
+        "has_own_unit_template": drop_in["template"] != DROP_IN.name,
         "support_files": _list_support_files(params, render),
         "service_name": params["service_name"],
         "sysctl": params["sysctl"],
