@@ -8,6 +8,9 @@ requires_ansible: ">=2.16.0"
 plugin_routing:
   # The arguments of these modules may contain secrets.
   modules:
+    elasticsearch_instance: {action_plugin: steadfast.ha.hide_arguments}
+    elasticsearch_objects: {action_plugin: steadfast.ha.hide_arguments}
+    elasticsearch_validate: {action_plugin: steadfast.ha.hide_arguments}
     heartbeat_validate: {action_plugin: steadfast.ha.hide_arguments}
     node_apply: {action_plugin: steadfast.ha.hide_arguments}
     node_files: {action_plugin: steadfast.ha.hide_arguments}
@@ -16,9 +19,7 @@ plugin_routing:
 action_groups:
   elasticsearch:
     - elasticsearch_info
-    - elasticsearch_instance
     - elasticsearch_node
     - elasticsearch_objects
     - elasticsearch_snapshot
-    - elasticsearch_trial
   redis_cluster: [redis_cluster, redis_cluster_info, redis_instance, redis_restore]

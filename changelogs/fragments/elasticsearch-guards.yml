@@ -6,5 +6,5 @@ minor_changes:
   - elasticsearch - C(elasticsearch_wipe_data) names the node id of the data that may go, so that the words fit once.
 bugfixes:
   - elasticsearch - a file system of its own for the data, with its C(lost+found), no longer counts as data of a cluster.
-  - elasticsearch - a copied machine whose node runs is mended too; the cluster is not waited for where the node is what keeps it from being whole.
+  - elasticsearch - a copied machine whose node runs is repaired too; the cluster is not waited for where the node is what keeps it from being whole.
   - elasticsearch - IPv6 addresses of members are written in brackets.

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 minor_changes:
-  - elasticsearch_info, elasticsearch_trial, elasticsearch_instance, elasticsearch_node - modules that read, compare and change a node, and prepare
+  - elasticsearch_info, elasticsearch_validate, elasticsearch_instance, elasticsearch_node - modules that read, compare and change a node, and prepare
     the cluster for its stop.
   - elasticsearch_objects, elasticsearch_snapshot, elasticsearch_certificate - modules for templates, repositories, policies, roles and users, for
     snapshots and the proof that one can be restored, and for an authority of the cluster's own.

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 minor_changes:
-  - elasticsearch - the role prints a plan, and starts a test node before it stops a node. A node that does not come back gets its former files.
+  - elasticsearch - the role prints a plan, and starts a test node before it stops a node. A node that does not come back gets its previous files.
   - elasticsearch - new are ``elasticsearch_plugins``, ``elasticsearch_certificate_names``, ``elasticsearch_transport_address``, and a list in
     ``elasticsearch_data_dir``. Addresses such as ``_site_`` are resolved.
 bugfixes:

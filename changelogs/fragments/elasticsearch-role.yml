@@ -7,5 +7,5 @@ major_changes:
     one node at a time, the elected master last, each when the cluster is green. See its page for what has been seen to work.
 minor_changes:
   - role elasticsearch - certificates of an authority of the cluster's own or brought ones, roles, users and secure settings, all declared.
-  - playbooks elasticsearch, elasticsearch_verify, elasticsearch_rolling_restart, elasticsearch_add_node, elasticsearch_remove_node,
+  - playbooks elasticsearch, elasticsearch_verify, elasticsearch_rolling_restart,
     elasticsearch_snapshot and elasticsearch_restore_drill.

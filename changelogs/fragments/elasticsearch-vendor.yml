@@ -10,6 +10,6 @@ bugfixes:
   - role elasticsearch - versions before 7.7 are told their heap.
   - role elasticsearch - refused before anything is changed - certificates outside ``elasticsearch_config_dir``, nodes with another
     ``elasticsearch_http_tls.ca_file`` than others, another checksum of any node's file, a password that every node refuses.
-  - role elasticsearch - a first run in check mode with packages foretells, and a run that was interrupted between a unit and systemd's reading
+  - role elasticsearch - a first run in check mode with packages predicts, and a run that was interrupted between a unit and systemd's reading
     it is made good by the next one.
   - elasticsearch_instance - return value ``refused``, what a node says that does not know the user or the password.

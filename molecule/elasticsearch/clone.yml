@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The trap of cloned machines: node3 gets the data directory of node1, with its identity, and is started like that. It is refused and
-# explained, and mended only when it is said in words that this data may go.
+# explained, and repaired only when it is said in words that this data may go.
 
 - name: Pack the data of a node
   hosts: node1

@@ -44,17 +44,18 @@
   vars: {watch_id: scale}
 
 - name: Let a fourth node join, for data alone
-  ansible.builtin.import_playbook: steadfast.ha.elasticsearch_add_node
+  ansible.builtin.import_playbook: steadfast.ha.elasticsearch
   vars: &grown
     target: elasticsearch:elasticsearch_spare
     elasticsearch_members: "{{ groups.elasticsearch + groups.elasticsearch_spare }}"
     elasticsearch_config: *changed
 
 - name: Let it go again
-  ansible.builtin.import_playbook: steadfast.ha.elasticsearch_remove_node
+  ansible.builtin.import_playbook: steadfast.ha.elasticsearch
   vars:
     <<: *grown
     elasticsearch_leaving: [node4]
+    elasticsearch_allow_data_move: true
 
 - name: Judge it like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
@@ -69,9 +70,10 @@
   vars: {watch_id: voter}
 
 - name: Let it go
-  ansible.builtin.import_playbook: steadfast.ha.elasticsearch_remove_node
+  ansible.builtin.import_playbook: steadfast.ha.elasticsearch
   vars:
     elasticsearch_leaving: [node3]
+    elasticsearch_allow_data_move: true
 
 - name: Put the settings back, and have it in the cluster again
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch

@@ -11,8 +11,8 @@
       elasticsearch_source: {file: "{{ scenario_next.path }}", checksum: "{{ scenario_next.checksum }}"}
       elasticsearch_plugins: "{{ scenario_plugins }}"
       elasticsearch_cluster_name: search-prod
-      elasticsearch_is_security_enabled: true
-      elasticsearch_own_authority: "{{ scenario_proof }}/authority"
+      elasticsearch_security_enabled: true
+      elasticsearch_ca_dir: "{{ scenario_proof }}/authority"
       # a part of every path, which Ansible would hide in results
       elasticsearch_password: elastic
       elasticsearch_keystore: {bootstrap.password: elastic}
@@ -52,10 +52,11 @@
         body_format: json
 
 - name: Let two of three nodes go
-  ansible.builtin.import_playbook: steadfast.ha.elasticsearch_remove_node
+  ansible.builtin.import_playbook: steadfast.ha.elasticsearch
   vars:
     <<: *named
     elasticsearch_leaving: [node2, node3]
+    elasticsearch_allow_data_move: true
 
 - name: Make an ordinary index on the single node
   hosts: node1

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A snapshot into the folder that all share, and the proof that it can be restored.
+# A snapshot into the directory that all share, and the proof that it can be restored.
 - name: Write something to find again
   hosts: lab_clients
   gather_facts: false

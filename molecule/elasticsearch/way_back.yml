@@ -17,7 +17,7 @@
       ansible.builtin.include_tasks: tasks/expect_refusal.yml
       vars:
         asked:
-          words: does not have the data role but has shard data.*former files back, and is in the cluster again
+          words: does not have the data role but has shard data.*previous files back, and is in the cluster again
           roles: [master]
           data_dir: /srv/shared/{{ inventory_hostname }}
 
@@ -41,7 +41,7 @@
         cmd: mv --no-target-directory /var/lib/away /var/lib/elasticsearch
         removes: /var/lib/away
 
-- name: Start the stopped cluster with another data folder, and a plugin
+- name: Start the stopped cluster with another data directory, and a plugin
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch
   vars:
     elasticsearch_data_dir: /srv/elasticsearch

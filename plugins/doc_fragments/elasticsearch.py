@@ -22,10 +22,10 @@ notes:
   - Runs as root on a node of the cluster. It finds address, port and TLS settings in the files of that node.
 """
 
-    DRAFT = r"""
+    CONFIG = r"""
 options:
-  draft:
-    description: What M(steadfast.ha.cluster_plan) has drafted for this node.
+  config:
+    description: What M(steadfast.ha.cluster_render) has returned for this node.
     type: dict
     required: true
 """

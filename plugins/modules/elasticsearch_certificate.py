@@ -11,9 +11,9 @@ module: elasticsearch_certificate
 short_description: An authority of an Elasticsearch cluster's own, and certificates that it signs
 version_added: 0.1.0
 description:
-  - Keeps C(ca.crt) and C(ca.key) in a folder, and beside them C(NAME.crt) and C(NAME.key) for a node. What is there and
+  - Keeps C(ca.crt) and C(ca.key) in a directory, with C(NAME.crt) and C(NAME.key) for each node. What is there and
     right stays. Meant to run on the controller, with C(openssl).
-  - The authority is made once. It is never made anew, since no node would trust the others until all have the new one.
+  - The CA is created once, and never replaced, because the nodes would not trust each other until all have it.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
@@ -23,7 +23,7 @@ attributes:
     description: The reason is told, never a key.
     support: none
 options:
-  folder:
+  directory:
     description: Where they are kept. Whoever can read C(ca.key) there can make nodes of the cluster.
     type: path
     required: true
@@ -49,7 +49,7 @@ options:
 EXAMPLES = r"""
 - name: Have a certificate
   steadfast.ha.elasticsearch_certificate:
-    folder: "{{ inventory_dir }}/authority"
+    directory: "{{ inventory_dir }}/authority"
     cluster: logs
     name: es1
     names: [es1, 192.0.2.21]
@@ -66,15 +66,18 @@ reasons:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import Refused
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch.certificate import make, reasons
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.certificate import (
+    issue_certificate,
+    list_renewal_reasons,
+)
 
 
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(
         argument_spec={
-            "folder": {"type": "path", "required": True},
+            "directory": {"type": "path", "required": True},
             "cluster": {"type": "str", "required": True},
             "name": {"type": "str", "required": True},
             "names": {"type": "list", "elements": "str", "default": []},
@@ -83,11 +86,11 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        found = reasons(module.params["folder"], module.params["name"], module.params["names"])
-        if found and not module.check_mode:
-            make(**module.params)
-        module.exit_json(changed=bool(found), reasons=found)
-    except Refused as error:
+        reasons = list_renewal_reasons(module.params["directory"], module.params["name"], module.params["names"])
+        if reasons and not module.check_mode:
+            issue_certificate(**module.params)
+        module.exit_json(changed=bool(reasons), reasons=reasons)
+    except ValidationError as error:
         module.fail_json(msg=str(error))
 
 

@@ -70,30 +70,30 @@ unassigned:
   returned: always
   sample: [{shard: "logs[0]", holders: [es1], kind: moving, why: the cluster is assigning it}]
 data:
-  description: Data folder to its owner. C(accepted) is 0 for a node that has never been in a cluster.
+  description: Data directory to its owner. C(accepted) is 0 for a node that has never been in a cluster.
   type: dict
   returned: always
   sample: {/var/lib/elasticsearch: {node_id: L3sifBCNTGqskMuYma9cGw, accepted: 117, version: 8.15.3}}
 """
 
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.common.refusal import Refused
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch import health
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch.arguments import LOGIN, answer
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch.local import Node
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch.state import read
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import Arguments
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import health
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import LOGIN, run_on_node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.state import read_state
 
 
 def main() -> None:
     """Run the module."""
     rules = {
-        "healthy": lambda state: health.problems(state, bool(module.params["absent"])),
-        "joined": health.outside,
-        "outside": health.inside,
-        "stoppable": lambda state: health.against_stop(state, **module.params["gate"]),
-        "no_worse": lambda state: health.worse(state, **module.params["gate"]),
+        "healthy": lambda state: health.check_node(state, bool(module.params["absent"])),
+        "joined": health.check_joined,
+        "outside": health.check_outside,
+        "stoppable": lambda state: health.check_stop(state, **module.params["gate"]),
+        "no_worse": lambda state: health.check_no_worse(state, **module.params["gate"]),
         "nothing": lambda _state: [],
     }
     module = AnsibleModule(
@@ -108,13 +108,13 @@ def main() -> None:
         supports_check_mode=True,
     )
 
-    def look(node: Node) -> dict[str, Any]:
-        state = read(node, rules[module.params["expect"]], module.params["wait"])
+    def read(node: Node) -> Arguments:
+        state = read_state(node, rules[module.params["expect"]], module.params["wait"])
         if state["problems"] and module.params["fail_on_problems"]:
-            raise Refused(*state["problems"])
+            raise ValidationError(*state["problems"])
         return state
 
-    answer(module, look)
+    run_on_node(module, read)
 
 
 if __name__ == "__main__":

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module elasticsearch_instance: the steps by which a node gets its draft."""
+"""Module elasticsearch_instance: the steps by which a node gets its new files."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ version_added: 0.1.0
 description:
   - The steps of the role C(elasticsearch) on one node. They work in C(/var/lib/steadfast-elasticsearch).
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: [steadfast.ha.elasticsearch, steadfast.ha.elasticsearch.draft]
+extends_documentation_fragment: steadfast.ha.elasticsearch.config
 options:
   step:
     description:
@@ -36,7 +36,7 @@ options:
 EXAMPLES = r"""
 - name: Start a test node
   steadfast.ha.elasticsearch_instance:
-    draft: "{{ drafted.drafts[inventory_hostname] }}"
+    config: "{{ rendered.config }}"
     step: test
 """
 
@@ -47,33 +47,35 @@ msg: {description: What became of the node., type: str, returned: with step=rest
 import os
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch import instance
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch.arguments import DRAFT, LOGIN, answer
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import apply
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import (
+    CONFIG,
+    run_on_node,
+)
 
 
 def main() -> None:
     """Run the module."""
     steps = {
-        "stage": lambda node: instance.stage(node, given["draft"]),
-        "test": lambda node: instance.test(node, given["draft"]),
-        "stop": instance.stop,
-        "install": lambda node: instance.install(node, given["draft"], given["arguments"], given["is_wiped"]),
-        "restore": lambda node: instance.restore(node, given["draft"]["settle_timeout"]),
-        "finish": instance.finish,
+        "stage": lambda node: apply.stage(node, params["config"]),
+        "test": lambda node: apply.run_test_node(node, params["config"]),
+        "stop": apply.stop,
+        "install": lambda node: apply.install_files(node, params["config"], params["arguments"], params["is_wiped"]),
+        "restore": lambda node: apply.restore(node, params["config"]["settle_timeout"]),
+        "finish": apply.finish,
     }
     module = AnsibleModule(
         argument_spec={
-            **LOGIN,
-            **DRAFT,
+            **CONFIG,
             "step": {"type": "str", "choices": list(steps), "required": True},
             "arguments": {"type": "str", "default": ""},
             "is_wiped": {"type": "bool", "default": False},
         }
     )
-    given = module.params
+    params = module.params
     # the user of the node has to read what is unpacked
     os.umask(0o022)
-    answer(module, lambda node: {"changed": given["step"] != "test", "msg": steps[given["step"]](node) or ""})
+    run_on_node(module, lambda node: {"changed": params["step"] != "test", "msg": steps[params["step"]](node) or ""})
 
 
 if __name__ == "__main__":

@@ -47,18 +47,18 @@ EXAMPLES = r"""
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch import allocation
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch.arguments import LOGIN, answer
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import allocation
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import LOGIN, run_on_node
 
 
 def main() -> None:
     """Run the module."""
     states = {
-        "limited": allocation.limit,
-        "open": allocation.release,
-        "drained": lambda client: allocation.drain(client, given["names"], given["voters"], given["wait"]),
-        "gone": lambda client: allocation.forget(client, given["names"], given["voters"]),
-        "tested": allocation.write_test,
+        "limited": allocation.limit_allocation,
+        "open": allocation.allow_allocation,
+        "drained": lambda client: allocation.drain_nodes(client, params["names"], params["voters"], params["wait"]),
+        "gone": lambda client: allocation.clear_exclusions(client, params["names"], params["voters"]),
+        "tested": allocation.check_write,
     }
     module = AnsibleModule(
         argument_spec={
@@ -69,8 +69,8 @@ def main() -> None:
             "wait": {"type": "float", "default": 600},
         }
     )
-    given = module.params
-    answer(module, lambda node: {"changed": states[given["state"]](node.client)})
+    params = module.params
+    run_on_node(module, lambda node: {"changed": states[params["state"]](node.client)})
 
 
 if __name__ == "__main__":

@@ -36,24 +36,24 @@ RETURN = r"""
 differing: {description: What differed., type: list, elements: str, returned: always}
 """
 
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch.arguments import LOGIN, answer
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch.local import Node
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch.objects import bring
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import Arguments
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import LOGIN, run_on_node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.objects import apply_objects
 
 
 def main() -> None:
     """Run the module."""
-    objects = {"type": "list", "elements": "dict", "required": True, "no_log": True}
+    objects = {"type": "list", "elements": "dict", "required": True}
     module = AnsibleModule(argument_spec={**LOGIN, "objects": objects}, supports_check_mode=True)
 
-    def write(node: Node) -> dict[str, Any]:
-        found = bring(node.client, module.params["objects"], module.check_mode)
-        return {"changed": bool(found), "differing": found}
+    def write(node: Node) -> Arguments:
+        result = apply_objects(node.client, module.params["objects"], module.check_mode)
+        return {"changed": bool(result), "differing": result}
 
-    answer(module, write)
+    run_on_node(module, write)
 
 
 if __name__ == "__main__":

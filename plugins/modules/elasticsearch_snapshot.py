@@ -78,26 +78,26 @@ documents:
 """
 
 import time
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch.api import Client
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch.arguments import LOGIN, answer
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch.local import Node
-from ansible_collections.steadfast.ha.plugins.module_utils.elasticsearch.snapshots import (
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import Arguments
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.api import Client
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import LOGIN, run_on_node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.snapshots import (
     PREFIX,
-    choose,
-    count,
-    failures,
-    restore_request,
-    shortfalls,
-    snapshot_request,
-    sweep,
+    build_restore_request,
+    build_snapshot_request,
+    check_document_counts,
+    choose_snapshot,
+    count_documents,
+    list_failures,
+    remove_restored,
 )
 
 
-def take(module: AnsibleModule, at: Client) -> dict[str, Any]:
-    """Take it, or end the module with what failed."""
+def take_snapshot(module: AnsibleModule, client: Client) -> Arguments:
+    """Take a snapshot. Fails the module if it is not complete."""
     params = module.params
     name = params["name"] or time.strftime("steadfast-%Y%m%dt%H%M%Sz", time.gmtime()).lower()
     if module.check_mode:
@@ -105,47 +105,52 @@ def take(module: AnsibleModule, at: Client) -> dict[str, Any]:
     began = time.monotonic()
     path = f"/_snapshot/{params['repository']}/{name}"
     wait = {"wait_for_completion": "true"}
-    told = at.call("PUT", path, snapshot_request(params["indices"]), wait, patience=params["wait"])
-    found = failures(told)
-    if found:
-        module.fail_json(msg=f"snapshot {name} is not whole: {'; '.join(found)}", snapshot=name)
+    response = client.call("PUT", path, build_snapshot_request(params["indices"]), wait, extra_timeout_s=params["wait"])
+    problems = list_failures(response)
+    if problems:
+        module.fail_json(msg=f"snapshot {name} is not whole: {'; '.join(problems)}", snapshot=name)
     return {"changed": True, "snapshot": name, "seconds": round(time.monotonic() - began, 1)}
 
 
-def prove(module: AnsibleModule, at: Client) -> dict[str, Any]:
-    """Restore it beside what lives, count, remove; ends the module with what is missing."""
+def check_restore(module: AnsibleModule, client: Client) -> Arguments:
+    """Restore a snapshot beside the live indices, count its documents, and remove it. Fails the module on a loss."""
     params = module.params
     repository = params["repository"]
-    rows = at.call("GET", f"/_snapshot/{repository}/_all", patience=60)["snapshots"]
-    chosen = choose(rows, params["name"])
+    rows = client.call("GET", f"/_snapshot/{repository}/_all", extra_timeout_s=60)["snapshots"]
+    chosen = choose_snapshot(rows, params["name"])
     if chosen is None:
         wanted = params["name"] or "any"
         there = ", ".join(f"{row['snapshot']} ({row['state']})" for row in rows) or "none"
         module.fail_json(msg=f"no whole snapshot in {repository}; wanted: {wanted}, there are: {there}")
     name = str(chosen["snapshot"])
-    found: dict[str, Any] = {
+    result: dict[str, object] = {
         "snapshot": name,
         "age_seconds": int(time.time() - int(chosen.get("start_time_in_millis") or 0) / 1000),
     }
     if module.check_mode:
-        return {"changed": False, "seconds": 0.0, "documents": {}, **found}
-    sweep(at)
+        return {"changed": False, "seconds": 0.0, "documents": {}, **result}
+    remove_restored(client)
     began = time.monotonic()
     path = f"/_snapshot/{repository}/{name}/_restore"
     wait = {"wait_for_completion": "true"}
     try:
-        told = at.call("POST", path, restore_request(params["indices"], PREFIX), wait, patience=params["wait"])
-        names = [str(index).removeprefix(PREFIX) for index in (told.get("snapshot") or {}).get("indices") or []]
-        documents = {index: {"restored": count(at, PREFIX + index), "living": count(at, index)} for index in names}
-        problems = failures(told) + shortfalls(documents)
+        response = client.call(
+            "POST", path, build_restore_request(params["indices"], PREFIX), wait, extra_timeout_s=params["wait"]
+        )
+        names = [str(index).removeprefix(PREFIX) for index in (response.get("snapshot") or {}).get("indices") or []]
+        documents = {
+            index: {"restored": count_documents(client, PREFIX + index), "living": count_documents(client, index)}
+            for index in names
+        }
+        problems = list_failures(response) + check_document_counts(documents)
     finally:
-        sweep(at)
-    found.update(documents=documents, seconds=round(time.monotonic() - began, 1))
+        remove_restored(client)
+    result.update(documents=documents, seconds=round(time.monotonic() - began, 1))
     if not names:
         problems.append("there is no index in it")
     if problems:
-        module.fail_json(msg=f"snapshot {name} can't be restored: {'; '.join(problems)}", **found)
-    return {"changed": False, **found}
+        module.fail_json(msg=f"snapshot {name} can't be restored: {'; '.join(problems)}", **result)
+    return {"changed": False, **result}
 
 
 def main() -> None:
@@ -162,14 +167,14 @@ def main() -> None:
         supports_check_mode=True,
     )
 
-    def work(node: Node) -> dict[str, Any]:
-        found = (take if module.params["state"] == "taken" else prove)(module, node.client)
+    def work(node: Node) -> Arguments:
+        result = (take_snapshot if module.params["state"] == "taken" else check_restore)(module, node.client)
         done = (
-            "({age_seconds} s old) was restored in {seconds} s: {documents}" if "documents" in found else "is complete"
+            "({age_seconds} s old) was restored in {seconds} s: {documents}" if "documents" in result else "is complete"
         )
-        return {**found, "msg": f"Snapshot {found['snapshot']} {done.format(**found)}"}
+        return {**result, "msg": f"Snapshot {result['snapshot']} {done.format(**result)}"}
 
-    answer(module, work)
+    run_on_node(module, work)
 
 
 if __name__ == "__main__":

@@ -7,6 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 from ..module_utils.pipeline.system import System
+from ..module_utils.systems.elasticsearch.system import ELASTICSEARCH
 from ..module_utils.systems.heartbeat.system import HEARTBEAT
 from ..module_utils.systems.node.system import NODE
 from ..module_utils.systems.pacemaker.system import PACEMAKER
@@ -15,6 +16,7 @@ from ..module_utils.systems.pacemaker.system import PACEMAKER
 AnySystem = System[Any, Any, Any, Any, Any]
 
 _ALL: list[AnySystem] = [
+    ELASTICSEARCH,
     HEARTBEAT,
     NODE,
     PACEMAKER,

@@ -14,6 +14,10 @@ def test_a_run_after_elections_changes_nothing(runs: Runs) -> None:
     assert runs.side_effects(PLAY)[0].changed == ()
 
 
+def test_a_wrong_template_changes_nothing(runs: Runs) -> None:
+    assert runs.side_effects("Try a template that could form a second cluster")[0].changed == ()
+
+
 def test_a_change_of_one_node_touches_no_other(runs: Runs) -> None:
     assert {host for host, _task in runs.side_effects(PLAY)[1].changed} == {"node1"}
 

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Who belongs together
+# Members
 elasticsearch_group: elasticsearch
 elasticsearch_members: "{{ groups[elasticsearch_group] | default([]) }}"
 elasticsearch_absent_members: []
@@ -13,7 +13,7 @@ elasticsearch_node_roles: [master, data, ingest]
 elasticsearch_zone: ""
 elasticsearch_wipe_data: ""
 
-# What they run
+# Program
 elasticsearch_install: repository
 elasticsearch_source: {}
 elasticsearch_repository_url: https://artifacts.elastic.co
@@ -22,18 +22,18 @@ elasticsearch_java_packages: []
 elasticsearch_java_home: "{{ '/usr' if elasticsearch_java_packages else '' }}"
 elasticsearch_plugins: []
 
-# Where they listen
+# Network
 elasticsearch_address: >-
   {{ (ansible_facts | steadfast.ha.node_own_addresses(node_cluster_address | default('')) | first) | default('') }}
-elasticsearch_use_cluster_network: false
+elasticsearch_cluster_network_enabled: false
 elasticsearch_transport_address: >-
-  {{ (node_cluster_address | default('') | split('/') | first) if elasticsearch_use_cluster_network | bool else elasticsearch_address }}
+  {{ (node_cluster_address | default('') | split('/') | first) if elasticsearch_cluster_network_enabled | bool else elasticsearch_address }}
 elasticsearch_bind: "{{ [elasticsearch_address, '_local_'] }}"
 elasticsearch_http_port: 9200
 elasticsearch_transport_port: 9300
 elasticsearch_client_sources: []
 
-# How they run
+# Settings
 elasticsearch_heap: ""
 elasticsearch_memory_percent: 50
 elasticsearch_jvm_options: []
@@ -44,7 +44,7 @@ elasticsearch_publish_timeout_ms: 30000
 elasticsearch_config: {}
 elasticsearch_repository_paths: []
 
-# What the cluster keeps
+# Objects in the cluster
 elasticsearch_component_templates: {}
 elasticsearch_index_templates: {}
 elasticsearch_snapshot_repositories: {}
@@ -55,9 +55,9 @@ elasticsearch_snapshot_name: ""
 elasticsearch_snapshot_indices: ["*", "-.*"]
 elasticsearch_snapshot_timeout: 3600
 
-# Who may use them
-elasticsearch_is_security_enabled: false
-elasticsearch_own_authority: ""
+# Security
+elasticsearch_security_enabled: false
+elasticsearch_ca_dir: ""
 elasticsearch_certificate_names: []
 elasticsearch_certificate_days: 730
 elasticsearch_transport_tls: {}
@@ -68,27 +68,33 @@ elasticsearch_security_roles: {}
 elasticsearch_users: {}
 elasticsearch_keystore: {}
 
-# Their machine
+# Machine and unit
 elasticsearch_sysctl:
   vm.max_map_count: 262144
   vm.swappiness: 1
-elasticsearch_is_memory_locked: false
+elasticsearch_memory_lock_enabled: false
 elasticsearch_limit_nofile: 65536
 elasticsearch_limit_nproc: 4096
-elasticsearch_is_enabled: true
+elasticsearch_enabled: true
 elasticsearch_unit_extra: ""
 elasticsearch_config_dir: /etc/elasticsearch
 elasticsearch_data_dir: /var/lib/elasticsearch
 elasticsearch_log_dir: /var/log/elasticsearch
 
-# How they are changed
+# Templates
+elasticsearch_config_template: elasticsearch.yml.j2
+elasticsearch_jvm_options_template: steadfast.options.j2
+elasticsearch_unit_template: elasticsearch.service.j2
+
+# Changes
 elasticsearch_allow_unsafe_change: false
+elasticsearch_allow_data_move: false
 elasticsearch_replace_config: false
 elasticsearch_restart_older_than: 0
 elasticsearch_settle_timeout: 120
 elasticsearch_drain_timeout: 600
 
-# What it asks of the firewall; the role node carries it out
+# Ports that the role node opens
 elasticsearch_firewall_openings:
   - name: elasticsearch transport
     protocol: tcp

@@ -35,7 +35,7 @@ argument_specs:
         default: []
         elements: str
         description:
-          - Members that are to leave. Their shards are moved away, their votes taken, then they are stopped. Their folders stay.
+          - Members that are to leave. Their shards are moved away, their votes taken, then they are stopped. Their directories stay.
           - Take them out of the inventory group after that.
       elasticsearch_cluster_name:
         type: str
@@ -63,9 +63,9 @@ argument_specs:
       elasticsearch_wipe_data:
         type: str
         default: ''
-        description: To have one node begin anew, say V(lose the data of NODE, ID) with its inventory name and the id of what lies there, which a
+        description: To have one node start empty, say V(lose the data of NODE, ID) with its inventory name and the id of what lies there, which a
           refusal names. For a copied machine, or a node of another cluster. A node that is in the cluster is left alone, and so is one
-          that has begun anew since.
+          that has started empty since.
       elasticsearch_install:
         type: str
         default: repository
@@ -96,7 +96,7 @@ argument_specs:
       elasticsearch_prefix:
         type: path
         default: /opt
-        description: Folder below which archives are unpacked, each into a folder of its version.
+        description: Directory below which archives are unpacked, each into a directory of its version.
       elasticsearch_java_packages:
         type: list
         default: []
@@ -105,7 +105,7 @@ argument_specs:
       elasticsearch_java_home:
         type: str
         default: "{{ '/usr' if elasticsearch_java_packages else '' }}"
-        description: Folder that has C(bin/java). Empty for the Java that the program brings.
+        description: Directory that has C(bin/java). Empty for the Java that the program brings.
       elasticsearch_plugins:
         type: list
         default: []
@@ -118,14 +118,14 @@ argument_specs:
         default: >-
           {{ (ansible_facts | steadfast.ha.node_own_addresses(node_cluster_address | default('')) | first) | default('') }}
         description: Address that the node announces. For V(_site_), V(_eth0_), V(0.0.0.0) and the like, the role finds the address on the node.
-      elasticsearch_use_cluster_network:
+      elasticsearch_cluster_network_enabled:
         type: bool
         default: false
         description: Take C(node_cluster_address) as the default of O(elasticsearch_transport_address)?
       elasticsearch_transport_address:
         type: str
         default: >-
-          {{ (node_cluster_address | default('') | split('/') | first) if elasticsearch_use_cluster_network | bool else elasticsearch_address }}
+          {{ (node_cluster_address | default('') | split('/') | first) if elasticsearch_cluster_network_enabled | bool else elasticsearch_address }}
         description: Address at which the other nodes reach this one, if they have a network of their own.
       elasticsearch_bind:
         type: list
@@ -154,10 +154,9 @@ argument_specs:
         default: 50
         description: How much of the memory the heap may have, by the limit of the control group where there is one. More is refused.
       elasticsearch_jvm_options:
-        type: list
+        type: raw
         default: []
-        elements: str
-        description: More options of Java, one each. A heap here has to equal O(elasticsearch_heap), if that is set.
+        description: A list of more options for Java. A heap here has to equal O(elasticsearch_heap), if that is set.
       elasticsearch_fault_interval_ms:
         type: int
         default: 1000
@@ -187,7 +186,7 @@ argument_specs:
         type: list
         default: []
         elements: path
-        description: Folders for snapshots, C(path.repo). For a cluster of several machines each has to be a file system that all share.
+        description: Directories for snapshots, C(path.repo). For a cluster of several machines each has to be a file system that all share.
       elasticsearch_component_templates:
         type: dict
         default: {}
@@ -199,7 +198,7 @@ argument_specs:
       elasticsearch_snapshot_repositories:
         type: dict
         default: {}
-        description: Snapshot repositories in the same way. The folders of V(fs) have to be among O(elasticsearch_repository_paths).
+        description: Snapshot repositories in the same way. The directories of V(fs) have to be among O(elasticsearch_repository_paths).
       elasticsearch_snapshot_policies:
         type: dict
         default: {}
@@ -217,15 +216,15 @@ argument_specs:
         type: int
         default: 3600
         description: Seconds that these may take.
-      elasticsearch_is_security_enabled:
+      elasticsearch_security_enabled:
         type: bool
         default: false
         description: Does the cluster have users, and TLS between nodes?
-      elasticsearch_own_authority:
+      elasticsearch_ca_dir:
         type: str
         default: ''
         description:
-          - Folder on the controller where the role keeps an authority of the cluster's own, and a certificate for each node. They serve for TLS
+          - Directory on the controller where the role keeps an authority of the cluster's own, and a certificate for each node. They serve for TLS
             between nodes and for clients, unless O(elasticsearch_transport_tls) or O(elasticsearch_http_tls) names others.
           - Whoever can read C(ca.key) there can make nodes of the cluster. Empty where all certificates are brought.
       elasticsearch_certificate_names:
@@ -236,7 +235,7 @@ argument_specs:
       elasticsearch_certificate_days:
         type: int
         default: 730
-        description: Days that such a certificate lasts. One that ends within 30 days is made anew, and loaded without a restart.
+        description: Days that such a certificate lasts. One that ends within 30 days is issued again, and loaded without a restart.
       elasticsearch_transport_tls:
         type: dict
         default: {}
@@ -276,7 +275,7 @@ argument_specs:
       elasticsearch_user:
         type: str
         default: elastic
-        description: User that the role itself asks the cluster as, with O(elasticsearch_is_security_enabled).
+        description: User that the role itself asks the cluster as, with O(elasticsearch_security_enabled).
       elasticsearch_password:
         type: str
         default: ''
@@ -303,7 +302,7 @@ argument_specs:
           vm.max_map_count: 262144
           vm.swappiness: 1
         description: Kernel settings, which the role C(node) applies. Empty for none.
-      elasticsearch_is_memory_locked:
+      elasticsearch_memory_lock_enabled:
         type: bool
         default: false
         description: Keep all memory of the node out of swap, C(bootstrap.memory_lock)?
@@ -315,7 +314,7 @@ argument_specs:
         type: int
         default: 4096
         description: Threads of the node. It refuses to start with fewer than 4096.
-      elasticsearch_is_enabled:
+      elasticsearch_enabled:
         type: bool
         default: true
         description: Does the node start at boot?
@@ -326,19 +325,35 @@ argument_specs:
       elasticsearch_config_dir:
         type: path
         default: /etc/elasticsearch
-        description: Folder of the configuration.
+        description: Directory of the configuration.
       elasticsearch_data_dir:
         type: raw
         default: /var/lib/elasticsearch
-        description: Folder of the data, or a list of folders. If it changes, the role moves the data in the turn of the node.
+        description: Directory of the data, or a list of directories. If it changes, the role moves the data in the turn of the node.
       elasticsearch_log_dir:
         type: path
         default: /var/log/elasticsearch
-        description: Folder of logs.
+        description: Directory of logs.
       elasticsearch_allow_unsafe_change:
         type: bool
         default: false
         description: Restart all changed nodes at once, without gates. Clients are interrupted. Needed for another cluster name; set it for one run only.
+      elasticsearch_allow_data_move:
+        type: bool
+        default: false
+        description: Allow the run to move all shards off the nodes in O(elasticsearch_leaving), and to stop them. Set it for one run only.
+      elasticsearch_config_template:
+        type: str
+        default: elasticsearch.yml.j2
+        description: The template of C(elasticsearch.yml). Put your own into C(templates/) beside your playbook or inventory.
+      elasticsearch_jvm_options_template:
+        type: str
+        default: steadfast.options.j2
+        description: The template of C(jvm.options.d/steadfast.options). Put your own into C(templates/) beside your playbook or inventory.
+      elasticsearch_unit_template:
+        type: str
+        default: elasticsearch.service.j2
+        description: The template of the systemd unit. Put your own into C(templates/) beside your playbook or inventory.
       elasticsearch_replace_config:
         type: bool
         default: false

@@ -5,14 +5,18 @@
 # Another node is asked: this one may be the trouble.
 - name: Wait until the cluster can do without the node
   steadfast.ha.elasticsearch_info:
+    user: "{{ elasticsearch_user }}"
+    password: "{{ elasticsearch_password }}"
     expect: stoppable
-    gate: "{{ __elasticsearch_plan.gates[inventory_hostname] }}"
+    gate: "{{ cluster_turn.gate }}"
     wait: "{{ elasticsearch_settle_timeout }}"
     fail_on_problems: true
-  delegate_to: "{{ __elasticsearch_plan.via[inventory_hostname] }}"
+  delegate_to: "{{ __elasticsearch_plan.details.via[inventory_hostname] }}"
   register: __elasticsearch_before
 
 - name: Limit shard allocation, and flush
   steadfast.ha.elasticsearch_node:
+    user: "{{ elasticsearch_user }}"
+    password: "{{ elasticsearch_password }}"
     state: limited
-  delegate_to: "{{ __elasticsearch_plan.via[inventory_hostname] }}"
+  delegate_to: "{{ __elasticsearch_plan.details.via[inventory_hostname] }}"

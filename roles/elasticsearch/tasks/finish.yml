@@ -3,20 +3,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Finish the change of the node
-  when: inventory_hostname in __elasticsearch_plan.prepared
+  when: inventory_hostname in __elasticsearch_plan.details.changing + __elasticsearch_plan.details.finishing
   block:
     - name: Set whether the node starts at boot
       ansible.builtin.systemd_service:
         name: elasticsearch.service
-        enabled: "{{ elasticsearch_is_enabled }}"
-      when: inventory_hostname not in __elasticsearch_plan.changing
+        enabled: "{{ elasticsearch_enabled }}"
+      when: inventory_hostname not in __elasticsearch_plan.details.changing
 
-    - name: Remove the staged and the former files
+    - name: Remove the staged and the previous files
       steadfast.ha.elasticsearch_instance:
-        draft: "{{ __elasticsearch_node }}"
+        config: "{{ __elasticsearch_config }}"
         step: finish
 
 - name: Write templates, snapshot repositories, policies, roles and users
   steadfast.ha.elasticsearch_objects:
-    objects: "{{ __elasticsearch_node.objects }}"
-  when: inventory_hostname == __elasticsearch_plan.first and __elasticsearch_node.objects | length > 0
+    user: "{{ elasticsearch_user }}"
+    password: "{{ elasticsearch_password }}"
+    objects: "{{ __elasticsearch_config.objects }}"
+  when: inventory_hostname == __elasticsearch_plan.details.first and __elasticsearch_config.objects | length > 0

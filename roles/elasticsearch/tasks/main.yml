@@ -2,49 +2,37 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Read the state of the node
-  steadfast.ha.cluster_state:
-    system: elasticsearch
-    absent: "{{ elasticsearch_absent_members }}"
-    expected: "{{ __elasticsearch_expected }}"
-  register: __elasticsearch_state
+# This file and plan.yml are alike in the roles of all systems. See docs/roles/cluster.md.
+- name: Check the cluster, and plan the change
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/plan.yml"
+  # No tag can skip these checks.
+  tags: [always]
 
-- name: Check the variables
-  steadfast.ha.cluster_request:
-    system: elasticsearch
-    facts: [network]
-    files:
-      - content: "{{ lookup('ansible.builtin.template', role_path ~ '/templates/elasticsearch.service.j2') }}"
-  register: __elasticsearch_request
+- name: Install packages, users and support files
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    rolespec_validate: false
+    apply: {tags: [always]}
+  vars:
+    cluster_system: elasticsearch
+    cluster_tasks: "{{ __elasticsearch_plan.install_tasks }}"
+  when: __elasticsearch_plan.install_tasks | length > 0
+  tags: [install]
 
-- name: Draft the configuration of every node
-  steadfast.ha.cluster_plan:
-    system: elasticsearch
-    step: draft
-  register: __elasticsearch_draft
-  run_once: true
+- name: Apply the configuration, and check the health of the cluster
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    rolespec_validate: false
+    apply: {tags: [always]}
+  vars:
+    cluster_system: elasticsearch
+    cluster_tasks: "{{ __elasticsearch_plan.tasks }}"
+  when: __elasticsearch_plan.tasks | length > 0
+  tags: [config]
 
-- name: Plan and change the cluster
-  module_defaults:
-    group/steadfast.ha.elasticsearch: "{{ __elasticsearch_login }}"
-  block:
-    - name: Compare the node with its draft
-      steadfast.ha.elasticsearch_trial:
-        draft: "{{ __elasticsearch_node }}"
-      register: __elasticsearch_trial
-      when: __elasticsearch_draft.tasks | length == 0
-
-    - name: Plan the change of the cluster
-      steadfast.ha.cluster_plan:
-        system: elasticsearch
-      register: __elasticsearch_plan
-      run_once: true
-
-    - name: Carry out the plan
-      ansible.builtin.include_role:
-        name: steadfast.ha.cluster
-        rolespec_validate: false
-      vars:
-        cluster_system: elasticsearch
-        cluster_expected: "{{ __elasticsearch_expected }}"
-      when: __elasticsearch_plan.tasks | length > 0
+- name: Verify the cluster without applying the configuration
+  ansible.builtin.include_tasks:
+    file: "{{ role_path }}/tasks/verify.yml"
+    apply: {tags: [always]}
+  when: __elasticsearch_plan.verify
+  tags: [verify]

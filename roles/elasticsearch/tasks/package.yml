@@ -14,12 +14,12 @@
 
     - name: Install the package without starting it
       ansible.builtin.apt:
-        deb: "{{ __elasticsearch_node.download }}"
+        deb: "{{ __elasticsearch_config.download }}"
         policy_rc_d: 101
-      when: not __elasticsearch_trial.is_installed
+      when: not __elasticsearch_validation.validation.is_installed
 
 - name: Install the package on EL
   ansible.builtin.dnf:
-    name: "{{ __elasticsearch_node.download if elasticsearch_install == 'package' else 'elasticsearch-' ~ elasticsearch_version }}"
+    name: "{{ __elasticsearch_config.download if elasticsearch_install == 'package' else 'elasticsearch-' ~ elasticsearch_version }}"
     enablerepo: "{{ ['steadfast-elasticsearch'] if elasticsearch_install == 'repository' else [] }}"
-  when: __elasticsearch_state.os_family == 'RedHat' and not __elasticsearch_trial.is_installed
+  when: __elasticsearch_state.os_family == 'RedHat' and not __elasticsearch_validation.validation.is_installed

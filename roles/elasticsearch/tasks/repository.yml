@@ -26,7 +26,7 @@
       ansible.builtin.apt:
         update_cache: true
   rescue:
-    - name: Say how to install without the repository
+    - name: Fail with a hint how to install without the repository
       ansible.builtin.fail:
         msg: >-
           Cannot use {{ elasticsearch_repository_url }}: {{ ansible_failed_result.msg }}. Without internet, set elasticsearch_repository_url to a

@@ -9,7 +9,4 @@ __elasticsearch_needs:
 __elasticsearch_login:
   user: "{{ elasticsearch_user }}"
   password: "{{ elasticsearch_password }}"
-__elasticsearch_expected:
-  expect: "{{ (inventory_hostname in __elasticsearch_leaving) | ternary('nothing', 'healthy') }}"
-__elasticsearch_leaving: "{{ elasticsearch_leaving.split(',') if elasticsearch_leaving is string else elasticsearch_leaving }}"
-__elasticsearch_node: "{{ __elasticsearch_draft.drafts[inventory_hostname] }}"
+__elasticsearch_config: "{{ __elasticsearch_render.config }}"

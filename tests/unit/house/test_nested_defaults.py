@@ -12,7 +12,6 @@ from typing import Any
 
 import pytest
 import role_docs
-from module_utils.elasticsearch.settings import _tls
 from module_utils.redis_cluster import draft as redis
 from tomcat_cluster import config_of, drafted
 
@@ -20,7 +19,6 @@ Entries = dict[str, Any]
 SUM = "sha256:" + "0" * 64
 #: role -> variable without the role's name -> entries with nothing but what they need
 ENTRIES: dict[str, Entries] = {
-    "elasticsearch": {"transport_tls": {"cert_file": "/c"}},
     "mod_jk": {"sites": [{"name": "shop"}]},
     "redis_cluster": {
         "instances": [{"port": 7000}],
@@ -62,7 +60,6 @@ def of_mod_jk(entries: Entries) -> Any:
 
 
 READERS: dict[str, Callable[[Entries], Any]] = {
-    "elasticsearch": lambda entries: _tls("transport", entries["transport_tls"]),
     "mod_jk": of_mod_jk,
     "redis_cluster": of_redis,
     "tomcat": of_tomcat,
@@ -96,7 +93,7 @@ def variables() -> Iterator[str]:
     """Those of all roles that have entries with documented defaults."""
     for role in role_docs.roles():
         # its request is composed and tested as a whole
-        if role.name not in ("keepalived", "heartbeat", "node", "pacemaker"):
+        if role.name not in ("elasticsearch", "keepalived", "heartbeat", "node", "pacemaker"):
             yield from (name for name, option in options_of(role.name).items() if has_defaults(option))
 
 

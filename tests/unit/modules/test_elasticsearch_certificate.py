@@ -21,7 +21,7 @@ def folder(tmp_path: Path) -> Path:
 
 def run(folder: Path, is_check: bool = False, **arguments: Any) -> dict[str, Any]:
     """What the module answers."""
-    given = {"folder": str(folder), "cluster": "logs", **arguments, "_ansible_check_mode": is_check}
+    given = {"directory": str(folder), "cluster": "logs", **arguments, "_ansible_check_mode": is_check}
     return answer_of("elasticsearch_certificate", given)
 
 
@@ -43,7 +43,7 @@ def test_what_is_right_stays_and_keys_are_for_the_owner(folder: Path) -> None:
     assert files(folder) == made
 
 
-def test_a_certificate_for_other_names_or_that_ends_soon_is_made_anew_by_the_same_authority(folder: Path) -> None:
+def test_a_certificate_for_other_names_or_that_ends_soon_is_issued_again_by_the_same_authority(folder: Path) -> None:
     run(folder, **ES1)
     before = files(folder)
     assert run(folder, name="es1", names=["es1", "2001:db8::1"])["reasons"] == ["it is for DNS:es1, IP:127.0.0.1"]
@@ -64,7 +64,7 @@ def test_an_authority_that_has_lost_its_key_is_not_replaced(folder: Path) -> Non
 
 def test_what_is_no_name_is_refused(folder: Path) -> None:
     assert "invalid host name or address 'a b'" in run(folder, name="es1", names=["a b"])["msg"]
-    assert "the authority's own" in run(folder, name="ca", names=["ca"])["msg"]
+    assert "certificate of the CA" in run(folder, name="ca", names=["ca"])["msg"]
     assert not folder.exists()
 
 
@@ -105,5 +105,5 @@ def test_another_authority_is_a_reason_and_the_key_stays(folder: Path) -> None:
     for name in ("ca.crt", "ca.key"):
         (folder / name).unlink()
     run(folder, name="es2", names=["*.example.net"])
-    assert run(folder, **ES1)["reasons"] == ["another authority has signed it"]
+    assert run(folder, **ES1)["reasons"] == ["another CA has signed it"]
     assert files(folder)["es1.key"] == key

@@ -1,0 +1,234 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Changes the node of this machine: stages its new files, tests them, installs them, or rolls them back."""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+import time
+from collections.abc import Mapping
+from dataclasses import replace
+from pathlib import Path
+from typing import TypedDict
+
+from ...host import systemd
+from ...host.files import read_text, write_atomically
+from ...pipeline.errors import ValidationError
+from . import disk, health, install, keystore, settings, state
+from .local import ARGUMENTS, JOINED, PACKAGE_HOME, UNIT, UNIT_FILE, USER, WORK, Node, read_version
+from .types import Config
+
+NEXT, PREVIOUS = f"{WORK}/next", f"{WORK}/former"
+_TEST_UNIT = "elasticsearch-trial.service"
+_TEST_HEAP_MIB = 512
+_VENDOR = ("jvm.options", "log4j2.properties")
+
+
+class _Locations(TypedDict):
+    home: str
+    config_dir: str
+    data_dir: list[str]
+
+
+def list_wanted_files(config: Config) -> dict[str, str]:
+    """Return path -> text of the files that the role writes, with those of an archive that is unpacked."""
+    vendor_files = {name: read_text(f"{config['home']}/config/{name}") for name in _VENDOR}
+    vendor_files["jvm.options"] = settings.relocate_jvm_paths(
+        vendor_files["jvm.options"], config["data_dir"][0], config["log_dir"]
+    )
+    return {
+        **{f"{config['config_dir']}/{name}": text for name, text in vendor_files.items() if text},
+        **config["files"],
+    }
+
+
+def _write(path: str, data: bytes) -> None:
+    """Replace a file. The node has to own its keystore, which it rewrites after an upgrade."""
+    if path.endswith(keystore.FILE):
+        write_atomically(path, data, 0o660, USER, USER)
+    elif path == UNIT_FILE:
+        write_atomically(path, data, 0o644, "root", "root")
+    else:
+        write_atomically(path, data, 0o640, "root", USER)
+
+
+def _set_permissions(config_dir: str) -> None:
+    """Sticky: the node can put its keystore there, and cannot replace what root has written."""
+    for directory in (config_dir, f"{config_dir}/jvm.options.d"):
+        os.makedirs(directory, exist_ok=True)
+        shutil.chown(directory, "root", USER)
+        os.chmod(directory, 0o3770)
+    store = Path(config_dir, keystore.FILE)
+    if store.is_symlink():
+        # the node's user could make root copy any file for it
+        raise ValidationError(
+            f"{keystore.FILE} is a symbolic link. Put the file itself into the directory of the configuration"
+        )
+    if store.exists():
+        _write(str(store), store.read_bytes())
+
+
+def _describe_problems(node: Node, wait_s: float = 0) -> str:
+    return "; ".join(state.read_state(node, health.check_joined, wait_s)["problems"])
+
+
+def stage(node: Node, config: Config) -> None:
+    """Make program, configuration, keystore and plugins ready beside the running node. Raises ValidationError."""
+    if not _describe_problems(node):
+        # its present files work, so they are the way back
+        shutil.rmtree(PREVIOUS, ignore_errors=True)
+    for path, source in config["sources"].items():
+        if os.path.exists(path) and (
+            wrong := install.check_checksum(path, source["checksum"], source.get("file", path))
+        ):
+            os.unlink(path)
+            raise ValidationError(*wrong)
+    staged = disk.make_empty_dir(f"{disk.make_empty_dir(NEXT)}/config")
+    home = install.unpack(node, config, f"{NEXT}/package")
+    for directory in dict.fromkeys(filter(os.path.isdir, (node.config_dir, config["config_dir"]))):
+        node.run_checked("cp", "-a", f"{directory}/.", staged)
+    _set_permissions(staged)
+    for name in _VENDOR:
+        if text := read_text(f"{NEXT}/package/etc/elasticsearch/{name}"):
+            _write(f"{staged}/{name}", text.encode())
+    for path, text in list_wanted_files(config).items():
+        if path != UNIT_FILE:
+            _write(staged + path.removeprefix(config["config_dir"]), text.encode())
+    install.stage_plugins(node, config, home, NEXT)
+    changed = {name: config["keystore"][name] for name in keystore.find_differing(node, config["keystore"])}
+    keystore.write(node, keystore.build_command(NEXT, staged, config["java_home"], "keystore"), changed)
+
+
+def run_test_node(node: Node, config: Config) -> None:
+    """Start a second, empty node with the staged files. Raises ValidationError with its log if it does not come up.
+
+    Elasticsearch has no other test of a configuration. This node has other ports, and joins no cluster.
+    """
+    work, home, began = disk.make_empty_dir(f"{NEXT}/test"), config["home"], time.time()
+    node.run_checked("cp", "-a", f"{NEXT}/config", work)
+    shutil.chown(disk.make_empty_dir(f"{work}/logs"), USER, USER)
+    isolated = settings.isolate_settings(config["settings"])
+    _write(f"{work}/config/elasticsearch.yml", settings.format_settings(isolated).encode())
+    binds = [
+        f"{work}/config:{config['config_dir']}",
+        f"{work}/logs:{config['log_dir']}",
+        f"{NEXT}/plugins:{home}/plugins",
+    ]
+    if os.path.isdir(f"{NEXT}/package"):
+        os.makedirs(home, exist_ok=True)
+        binds.append(f"{NEXT}/package{home}:{home}")
+    heap = min(config["heap"] // 2**20, _TEST_HEAP_MIB)
+    unit = Path("/run/systemd/system", _TEST_UNIT)
+    unit.write_text(
+        f"{config['files'][UNIT_FILE]}\n[Service]\nRestart=no\nEnvironmentFile=\nOOMScoreAdjust=1000\n"
+        f"KillSignal=SIGKILL\nRuntimeMaxSec={config['settle_timeout']:.0f}\nBindPaths={' '.join(binds)}\n"
+        f'Environment="ES_JAVA_OPTS=-Xms{heap}m -Xmx{heap}m"\n',
+        encoding="utf-8",
+    )
+    second = replace(node, unit_name=_TEST_UNIT)
+    try:
+        node.run_checked("systemctl", "daemon-reload")
+        node.run(["systemctl", "restart", _TEST_UNIT])
+        while not os.path.exists(f"{work}/logs/http.ports"):
+            is_over = not systemd.is_running(replace(second).unit)
+            # the journal needs this time, too
+            time.sleep(0.5)
+            if is_over:
+                raise ValidationError(
+                    "No node was stopped, and no configuration was changed. A test node does not start with the new "
+                    f"configuration: {second.log(began)}. See 'journalctl -u {_TEST_UNIT}'"
+                )
+    finally:
+        node.run(["systemctl", "stop", _TEST_UNIT])
+        node.run(["systemctl", "reset-failed", _TEST_UNIT])
+        unit.unlink()
+
+
+def _list_paths(config_dir: str) -> list[str]:
+    names = (*_VENDOR, keystore.FILE, "jvm.options.d/steadfast.options", "elasticsearch.yml")
+    return [*(f"{config_dir}/{name}" for name in names), UNIT_FILE]
+
+
+def stop(node: Node) -> None:
+    """Keep the files of the node for the way back, and stop it."""
+    if node.settings and read_version(node.home) and not os.path.exists(f"{PREVIOUS}/node.json"):
+        os.chmod(disk.make_empty_dir(PREVIOUS), 0o700)
+        present = list(filter(os.path.exists, _list_paths(node.config_dir)))
+        node.run_checked("cp", "-aH", *present, f"{node.home}/plugins", PREVIOUS)
+        locations = {"home": node.home, "config_dir": node.config_dir, "data_dir": node.data_dirs}
+        _write(f"{PREVIOUS}/node.json", json.dumps({**locations, "version": read_version(node.home)}).encode())
+        for path in present if "role steadfast.ha" not in read_text(UNIT_FILE) else ():
+            node.run_checked("cp", "-aH", path, path + time.strftime(".%Y-%m-%d@%H:%M:%S~"))
+    if node.unit["ActiveState"] != "inactive":
+        node.run_checked("systemctl", "stop", UNIT)
+
+
+def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) -> None:
+    """Give the stopped node its staged files, and move its data. Raises ValidationError."""
+    config_dir, data_dirs = config["config_dir"], node.data_dirs
+    # only the data that the node would start with: its id was confirmed
+    for directory in (
+        disk.read_identities([*disk.plan_moves(data_dirs, config["data_dir"])[0], *config["data_dir"]])
+        if is_wiped
+        else ()
+    ):
+        disk.wipe(directory)
+    files = {path: text.encode() for path, text in list_wanted_files(config).items()}
+    if config["keystore"] and os.path.exists(f"{NEXT}/config/{keystore.FILE}"):
+        files[f"{config_dir}/{keystore.FILE}"] = Path(NEXT, "config", keystore.FILE).read_bytes()
+    # what plugins have brought, and what a previous directory of the configuration had
+    copy = 'tar -C "$0" -c . | tar -C "$1" -x --skip-old-files'
+    os.makedirs(config_dir, exist_ok=True)
+    node.run_checked("sh", "-c", copy, f"{NEXT}/config", config_dir)
+    Path(ARGUMENTS).write_text(f"ELASTICSEARCH_FORMING={arguments}\n", encoding="utf-8")
+    _switch(node, config, files, NEXT, data_dirs)
+
+
+def _switch(node: Node, target: _Locations, files: Mapping[str, bytes], kept: str, data_dirs: list[str]) -> None:
+    _set_permissions(target["config_dir"])
+    node.run_checked("find", f"{target['home']}/plugins/", "-mindepth", "1", "-delete")
+    node.run_checked("cp", "-a", f"{kept}/plugins/.", f"{target['home']}/plugins")
+    moves = disk.plan_moves(data_dirs, target["data_dir"])[0]
+    if errors := disk.check_moves(moves, node.run):
+        raise ValidationError(*errors)
+    with disk.move_data(moves, node.run_checked):
+        for path, data in files.items():
+            _write(path, data)
+        node.run_checked("systemctl", "daemon-reload")
+    install.label(node, target["config_dir"], f"{target['home']}/plugins")
+
+
+def restore(node: Node, wait_s: float) -> str:
+    """Start the node with its previous files. Returns a sentence for the operator."""
+    previous = json.loads(read_text(f"{PREVIOUS}/node.json") or "{}")
+    if not previous:
+        return "It has no previous files"
+    versions = {identity["version"] for identity in disk.read_identities(node.data_dirs).values()} - {
+        "",
+        previous["version"],
+    }
+    is_replaced = previous["home"] == PACKAGE_HOME and read_version(PACKAGE_HOME) != previous["version"]
+    if is_replaced or (versions and read_version(node.home) != previous["version"]):
+        return f"It keeps the new files: it is upgraded already, and cannot go back to {previous['version']}"
+    node.run_checked("systemctl", "stop", UNIT)
+    kept = {path: Path(PREVIOUS, os.path.basename(path)) for path in _list_paths(previous["config_dir"])}
+    for path in (path for path, copy in kept.items() if not copy.exists()):
+        Path(path).unlink(missing_ok=True)
+    files = {path: copy.read_bytes() for path, copy in kept.items() if copy.exists()}
+    _switch(node, previous, files, PREVIOUS, node.data_dirs)
+    Path(ARGUMENTS).touch()
+    node.run(["systemctl", "start", UNIT])
+    still = _describe_problems(node, wait_s)
+    return "It has its previous files back, " + (f"but: {still}" if still else "and is in the cluster again")
+
+
+def finish(node: Node) -> None:
+    """Remove what was needed during the change only."""
+    for directory in (NEXT, PREVIOUS, f"{WORK}/downloads"):
+        shutil.rmtree(directory, ignore_errors=True)
+    Path(ARGUMENTS).unlink(missing_ok=True)
+    if not _describe_problems(node):
+        os.makedirs(WORK, exist_ok=True)
+        Path(JOINED).touch()

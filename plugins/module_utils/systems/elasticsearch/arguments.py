@@ -1,0 +1,35 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the modules share: their arguments for the login, and how they end."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from ...pipeline.errors import NEEDS_ROOT, ValidationError
+from ...pipeline.types import Arguments
+from .api import ApiError
+from .local import Node
+
+if TYPE_CHECKING:
+    from ansible.module_utils.basic import AnsibleModule
+
+LOGIN = {"user": {"type": "str", "default": "elastic"}, "password": {"type": "str", "no_log": True}}
+#: meta/runtime.yml routes the modules that take this to the action hide_arguments.
+CONFIG = {"config": {"type": "dict", "required": True}}
+
+
+def run_on_node(module: AnsibleModule, work: Callable[[Node], Arguments]) -> None:
+    """End a module with what ``work`` returns for the node of this machine. That must contain no secret."""
+    if os.geteuid():
+        module.fail_json(msg=NEEDS_ROOT)
+    login = module.params.get("config", module.params)
+    try:
+        result = work(Node(module.run_command, login["user"], login["password"] or ""))
+    except (ValidationError, ApiError, OSError) as error:
+        result = {"failed": True, "msg": str(error)}
+    # With the password "elastic", Ansible would turn every path into /var/lib/********search.
+    module.no_log_values.clear()
+    module.exit_json(**{"changed": False, **result, "invocation": {}})

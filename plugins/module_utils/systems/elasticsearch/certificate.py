@@ -1,0 +1,101 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The cluster's own CA and the certificates of its nodes, in a directory of the controller. Uses openssl."""
+
+from __future__ import annotations
+
+import ipaddress
+import os
+import re
+import secrets
+import shutil
+import subprocess
+import tempfile
+from collections.abc import Iterable
+from pathlib import Path
+
+from ...pipeline.errors import ValidationError
+
+_NAME = re.compile(r"(\*\.)?[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?")
+_RENEW_S, _CA_DAYS = 30 * 86400, 3650
+_NEW_KEY = "genpkey -algorithm ec -pkeyopt ec_paramgen_curve:prime256v1 -out".split()
+#: The CA signs nodes only. A node is both client and server of the others.
+_CA = (
+    "basicConstraints = critical, CA:TRUE, pathlen:0\nkeyUsage = critical, keyCertSign, cRLSign\n"
+    "subjectKeyIdentifier = hash\n"
+)
+_NODE = (
+    "basicConstraints = critical, CA:FALSE\nkeyUsage = critical, digitalSignature, keyAgreement\n"
+    "extendedKeyUsage = serverAuth, clientAuth\nauthorityKeyIdentifier = keyid\n"
+)
+
+
+def _openssl(*arguments: str, is_required: bool = False) -> str:
+    """Return the output of openssl, or an empty string if it fails."""
+    if not shutil.which("openssl"):
+        raise ValidationError("elasticsearch_ca_dir needs openssl on the controller. Install it")
+    done = subprocess.run(["openssl", *arguments], capture_output=True, text=True, check=False)
+    if done.returncode and is_required:
+        raise ValidationError(f"openssl {arguments[0]}: {done.stderr.strip()}")
+    return "" if done.returncode else done.stdout
+
+
+def format_subject_names(names: Iterable[str]) -> str:
+    """Return host names and addresses as openssl takes them: ``DNS:es1, IP:192.0.2.1``. Raises ValidationError."""
+    entries = set()
+    for name in names:
+        try:
+            entries.add(f"IP:{ipaddress.ip_address(name)}")
+        except ValueError:
+            if not _NAME.fullmatch(name):
+                raise ValidationError(
+                    f"elasticsearch_certificate_names: invalid host name or address {name!r}"
+                ) from None
+            entries.add(f"DNS:{name}")
+    return ", ".join(sorted(entries))
+
+
+def list_renewal_reasons(directory: str, name: str, names: Iterable[str]) -> list[str]:
+    """Return why the certificate of a node has to be made; empty when it is right. Raises ValidationError."""
+    wanted, crt = format_subject_names(names), f"{directory}/{name}.crt"
+    if name == "ca":
+        raise ValidationError("ca.crt is the certificate of the CA. Give this host another name in the inventory")
+    lost = [path for path in (f"{directory}/ca.crt", f"{directory}/ca.key") if not os.path.exists(path)]
+    if len(lost) == 1:
+        raise ValidationError(f"{lost[0]} is not there. Bring it back: the nodes trust no other CA")
+    if lost or not os.path.exists(crt):
+        return ["there is none"]
+    output = _openssl("x509", "-in", crt, "-noout", "-pubkey", "-ext", "subjectAltName")
+    present = format_subject_names(re.findall(r"(?:DNS|IP Address):([^,\s]+)", output))
+    checks = {
+        f"it is for {present}": present == wanted,
+        "another CA has signed it": _openssl("verify", "-no_check_time", "-CAfile", f"{directory}/ca.crt", crt),
+        "its key is another one": (_openssl("pkey", "-in", f"{directory}/{name}.key", "-pubout") or "no key") in output,
+        "it ends soon": _openssl("x509", "-in", crt, "-noout", "-checkend", str(_RENEW_S)),
+    }
+    return [reason for reason, is_right in checks.items() if not is_right]
+
+
+def issue_certificate(directory: str, cluster: str, name: str, names: Iterable[str], days: int) -> None:
+    """Make the certificate of a node, and the CA if there is none. Raises ValidationError."""
+    os.makedirs(directory, mode=0o700, exist_ok=True)
+    if not os.path.exists(f"{directory}/ca.crt"):
+        _sign(directory, "ca", f"{cluster[:54]} authority", _CA, _CA_DAYS)
+    _sign(directory, name, name[:64], f"{_NODE}subjectAltName = {format_subject_names(names)}\n", days)
+
+
+def _sign(directory: str, name: str, subject: str, extensions: str, days: int) -> None:
+    """A key stays, so that a running node never loads a new key with the old certificate."""
+    with tempfile.TemporaryDirectory(dir=directory, prefix=".") as work:
+        key = f"{directory}/{name}.key"
+        if not _openssl("pkey", "-in", key, "-pubout"):
+            key = f"{work}/key"
+            _openssl(*_NEW_KEY, key, is_required=True)
+        Path(work, "extensions").write_text(extensions, encoding="utf-8")
+        _openssl("req", "-new", "-key", key, "-subj", f"/CN={subject}", "-out", f"{work}/request", is_required=True)
+        options = ["-signkey", key] if name == "ca" else ["-CA", f"{directory}/ca.crt", "-CAkey", f"{directory}/ca.key"]
+        options += ["-set_serial", f"0x{secrets.token_hex(16)}", "-days", str(days), "-extfile", f"{work}/extensions"]
+        _openssl("x509", "-req", "-sha256", "-in", f"{work}/request", *options, "-out", f"{work}/crt", is_required=True)
+        os.chmod(key, 0o600)
+        os.replace(key, f"{directory}/{name}.key")
+        os.replace(f"{work}/crt", f"{directory}/{name}.crt")

@@ -1,0 +1,137 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step render: the templates of the role elasticsearch, and the files that a node gets from them."""
+
+from __future__ import annotations
+
+import json
+import posixpath
+import re
+
+from ...host.systemd import add_revision
+from ...pipeline.errors import ValidationError, raise_errors
+from ...pipeline.templates import Render, RenderedFile, Template, format_location
+from . import heap
+from .local import PACKAGE_HOME, UNIT_FILE, WORK
+from .parser import parse_config
+from .rules import check_required_settings
+from .schema import parse_version, to_list
+from .settings import get_http_port, get_transport_port
+from .types import Config, ConfigValues, ElasticsearchHost, JvmValues, UnitValues
+
+CONFIG = Template("elasticsearch", "elasticsearch.yml.j2", ConfigValues, "elasticsearch_config_template")
+JVM_OPTIONS = Template("elasticsearch", "steadfast.options.j2", JvmValues, "elasticsearch_jvm_options_template")
+UNIT = Template("elasticsearch", "elasticsearch.service.j2", UnitValues, "elasticsearch_unit_template")
+TEMPLATES = (CONFIG, JVM_OPTIONS, UNIT)
+#: the first version that reads jvm.options.d
+_OPTIONS_DIR_VERSION = (7, 7, 0)
+
+
+def render_config(host: ElasticsearchHost, render: Render) -> Config:
+    """Return the files of one node. Directories, ports and heap are those of the rendered text.
+
+    Raises ValidationError.
+    """
+    params, values = host.params, host.values
+    version, config_dir = params["version"], params["config_dir"]
+    yml = render(CONFIG, values["config"], f"{config_dir}/elasticsearch.yml")
+    settings, lines = parse_config(yml)
+    raise_errors(check_required_settings(yml, settings, lines, params["unit_extra"]))
+    data_dirs, log_dirs, repository_dirs = (
+        [posixpath.normpath(path) for path in to_list(settings.get(f"path.{kind}"))]
+        for kind in ("data", "logs", "repo")
+    )
+    options = render(JVM_OPTIONS, values["jvm"], f"{config_dir}/jvm.options.d/steadfast.options")
+    reads_options_dir = parse_version(version) >= _OPTIONS_DIR_VERSION
+    files = {file["path"]: file["content"] for file in ([options, yml] if reads_options_dir else [yml])}
+    is_archive = params["install"] == "archive"
+    unit_values: UnitValues = {
+        "home": f"{params['prefix']}/elasticsearch-{version}" if is_archive else PACKAGE_HOME,
+        "data_dirs": data_dirs,
+        "writable_dirs": [*data_dirs, *log_dirs, *repository_dirs],
+        "memory_lock": settings.get("bootstrap.memory_lock") == "true",
+        "java_options": "" if reads_options_dir else _quote_options(options),
+    }
+    unit = render(UNIT, unit_values, UNIT_FILE)
+    files[UNIT_FILE] = add_revision(unit["content"], json.dumps([files, version, params["java_packages"]]))
+    suffix = "tar.gz" if is_archive else "deb" if host.state["os_family"] == "Debian" else "rpm"
+    download = f"{WORK}/downloads/elasticsearch-{version}.{suffix}"
+    sources = {f"{WORK}/downloads/{plugin['name']}.zip": plugin for plugin in params["plugins"] if "checksum" in plugin}
+    if params["install"] != "repository":
+        sources[download] = params["source"]
+    return {
+        "yml": yml,
+        "unit": unit,
+        "settings": settings,
+        "lines": lines,
+        "files": files,
+        "version": version,
+        "home": unit_values["home"],
+        "config_dir": config_dir,
+        "data_dir": data_dirs,
+        "log_dir": log_dirs[0],
+        "directories": unit_values["writable_dirs"],
+        "ports": [get_http_port(settings), get_transport_port(settings)],
+        "heap": _parse_heap(options, host),
+        "java_home": params["java_home"],
+        "java_packages": params["java_packages"],
+        "download": download,
+        "sources": sources,
+        "plugins": {plugin["name"]: plugin.get("checksum", "") for plugin in params["plugins"]},
+        "keystore": params["keystore"],
+        "objects": params["objects"],
+        "renewal": values["renewal"],
+        "certificates": values["certificates"],
+        "user": params["user"],
+        "password": params["password"],
+        "enabled": params["enabled"],
+        "is_leaving": params["host"] in params["leaving"],
+        "restart_older_than": params["restart_older_than"],
+        "settle_timeout": params["settle_timeout"],
+    }
+
+
+def list_secrets(host: ElasticsearchHost) -> list[str]:
+    """Return the passwords of all users, and the values of the keystore."""
+    users = [entry["body"] for entry in host.params["objects"] if entry["kind"] == "user"]
+    return [host.params["password"], *host.params["keystore"].values(), *(user.get("password", "") for user in users)]
+
+
+def _list_options(file: RenderedFile) -> dict[int, str]:
+    """Return line number -> option."""
+    lines = enumerate((line.strip() for line in file["text"].splitlines()), 1)
+    return {number: line for number, line in lines if line and not line.startswith("#")}
+
+
+def _parse_heap(file: RenderedFile, host: ElasticsearchHost) -> int:
+    """Return the heap in bytes. Raises ValidationError unless the file sets one size that fits the machine."""
+    size, memory, heap_bytes = "", host.state["memory"], 0
+    for number, option in _list_options(file).items():
+        if not heap.OPTION.match(option):
+            continue
+        try:
+            size = heap.split_heap(size, [option])[0]
+            # The computed heap may be the smallest one, although the machine has less than twice that.
+            is_computed = size == f"{host.values['jvm']['heap_mib']}m"
+            heap_bytes = (
+                host.values["jvm"]["heap_mib"] * heap.MIB
+                if is_computed
+                else heap.compute_heap_bytes(size, host.params["memory_percent"], memory["bytes"], memory["source"])
+            )
+        except ValidationError as error:
+            raise ValidationError(f"{format_location(file, number)}: {error}") from None
+    if not re.search(r"(?m)^\s*(-Xmx|-XX:MaxHeapSize=)", file["text"]):
+        raise ValidationError(f"{format_location(file)}: the heap is not set. Add -Xms and -Xmx with the same size")
+    return heap_bytes
+
+
+def _quote_options(file: RenderedFile) -> str:
+    """Return the options as the value of ES_JAVA_OPTS in a unit. Raises ValidationError if one does not fit there."""
+    options = _list_options(file)
+    raise_errors(
+        f"{format_location(file, number)}: before version 7.7, options are given in ES_JAVA_OPTS. Remove the blanks "
+        "and the Java version from this option"
+        for number, option in options.items()
+        if re.match(r"[0-9]+(-[0-9]*)?:", option) or re.search(r"\s", option)
+    )
+    return " ".join(options.values()).replace("\\", "\\\\").replace('"', '\\"').replace("%", "%%")

@@ -1,0 +1,139 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The health rules of Elasticsearch, and the gates of a change. A gate only asks that a step makes nothing worse.
+
+``check_node`` has the rules for one node, ``check_health`` those for the cluster. Verify and drills use both.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+
+from ...pipeline.errors import group_by_message
+from ...pipeline.plan import shorten_reasons
+from ...pipeline.types import Health
+from .allocation import ALLOCATION, LIMIT
+from .shards import MOVING, NO_PLACE, STUCK
+from .types import NodeView, State, UnassignedShard
+
+
+def list_served(state: NodeView) -> list[str]:
+    """Return the node's name if it is the elected master: that is the holder in drills."""
+    return [state["name"]] if state["master"] and state["master"] == state["name"] else []
+
+
+def describe_unassigned(unassigned: Iterable[UnassignedShard]) -> list[str]:
+    """Return one sentence for each reason why shards lack a copy, for the first five."""
+    shards_by_reason: dict[str, list[str]] = {}
+    for item in unassigned:
+        what = "a replica is unassigned" if item["holders"] else "the primary is unassigned (red)"
+        shards_by_reason.setdefault(f"{what}: {item['why']}", []).append(item["shard"])
+    return [f"shard {shorten_reasons(names)}: {text}" for text, names in shards_by_reason.items()][:5]
+
+
+def check_joined(state: NodeView) -> list[str]:
+    """Return why the node is in no cluster. This is the gate after a start."""
+    if not state["running"]:
+        return ["elasticsearch.service does not run"]
+    if state["error"]:
+        return [state["error"] + (". Check elasticsearch_password" if ": 401 " in state["error"] else "")]
+    return [] if state["master"] else ["it has no master"]
+
+
+def check_outside(state: NodeView) -> list[str]:
+    """Return why a node cannot be stopped without a gate, although it was in no cluster when the plan was made."""
+    return ["The node has joined the cluster since the plan was made. Run this again"] if state["master"] else []
+
+
+def check_no_worse(state: NodeView, known: Collection[str]) -> list[str]:
+    """Return what is worse than before a restart. ``known``: the shards that lacked a copy then."""
+    return check_joined(state) or describe_unassigned(
+        item
+        for item in state["unassigned"]
+        if item["kind"] == MOVING or (item["kind"] == STUCK and item["shard"] not in known)
+    )
+
+
+def check_stop(state: NodeView, name: str, size: int) -> list[str]:
+    """Return what the stop of node ``name`` would take away that it would not in a complete cluster of ``size``."""
+    if check_joined(state) or name not in state["members"]:
+        return check_joined(state)
+    is_short = len(state["members"]) < size
+    last = [
+        item for item in state["unassigned"] if item["holders"] == [name] and (is_short or item["kind"] != NO_PLACE)
+    ]
+    problems = [f"{name} has the last copy of {sentence}" for sentence in describe_unassigned(last)]
+    # version 6 has no list of votes
+    is_vote_missing = set(state["voting"]) - set(state["members"]) if state["voting"] else True
+    if is_short and is_vote_missing and is_needed(state, name):
+        problems.append(
+            f"without {name} too few master-eligible nodes are left to elect a master. Start the others first"
+        )
+    limit = state["cluster_settings"].get(ALLOCATION, "all")
+    if limit not in ("all", "ALL", LIMIT) and max(state["copies"].values(), default=0) > 1:
+        problems.append(f"{name} would not get its replicas back. Remove the cluster setting {ALLOCATION}: {limit}")
+    return problems
+
+
+def is_needed(state: NodeView, name: str) -> bool:
+    """Tell whether the cluster has no master without this node."""
+    votes = set(state["voting"] or state["eligible"])
+    return name in votes and 2 * len(votes.intersection(state["members"]) - {name}) <= len(votes)
+
+
+def check_node(state: NodeView, has_absent: bool = False) -> list[str]:
+    """Return what is wrong with a node. While members are absent, replicas and votes may be missing."""
+    if check_joined(state) or has_absent:
+        return check_joined(state) or describe_unassigned(item for item in state["unassigned"] if not item["holders"])
+    problems = check_no_worse(state, ())
+    problems += (
+        [f"clients cannot trust its certificate: {state['certificate_error']}"] if state["certificate_error"] else []
+    )
+    lost = sorted(set(state["voting"]) - set(state["members"]))
+    # of an even number the cluster leaves out one vote
+    wanted = len(state["eligible"]) - 1 + len(state["eligible"]) % 2
+    if lost:
+        problems.append(
+            f"the voting node with id {', '.join(lost)} is not in the cluster. Start it, or add another one"
+        )
+    elif 0 < len(state["voting"]) < wanted:
+        problems.append(f"only {', '.join(state['voting'])} may vote. Check _cluster/voting_config_exclusions")
+    return problems
+
+
+def check_health(states: Mapping[str, State]) -> Health:
+    """Judge the states of all nodes. A problem that several nodes report is listed once."""
+    names = {state["name"] for state in states.values()}
+    joined = {host: state for host, state in states.items() if state["master"]}
+    by_host = {host: list(state["problems"]) for host, state in states.items()}
+    if len(joined) == len(states):
+        for host, state in states.items():
+            by_host[host] += [
+                f"{name} is in the cluster, but not in elasticsearch_members. Put it back into the inventory group. "
+                "To remove it, name it in elasticsearch_leaving"
+                for name in state["members"]
+                if name not in names
+            ]
+    problems = group_by_message(by_host)
+    comparisons = {
+        "are in different clusters": {host: state["cluster_uuid"] for host, state in joined.items()},
+        "follow different masters": {host: state["master"] for host, state in joined.items()},
+    }
+    for text, values in comparisons.items():
+        if len(set(values.values())) > 1:
+            problems.append(f"the nodes {text}: " + ", ".join(f"{host}: {value}" for host, value in values.items()))
+    return Health(problems, describe_cluster(states))
+
+
+def describe_cluster(states: Mapping[str, State]) -> str:
+    """Return colour, master, votes and versions, and why the cluster is not green."""
+    joined = [state for state in states.values() if state["master"]]
+    if not joined:
+        return "No node has a master."
+    item, versions = joined[0], sorted({state["version"] for state in joined})
+    return (
+        f"Cluster {item['cluster_name']} is {item['status']}. Master: {item['master']}. "
+        f"Nodes: {', '.join(item['members'])}. Votes: {', '.join(item['voting'] or item['eligible'])}. "
+        f"Version: {', '.join(versions)}."
+        + "".join(f"\n- {sentence}." for sentence in describe_unassigned(item["unassigned"]))
+    )

@@ -1,0 +1,148 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compares and writes the named objects of a cluster: templates, repositories, policies, roles and users.
+
+The server returns settings as strings, adds ``index.`` and fills in defaults. So both sides are normalized first.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, Optional
+
+from ...pipeline.types import Variables
+from .api import Client
+from .security import apply_user, normalize_role
+from .types import ApiObject
+
+
+@dataclass(frozen=True)
+class Kind:
+    """How the API handles one kind of object.
+
+    ``list_key``: the key of the list in a response, or empty for a mapping by name. ``inner``: the key of the body.
+    """
+
+    path: str
+    list_key: str
+    inner: str
+    form: Callable[[Mapping[str, Any]], Mapping[str, Any]] = dict
+
+
+KINDS: Mapping[str, Kind] = {
+    "component_template": Kind("/_component_template", "component_templates", "component_template"),
+    "index_template": Kind("/_index_template", "index_templates", "index_template"),
+    "snapshot_repository": Kind("/_snapshot", "", ""),
+    "snapshot_policy": Kind("/_slm/policy", "", "policy"),
+    "security_role": Kind("/_security/role", "", "", normalize_role),
+}
+#: variable of the role -> kind
+VARIABLES = {
+    "component_templates": "component_template",
+    "index_templates": "index_template",
+    "snapshot_repositories": "snapshot_repository",
+    "snapshot_policies": "snapshot_policy",
+    "security_roles": "security_role",
+    "users": "user",
+}
+#: the defaults of a data stream
+STREAM = {"data_stream.hidden": ["false"], "data_stream.allow_custom_routing": ["false"]}
+#: keys that only the server sets
+IGNORED = frozenset({"uuid", "created_date", "created_date_millis", "modified_date", "modified_date_millis"})
+
+
+def get_path(kind: str, name: str) -> str:
+    """Return the path of an object in the API."""
+    return f"{KINDS[kind].path}/{name}"
+
+
+def normalize(kind: str, body: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return a wanted body in the form in which it is compared."""
+    return KINDS[kind].form(body)
+
+
+def find_object(kind: str, name: str, answer: Mapping[str, Any]) -> Optional[Mapping[str, Any]]:
+    """Return the normalized object from the response to a GET, or None if it does not exist."""
+    rules = KINDS[kind]
+    if rules.list_key:
+        entry = next((row for row in answer.get(rules.list_key) or [] if row.get("name") == name), None)
+    else:
+        entry = answer.get(name)
+    if entry is None:
+        return None
+    inner: Mapping[str, Any] = (entry.get(rules.inner) or {}) if rules.inner else entry
+    return rules.form(inner)
+
+
+def _to_text(value: Any) -> str:
+    if isinstance(value, Mapping):
+        return str(sorted(_to_flat(value).items()))
+    return str(value).lower() if isinstance(value, bool) else str(value)
+
+
+def _flatten(value: Any, prefix: str, flat: dict[str, list[str]]) -> None:
+    if isinstance(value, Mapping):
+        if not value and prefix:
+            # Present and without more to say, such as a data stream.
+            flat[prefix] = []
+        for key, below in value.items():
+            _flatten(below, f"{prefix}.{key}" if prefix else str(key), flat)
+    elif isinstance(value, (list, tuple)):
+        if value:
+            flat[prefix] = [_to_text(row) for row in value]
+    elif value is not None:
+        flat[prefix] = [_to_text(value)]
+
+
+def _add_index_prefix(key: str) -> str:
+    place = "template.settings."
+    if key.startswith(place) and not key.startswith(f"{place}index."):
+        return f"{place}index.{key[len(place) :]}"
+    return key
+
+
+def _to_flat(body: Mapping[str, Any]) -> dict[str, list[str]]:
+    """Return dotted key -> values. Two bodies that mean the same give equal results."""
+    flat: dict[str, list[str]] = {}
+    _flatten(body, "", flat)
+    normalized = {_add_index_prefix(key): words for key, words in flat.items() if key not in IGNORED}
+    if any(key.split(".", maxsplit=1)[0] == "data_stream" for key in normalized):
+        normalized.pop("data_stream", None)
+        normalized = {**STREAM, **normalized}
+    return normalized
+
+
+def diff_object(wanted: Mapping[str, Any], present: Optional[Mapping[str, Any]]) -> dict[str, tuple[str, str]]:
+    """Return dotted key -> present and wanted value, for each key that differs. A missing value is ''."""
+    before, after = _to_flat(present or {}), _to_flat(wanted)
+    keys = [key for key in sorted(before.keys() | after.keys()) if before.get(key) != after.get(key)]
+    return {key: (", ".join(before.get(key, [])), ", ".join(after.get(key, []))) for key in keys}
+
+
+def list_objects(variables: Variables) -> list[ApiObject]:
+    """Return the wanted objects, each after those that it may refer to. Those to remove come last, in reverse order."""
+    rows: list[ApiObject] = [
+        {"kind": kind, "name": str(name), "body": dict(body or {})}
+        for variable, kind in VARIABLES.items()
+        for name, body in sorted((variables.get(variable) or {}).items())
+    ]
+    return [row for row in rows if row["body"]] + [row for row in reversed(rows) if not row["body"]]
+
+
+def apply_objects(client: Client, rows: Sequence[ApiObject], is_check: bool) -> list[str]:
+    """Write the objects that differ. Return a phrase without values for each of them."""
+    differences = []
+    for kind, name, body in ((row["kind"], row["name"], row["body"]) for row in rows):
+        if kind == "user":
+            keys = apply_user(client, name, body, is_check)
+        else:
+            present = find_object(kind, name, client.get(get_path(kind, name)))
+            if present is None:
+                keys = ["create"] if body else []
+            else:
+                keys = list(diff_object(normalize(kind, body), present)) if body else ["remove"]
+            if keys and not is_check:
+                client.call("PUT" if body else "DELETE", get_path(kind, name), body or None, extra_timeout_s=60)
+        differences += [f"{kind.replace('_', ' ')} {name} ({', '.join(keys)})"] if keys else []
+    return differences

@@ -1,0 +1,163 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step params: checks the variables of one host."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from typing import Any, Optional
+
+from ...pipeline.errors import check_single_line, check_unique, raise_errors, suggest
+from ...pipeline.members import check_members
+from ...pipeline.types import HostInput, Variables, select_keys
+from . import heap
+from .objects import list_objects
+from .schema import WIPE, check_extra_settings, check_roles, parse_version, to_list
+from .security import check_users
+from .types import Params
+
+_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
+_CHECKSUM = re.compile(r"(md5|sha1|sha224|sha256|sha384|sha512):[0-9a-f]+")
+#: whole numbers, with the smallest that the server takes
+_LEAST = {"fault_interval_ms": 100, "fault_timeout_ms": 1, "fault_retries": 1, "publish_timeout_ms": 1}
+_PORTS = ("http_port", "transport_port")
+_LISTS = "absent_members leaving node_roles data_dir repository_paths certificate_names java_packages".split()
+_TEXTS = "cluster_name node_name zone address transport_address heap wipe_data password".split()
+#: The templates print these without quotes.
+_ONE_LINE = ("jvm_options", "java_home")
+#: lines of a unit that would overrule a variable
+_IN_UNIT = {
+    "-Xm[sx]|HeapSize|RAMPercentage": "heap",
+    "ES_PATH_CONF": "config_dir",
+    "ES_JAVA_HOME": "java_home",
+    "LimitNOFILE": "limit_nofile",
+    "LimitNPROC": "limit_nproc",
+}
+
+
+def parse_params(host_input: HostInput) -> Params:
+    """Return the checked variables of one host. Raises ValidationError."""
+    variables = _normalize(host_input.variables)
+    errors = check_members("elasticsearch", host_input) + _check_values(variables) + _check_paths(variables)
+    errors += [error for key in _LISTS for error in check_unique(f"elasticsearch_{key}", variables[key])]
+    errors += [error for key in _ONE_LINE for error in check_single_line(f"elasticsearch_{key}", variables[key])]
+    errors += _check_sources(variables) + check_extra_settings(variables["config"]) + _check_security(variables)
+    errors += check_roles(variables["node_roles"], parse_version(variables["version"] or "9.0.0"))
+    raise_errors(errors)
+    size, options = heap.split_heap(variables["heap"], variables["jvm_options"])
+    derived = {"objects": list_objects(variables), "open_ports": _list_open_ports(variables)}
+    return select_keys(Params, {**variables, **derived, "heap": size, "jvm_options": options})
+
+
+def check_directory(path: str, unit_extra: str) -> list[str]:
+    """Return an error if the unit cannot use a directory."""
+    if not re.fullmatch(r"/[\w.+@/-]+", path):
+        return [f"{path!r} must be an absolute path of letters, digits and ._+@-"]
+    if re.match(r"/(home|root|tmp|var/tmp)(/|$)", path) and "Protect" not in unit_extra:
+        return [f"the hardened unit cannot reach {path}. Use a directory such as /srv"]
+    return []
+
+
+def _list_open_ports(variables: Variables) -> Optional[list[str]]:
+    if not variables.get("node_manage_firewall"):
+        return None
+    return [port for opening in variables["firewall_openings"] for port in to_list(opening.get("port"))]
+
+
+def _text(value: object) -> str:
+    return "" if value is None else str(value)
+
+
+def _normalize(given: Variables) -> Variables:
+    """Return the variables with one form for each that the argument spec leaves open."""
+    variables: dict[str, Any] = {"version": "", **given}
+    variables.update({key: _text(given[key]) for key in _TEXTS})
+    variables.update({key: to_list(given[key]) for key in (*_LISTS, "bind")})
+    variables.update({key: posixpath.normpath(given[key]) for key in ("config_dir", "log_dir", "prefix")})
+    for key in ("data_dir", "repository_paths"):
+        variables[key] = [posixpath.normpath(path) for path in to_list(given[key])]
+    options = given["jvm_options"]
+    variables["jvm_options"] = options.split() if isinstance(options, str) else to_list(options)
+    variables["plugins"] = [entry if isinstance(entry, dict) else {"name": str(entry)} for entry in given["plugins"]]
+    variables["keystore"] = {name: _text(secret) for name, secret in given["keystore"].items()}
+    return variables
+
+
+def _check_values(variables: Variables) -> list[str]:
+    names = [(key, variables[key]) for key in ("cluster_name", "node_name")]
+    names += [("keystore", name) for name in variables["keystore"]]
+    names += [("plugins", str(plugin.get("name", ""))) for plugin in variables["plugins"]]
+    errors = [
+        f"elasticsearch_{key}: invalid name {name!r}. Use letters, digits, '.', '_' and '-'"
+        for key, name in names
+        if not _NAME.fullmatch(name)
+    ]
+    errors += [f"elasticsearch_{key} must be at least {low}" for key, low in _LEAST.items() if variables[key] < low]
+    errors += [f"elasticsearch_{key} must be between 1 and 65535" for key in _PORTS if not 0 < variables[key] < 65536]
+    if variables["http_port"] == variables["transport_port"]:
+        errors.append(f"elasticsearch_http_port and elasticsearch_transport_port are both {variables['http_port']}")
+    if variables["wipe_data"] and not WIPE.fullmatch(variables["wipe_data"]):
+        errors.append("elasticsearch_wipe_data must have the form 'lose the data of NODE, ID'")
+    unknown_hosts = [host for host in variables["leaving"] if host not in variables["members"]]
+    errors += [
+        f"elasticsearch_leaving: there is no member {suggest(host, variables['members'])}" for host in unknown_hosts
+    ]
+    if variables["leaving"] and set(variables["members"]) <= {*variables["leaving"], *variables["absent_members"]}:
+        errors.append("elasticsearch_leaving: at least one member that is not absent has to stay")
+    return errors + [
+        f"elasticsearch_unit_extra: remove {match.group()}, and set elasticsearch_{key}"
+        for pattern, key in _IN_UNIT.items()
+        if (match := re.search(pattern, variables["unit_extra"]))
+    ]
+
+
+def _check_paths(variables: Variables) -> list[str]:
+    errors = [] if variables["data_dir"] else ["elasticsearch_data_dir is empty. Name at least one directory"]
+    return errors + [
+        f"elasticsearch_{key}: {error}"
+        for key in ("data_dir", "log_dir", "config_dir", "prefix", "repository_paths")
+        for path in to_list(variables[key])
+        for error in check_directory(path, variables["unit_extra"])
+    ]
+
+
+def _check_sources(variables: Variables) -> list[str]:
+    errors = check_unique("elasticsearch_plugins", [plugin.get("name") for plugin in variables["plugins"]])
+    sources = {f"plugins {item.get('name')}": item for item in variables["plugins"] if set(item) != {"name"}}
+    sources.update({} if variables["install"] == "repository" else {"source": variables["source"]})
+    keys = ("name", "url", "file", "checksum")
+    for where, source in sources.items():
+        unknown_keys = [] if where == "source" else [key for key in source if key not in keys]
+        errors += [f"elasticsearch_{where}: unknown key {suggest(key, keys)}" for key in unknown_keys]
+        if ("url" in source) == ("file" in source) or not (source.get("url") or source.get("file")):
+            errors.append(f"elasticsearch_{where} needs either url or file")
+        if not _CHECKSUM.fullmatch(_text(source.get("checksum"))):
+            errors.append(f"elasticsearch_{where} needs a checksum such as sha512:… with hexadecimal digits")
+    return errors
+
+
+def _check_security(variables: Variables) -> list[str]:
+    errors, directory, is_enabled = [], variables["config_dir"], variables["security_enabled"]
+    for key in ("transport_tls", "http_tls"):
+        if variables[key] and not (variables[key].get("cert_file") and variables[key].get("key_file")):
+            errors.append(f"elasticsearch_{key} needs cert_file and key_file")
+        errors += [
+            f"elasticsearch_{key}: {option} is {path}, has to be in {directory}: the server reads it nowhere else"
+            for option, path in variables[key].items()
+            if option.endswith("_file") and path and not posixpath.normpath(path).startswith(f"{directory}/")
+        ]
+    if variables["certificate_names"] and not variables["ca_dir"]:
+        errors.append("elasticsearch_certificate_names needs elasticsearch_ca_dir")
+    if str(variables["config"].get("xpack.security.enabled", is_enabled)).lower() != str(is_enabled).lower():
+        errors.append("elasticsearch_config: remove xpack.security.enabled, and set elasticsearch_security_enabled")
+    if not is_enabled:
+        keys = ("transport_tls", "http_tls", "ca_dir", "security_roles", "users")
+        return errors + [f"elasticsearch_{key} needs elasticsearch_security_enabled" for key in keys if variables[key]]
+    if not variables["transport_tls"] and not variables["ca_dir"]:
+        errors.append("Security needs TLS between nodes: set elasticsearch_ca_dir or elasticsearch_transport_tls")
+    if variables["ca_dir"] and not variables["ca_dir"].startswith("/"):
+        errors.append("elasticsearch_ca_dir must be an absolute path, for example below inventory_dir")
+    if not variables["password"]:
+        errors.append(f"elasticsearch_password is empty. The role needs it to log in as {variables['user']}")
+    return errors + check_users(variables["users"], variables["user"])

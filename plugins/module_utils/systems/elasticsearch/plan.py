@@ -1,0 +1,227 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step plan: the change of the whole cluster, from the parsed files, states and validations of its nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from ...pipeline.errors import raise_errors
+from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
+from . import bootstrap, health, settings
+from .allocation import ALLOCATION, EXCLUDED, LIMIT
+from .members import has_data, is_eligible
+from .rules import RESTART_ALL, is_secured, list_members, locate
+from .schema import parse_version, to_list
+from .shards import MOVING
+from .state import NO_VIEW
+from .types import ElasticsearchCluster, Member, NodeView
+
+
+def plan_change(cluster: ElasticsearchCluster) -> Plan:
+    """Return what the run does. Raises ValidationError with every reason against it."""
+    params, states, validations = cluster.shared_params, cluster.states, cluster.validations
+    members = {member["host"]: member for member in list_members(cluster)}
+    staying = [host for host in states if host not in params["leaving"]]
+    eligible = [host for host, member in members.items() if is_eligible(member)]
+    voters = {host: members[host]["name"] for host in eligible if host not in params["leaving"]}
+    wiped = bootstrap.find_wiped_host(cluster, max(own["wipe_data"] for own in cluster.params.values()))
+    is_new = bootstrap.is_new_cluster(cluster, wiped, voters)
+    joined = [host for host in states if states[host]["master"] and host != wiped]
+    view: NodeView = {**NO_VIEW, "running": False}
+    if joined:
+        view = states[joined[0]]
+    names = {host: (host in states and states[host]["name"]) or member["name"] for host, member in members.items()}
+
+    changing = [host for host in staying if validations[host]["action"] != "none" or host == wiped or is_new]
+    running = [host for host in changing if states[host]["running"] and host != wiped]
+    # A node outside of the cluster serves no client, and may need the other such nodes to elect a master.
+    inside = [host for host in running if names[host] in view["members"]]
+    rolled = [] if params["allow_unsafe_change"] else inside
+    together = [host for host in changing if host not in rolled]
+    size = sum(host not in params["leaving"] or names[host] in view["members"] for host in members)
+    settled: NodeView = {**view, "unassigned": [shard for shard in view["unassigned"] if shard["kind"] != MOVING]}
+    blocked = {host: health.check_stop(settled, names[host], size) for host in rolled}
+    rolled.sort(key=lambda host: (bool(blocked[host]), host in eligible, names[host] == view["master"]))
+    known = [*view["members"], *to_list(view["cluster_settings"].get(EXCLUDED))]
+    leaving = [
+        host for host in params["leaving"] if names[host] in known or (host in states and states[host]["running"])
+    ]
+
+    errors = _check_first_password(cluster, is_new) + _check_losses(cluster, view, names)
+    if leaving:
+        errors += _check_enough_data_nodes(view, [members[host] for host in staying])
+    if leaving and not params["allow_data_move"]:
+        errors.append(
+            f"elasticsearch_leaving: this run would move all shards off {', '.join(leaving)}, and stop the node. "
+            "To allow that, run once with -e elasticsearch_allow_data_move=true"
+        )
+    if not params["allow_unsafe_change"]:
+        unsafe = [*(blocked[rolled[0]] if rolled and not together else []), *_check_unsafe(cluster, view, changing)]
+        errors += [*unsafe, RESTART_ALL] if unsafe else []
+    raise_errors(errors)
+
+    steps = []
+    for host in [*together, *rolled]:
+        reasons = ["REMOVE ITS DATA"] * (host == wiped) + ["form a new cluster"] * is_new + validations[host]["reasons"]
+        action, clients = "restart" if states[host]["running"] else "start", "nothing"
+        if host in rolled:
+            clients = _describe_effect(view, names[host])
+        elif host in inside:
+            action, clients = "restart, all at once", "no service until the nodes are back"
+        steps.append(Step(host, action, shorten_reasons(reasons), clients))
+    is_limited = view["cluster_settings"].get(ALLOCATION) == LIMIT
+    objects = list(dict.fromkeys(entry for validation in validations.values() for entry in validation["objects"]))
+    installing = [host for host in staying if validations[host]["install"]]
+    finishing = [host for host in staying if validations[host]["finish"]]
+    steps += [Step("cluster", "allow allocation", "an interrupted run has limited it")] if is_limited else []
+    steps += [Step(host, "finish", shorten_reasons(validations[host]["finish"])) for host in finishing]
+    steps += [Step("cluster", "write", shorten_reasons(objects))] if objects else []
+    steps += [Step(host, "move its shards away, and stop", "it is in elasticsearch_leaving") for host in leaving]
+    tasks = {
+        "stage": changing,
+        "all_at_once": together,
+        "allow_allocation": together or is_limited,
+        "rolling": rolled,
+        "finish": changing or finishing or objects,
+        "remove_nodes": leaving,
+    }
+    has_votes = parse_version(params["version"]) >= (7, 0, 0)
+    return Plan(
+        install_steps=[Step(host, "prepare", shorten_reasons(validations[host]["install"])) for host in installing],
+        install_tasks=["install"] if installing else [],
+        steps=steps,
+        tasks=[name for name, is_needed in tasks.items() if is_needed],
+        turns=[
+            Turn(host, {host: {"gate": {"name": names[host], "size": size}}}, ["drain", "apply", "wait_recovered"])
+            for host in rolled
+        ],
+        details={
+            "installing": installing,
+            "changing": changing,
+            "finishing": finishing,
+            "together": together,
+            "tested": [host for host in running if validations[host]["is_different"]],
+            "outside": [] if params["allow_unsafe_change"] else [host for host in running if host in together],
+            "wiped": wiped,
+            "first": next(host for host in [*joined, *together, *staying] if host in staying),
+            "via": {host: next((other for other in joined if other != host), host) for host in changing},
+            "leaving": [names[host] for host in leaving],
+            "leaving_voters": [names[host] for host in leaving if host in eligible and has_votes],
+            "arguments": _format_arguments(cluster, sorted(voters.values()) if is_new else []) if has_votes else "",
+        },
+        warnings=_list_overridden(cluster, view) + _list_warnings(cluster, staying),
+    )
+
+
+def _format_arguments(cluster: ElasticsearchCluster, founders: Sequence[str]) -> str:
+    """Return settings for the starts of this run only. A node has to find the others at their old addresses, too."""
+    if founders:
+        return f"-Ecluster.initial_master_nodes={','.join(founders)}"
+    name = "discovery.seed_hosts"
+    old = {seed for state in cluster.states.values() for seed in to_list(state["settings"].get(name))}
+    new = {seed for config in cluster.configs.values() for seed in to_list(config["settings"].get(name))}
+    return f"-E{name}={','.join(sorted(old | new))}" if old - new else ""
+
+
+def _describe_effect(view: NodeView, name: str) -> str:
+    if health.is_needed(view, name):
+        return "no service until it is back"
+    if name in view["only_copies"]:
+        return f"unavailable, if still without replica: {shorten_reasons(view['only_copies'][name])}"
+    return "writes wait for an election" if name == view["master"] else "nothing"
+
+
+def _check_unsafe(cluster: ElasticsearchCluster, view: NodeView, changing: Sequence[str]) -> list[str]:
+    """Changes that may take something away, and that no gate can judge."""
+    errors = []
+    # without a master, nodes cannot read their users: then those that are down have to start first
+    is_all_up = all(state["running"] for state in cluster.states.values())
+    for host, state in cluster.states.items():
+        validation = cluster.validations[host]
+        if not view["master"] and state["error"] and state["is_listening"] and (is_all_up or host in changing):
+            errors.append(f"{host} runs, but cannot be asked: {health.check_joined(state)[0]}")
+        if validation["left_behind"] and state["name"] in view["only_copies"]:
+            errors.append(
+                f"elasticsearch_data_dir: the new directory of {host} has data already, so the only copy of "
+                f"{shorten_reasons(view['only_copies'][state['name']])} "
+                f"would stay behind in {', '.join(validation['left_behind'])}. "
+                "Empty the new directory, or give these indices a replica"
+            )
+        if validation["has_other_ca"] and state["master"]:
+            errors.append(f"elasticsearch_ca_dir: {host} trusts another CA. Bring back the old directory")
+    return errors
+
+
+def _check_losses(cluster: ElasticsearchCluster, view: NodeView, names: Mapping[str, str]) -> list[str]:
+    """Changes that cost the majority or data, also if all nodes restart at once."""
+    errors = []
+    members = list_members(cluster)
+    votes = [item for item in members if is_eligible(item) and names[item["host"]] in view["voting"]]
+    for member in (item for item in members if item["host"] in cluster.states):
+        host, name = member["host"], names[member["host"]]
+        params, state, validation = cluster.params[host], cluster.states[host], cluster.validations[host]
+        advice = f"With its old roles, remove {host} by elasticsearch_leaving. Then add it with the new ones"
+        is_demoted = name in view["eligible"] and name in view["voting"] and not is_eligible(member)
+        if is_demoted and 2 * len(votes) <= len(view["voting"]):
+            errors.append(f"elasticsearch_node_roles: too few votes would be left to elect a master. {advice}")
+        if (
+            not has_data(member)
+            and "node.roles changes" in validation["reasons"]
+            and state["version"] != params["version"]
+        ):
+            errors.append(f"{host} may not start with its new roles, and an upgrade has no way back. Make two runs")
+        if validation["left_behind"] and (params["allow_unsafe_change"] or not view["master"]):
+            errors.append(
+                f"elasticsearch_data_dir: {host} has data in {', '.join(validation['left_behind'])}, "
+                "and other data in the new directory. Move away the data that it must not use"
+            )
+        if host in params["leaving"] and state["running"] and name not in view["members"] and view["status"] == "red":
+            errors.append(
+                f"elasticsearch_leaving: {host} may have the shards that the cluster lacks. Let it join first"
+            )
+    return errors
+
+
+def _list_warnings(cluster: ElasticsearchCluster, staying: Sequence[str]) -> list[str]:
+    versions = sorted({cluster.params[host]["version"] for host in staying})
+    return [f"elasticsearch_version: the cluster will be a mix of {', '.join(versions)}"] * (len(versions) > 1) + [
+        f"{host} has been in a cluster, but starts without data. Check that its data disk is mounted"
+        for host in staying
+        if cluster.states[host]["joined"] and not cluster.validations[host]["identity"]
+    ]
+
+
+def _check_first_password(cluster: ElasticsearchCluster, is_new: bool) -> list[str]:
+    """A cluster that gets its users now knows only the password in its keystore."""
+    had_users = any(state["settings"].get(settings.TLS) == "true" for state in cluster.states.values())
+    return [
+        f"{host}: the first password of the user elastic comes from the keystore. Set bootstrap.password in "
+        "elasticsearch_keystore to the value of elasticsearch_password"
+        for host, config in cluster.configs.items()
+        if is_secured(config) and config["user"] == "elastic" and (is_new or not had_users)
+        if config["keystore"].get("bootstrap.password") != config["password"]
+    ]
+
+
+def _check_enough_data_nodes(view: NodeView, staying: Sequence[Member]) -> list[str]:
+    count = sum(has_data(member) for member in staying)
+    needy = [f"{index} has {copies}" for index, copies in view["copies"].items() if copies > count]
+    text = f"elasticsearch_leaving: {count} data nodes would stay, too few for all copies: {shorten_reasons(needy)}"
+    return [f"{text}. Lower number_of_replicas first"] if needy else []
+
+
+def _list_overridden(cluster: ElasticsearchCluster, view: NodeView) -> list[str]:
+    """Cluster settings win over the files of the nodes."""
+    dynamic = view["cluster_settings"]
+    warnings = {
+        f"{locate(config, name)}: {name} has no effect, because _cluster/settings has {dynamic[name]} for it"
+        for config in cluster.configs.values()
+        for name, value in config["settings"].items()
+        if name in dynamic and dynamic[name].lower() != str(value).lower()
+    }
+    return sorted(warnings) + [
+        f"{host} gets no shards. If it is to stay, take it out of {EXCLUDED} in _cluster/settings"
+        for host, config in cluster.configs.items()
+        if config["settings"]["node.name"] in to_list(dynamic.get(EXCLUDED)) and not config["is_leaving"]
+    ]

@@ -1,0 +1,290 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for the parsed files of all nodes. They hold for the templates of the role, and for those of a user."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from typing import Optional
+
+from ...pipeline.errors import group_by_message
+from ...pipeline.templates import RenderedFile, format_location
+from ...pipeline.types import Findings
+from . import heap
+from .local import ARGUMENTS
+from .members import format_transport, has_data, is_eligible, resolve_address
+from .params import check_directory
+from .schema import Version, check_roles, check_upgrade_path, parse_version, to_list
+from .settings import (
+    READ_ON_NODE,
+    SECURITY,
+    SEED_HOSTS,
+    TLS,
+    TRANSPORT_HOSTS,
+    TRANSPORT_PORTS,
+    get_first,
+    get_http_port,
+    get_roles,
+    get_transport_port,
+    parse_simple_yaml,
+)
+from .types import Config, ElasticsearchCluster, Member, Params, Settings, State
+
+RESTART_ALL = (
+    "To restart all nodes at once, with an interruption, run once with -e elasticsearch_allow_unsafe_change=true"
+)
+_REQUIRED = ("cluster.name", "node.name", "path.data", "path.logs")
+#: The plan depends on these, so it has to know their values.
+_LITERAL = (*_REQUIRED, *READ_ON_NODE, *TRANSPORT_HOSTS, "path.repo", "discovery.type", SECURITY)
+_QUORUM = "discovery.zen.minimum_master_nodes"
+
+
+def check_required_settings(
+    file: RenderedFile, settings: Settings, lines: Mapping[str, int], unit_extra: str
+) -> list[str]:
+    """Return the errors without whose correction the unit cannot be rendered, and the node cannot be validated."""
+    errors = [f"{format_location(file)}: {name} is not set. Add it" for name in _REQUIRED if not settings.get(name)]
+    simple = parse_simple_yaml(file["text"])
+    for name, value in settings.items():
+        messages = []
+        if name in _LITERAL and "${" in str(value):
+            messages.append("a ${...} cannot be checked, and the plan depends on this setting. Write the value itself")
+        elif name in READ_ON_NODE and simple.get(name) != value:
+            messages.append(f"the role cannot read this layout on the node. Write it on one line, as '{name}: ...'")
+        elif name in ("path.data", "path.logs", "path.repo"):
+            messages += [error for path in to_list(value) for error in check_directory(path, unit_extra)]
+        elif name in ("http.port", *TRANSPORT_PORTS) and not (str(value).isdigit() and 0 < int(str(value)) < 65536):
+            messages.append("must be one port between 1 and 65535")
+        errors += [f"{format_location(file, lines[name])}: {name}: {message}" for message in messages]
+    return errors
+
+
+def list_members(cluster: ElasticsearchCluster) -> list[Member]:
+    """Return all members as their rendered files describe them, and absent ones as the inventory does."""
+    members = {member["host"]: member for member in next(iter(cluster.values.values()))["absent_members"]}
+    for host, config in cluster.configs.items():
+        settings = config["settings"]
+        word = to_list(get_first(settings, TRANSPORT_HOSTS, "_local_"))[0]
+        address = resolve_address(host, "transport_address", word, cluster.states[host])
+        members[host] = {
+            "host": host,
+            "name": str(settings["node.name"]),
+            "roles": get_roles(settings),
+            "transport": format_transport(address, get_transport_port(settings)),
+            "zone": str(settings.get("node.attr.zone", "")),
+        }
+    return [members[host] for host in cluster.members]
+
+
+def check_configs(cluster: ElasticsearchCluster) -> Findings:
+    """Apply all rules to the files of all hosts."""
+    members, shared = list_members(cluster), cluster.shared_params
+    errors, warnings = {}, {}
+    for host, config in cluster.configs.items():
+        params, discovery = cluster.params[host], check_discovery(config, members)
+        errors[host] = [
+            *check_node(config),
+            *check_unit(config),
+            *check_firewall(config, params["open_ports"]),
+            *check_shared_settings(config, shared["host"], cluster.configs[shared["host"]]),
+            *check_unique_member(config, host, members),
+            *discovery.errors,
+            *check_running_node(config, params, cluster.states[host]),
+        ]
+        warnings[host] = [*discovery.warnings, *list_not_checked(config)]
+    version = parse_version(shared["version"])
+    return Findings(
+        group_by_message(errors) + check_majority(members, shared["leaving"], version),
+        group_by_message(warnings) + list_layout_warnings(members),
+    )
+
+
+def locate(config: Config, *names: str) -> str:
+    """Return the file, and the line of the first of these settings that it has."""
+    return format_location(config["yml"], next((config["lines"][name] for name in names if name in config["lines"]), 0))
+
+
+def check_node(config: Config) -> list[str]:
+    """Return the errors that one elasticsearch.yml has on its own."""
+    settings, version = config["settings"], parse_version(config["version"])
+    errors = [
+        f"{locate(config, name)}: {name} belongs to an index, not to a node. Put it into an index template"
+        for name in settings
+        if name.startswith("index.")
+    ]
+    if "cluster.initial_master_nodes" in settings:
+        errors.append(
+            f"{locate(config, 'cluster.initial_master_nodes')}: remove cluster.initial_master_nodes. With it, a node "
+            "with an empty disk can form a second cluster. The role passes it to the first start only"
+        )
+    if settings.get("discovery.type") == "single-node":
+        errors.append(f"{locate(config, 'discovery.type')}: remove discovery.type. Such a node never joins the others")
+    if "node.roles" in settings:
+        errors += [f"{locate(config, 'node.roles')}: {error}" for error in check_roles(get_roles(settings), version)]
+    if get_http_port(settings) == get_transport_port(settings):
+        errors.append(f"{locate(config, 'http.port')}: HTTP and transport use the same port. Change one of them")
+    if is_secured(config) and settings.get(TLS) != "true":
+        errors.append(
+            f"{locate(config, SECURITY)}: security is on (the default from version 8), and needs TLS between nodes. "
+            f"Set {TLS}: true, or {SECURITY}: false"
+        )
+    if is_secured(config) and not config["password"]:
+        errors.append(f"{locate(config, SECURITY)}: security is on, so the role needs elasticsearch_password")
+    return errors + [
+        f"{locate(config, name)}: {name} has to be in {config['config_dir']}: the server reads it nowhere else"
+        for name, value in settings.items()
+        if re.fullmatch(r"xpack\.security\.\w+\.ssl\.(key|certificate|certificate_authorities)", name)
+        for path in to_list(value)
+        if path.startswith("/") and not path.startswith(f"{config['config_dir']}/")
+    ]
+
+
+def check_unit(config: Config) -> list[str]:
+    """The role finds the node by its unit, and passes the arguments of the first start through it."""
+    unit = config["unit"]
+    lines = {number: line for number, line in enumerate(unit["text"].splitlines(), 1) if not re.match(r"\s*[#;]", line)}
+    words = re.split(r"[\s\"']+|(?<=Environment)=", " ".join(lines.values()))
+    needed = (
+        f"ES_HOME={config['home']}",
+        f"ES_PATH_CONF={config['config_dir']}",
+        f"EnvironmentFile=-{ARGUMENTS}",
+        "$ELASTICSEARCH_FORMING",
+    )
+    errors = [
+        f"{format_location(unit)}: {word} is missing. Copy its line from the role's template"
+        for word in needed
+        if word not in words
+    ]
+    # Before version 7.7 there is no file of options, and the unit carries them.
+    has_options_file = any(path.endswith(".options") for path in config["files"])
+    return errors + [
+        f"{format_location(unit, number)}: this overrides the heap. Remove it, and set elasticsearch_heap"
+        for number, line in lines.items()
+        if has_options_file and heap.OPTION.search(line)
+    ]
+
+
+def check_firewall(config: Config, open_ports: Optional[Sequence[str]]) -> list[str]:
+    """If the role node manages the firewall, it has to open both ports."""
+    if open_ports is None:
+        return []
+    ranges = [[int(number) for number in port.split("-") if number.isdigit()] for port in open_ports]
+    return [
+        f"{locate(config, f'{kind}.port')}: the firewall does not open port {port}. "
+        f"Set elasticsearch_{kind}_port to {port}"
+        for kind, port in zip(("http", "transport"), config["ports"])
+        if not any(numbers and numbers[0] <= port <= numbers[-1] for numbers in ranges)
+    ]
+
+
+def check_shared_settings(config: Config, first_host: str, first: Config) -> list[str]:
+    """Nodes that differ in these settings cannot join each other."""
+    pairs = {
+        "cluster.name": (config["settings"]["cluster.name"], first["settings"]["cluster.name"]),
+        SECURITY: (is_secured(config), is_secured(first)),
+        TLS: (config["settings"].get(TLS) == "true", first["settings"].get(TLS) == "true"),
+    }
+    return [
+        f"{locate(config, name)}: {name} is {own}, but {other} on {first_host}. Use one value for the whole group"
+        for name, (own, other) in pairs.items()
+        if own != other
+    ]
+
+
+def check_unique_member(config: Config, host: str, members: Sequence[Member]) -> list[str]:
+    """No two nodes may have the same name, or the same transport address."""
+    own, errors = next(member for member in members if member["host"] == host), []
+    for other in (member for member in members if member is not own):
+        hosts = " and ".join(sorted((host, other["host"])))
+        if other["name"] == own["name"]:
+            errors.append(f"{locate(config, 'node.name')}: {hosts} both have {own['name']} as node.name. Rename one")
+        if other["transport"] == own["transport"]:
+            errors.append(
+                f"{locate(config, *TRANSPORT_HOSTS)}: {hosts} both have {own['transport']} as their transport "
+                "address. Give each node an address that the others can reach"
+            )
+    return errors
+
+
+def check_discovery(config: Config, members: Sequence[Member]) -> Findings:
+    """A node has to find the master, whichever master-eligible node that is."""
+    settings, place = config["settings"], locate(config, *SEED_HOSTS)
+    eligible = [member for member in members if is_eligible(member)]
+    errors, quorum = [], len(eligible) // 2 + 1
+    if parse_version(config["version"]) < (7, 0, 0) and settings.get(_QUORUM) != str(quorum):
+        errors.append(f"{locate(config, _QUORUM)}: set {_QUORUM} to {quorum}, or the cluster can split")
+    port = get_transport_port(settings)
+    seeds = [
+        seed if re.search(r":[0-9]+$", seed) else f"{seed}:{port}" for seed in to_list(get_first(settings, SEED_HOSTS))
+    ]
+    peers = [member["transport"] for member in eligible if member["name"] != settings["node.name"]]
+    missing = ", ".join(peer for peer in peers if peer not in seeds)
+    if not missing:
+        return Findings(errors)
+    has_names = any(not re.fullmatch(r"([0-9.]+|\[.*\]):[0-9]+", seed) for seed in seeds)
+    if has_names or "discovery.seed_providers" in settings:
+        return Findings(
+            errors, [f"{place}: not checked whether the seed hosts lead to {missing}: names are not resolved"]
+        )
+    return Findings([*errors, f"{place}: the seed hosts lack the master-eligible node {missing}. Add it"])
+
+
+def check_majority(members: Sequence[Member], leaving: Sequence[str], version: Version) -> list[str]:
+    """Enough master-eligible nodes have to stay."""
+    stays = [member["host"] not in leaving for member in members if is_eligible(member)]
+    if not any(stays):
+        return ["node.roles (elasticsearch_node_roles): the cluster needs a node with the role 'master' that stays"]
+    if version < (7, 0, 0) and 2 * sum(stays) <= len(stays):
+        return ["elasticsearch_leaving: in version 6, more than half of the master-eligible nodes must stay"]
+    return []
+
+
+def check_running_node(config: Config, params: Params, state: State) -> list[str]:
+    """Compare the new files with the node that runs."""
+    settings, present = config["settings"], state["settings"]
+    errors = check_upgrade_path(config["version"], state["version"]) if state["master"] else []
+    if state["is_foreign"] and not params["replace_config"]:
+        errors.append(
+            "it has data, and a configuration that this role did not write. To replace the configuration, set "
+            "elasticsearch_replace_config=true; a dated copy is kept"
+        )
+    port = str(get_transport_port(settings))
+    pairs = {
+        "cluster.name": (state["cluster_name"], settings["cluster.name"]),
+        TLS: (present.get(TLS, "false"), settings.get(TLS, "false")),
+        "transport.port": (present.get("transport.port", port), port),
+    }
+    return errors + [
+        f"{locate(config, name)}: {name} changes from {old} to {new}. A changed node could not join the others. "
+        + RESTART_ALL
+        for name, (old, new) in pairs.items()
+        if old != new and len(state["members"]) > 1 and not params["allow_unsafe_change"]
+    ]
+
+
+def list_not_checked(config: Config) -> list[str]:
+    """Return a warning for each setting whose value the server takes from its environment."""
+    names = [name for name, value in config["settings"].items() if "${" in str(value)]
+    return [f"{locate(config, name)}: {name} is not checked, because it contains ${{...}}" for name in names]
+
+
+def list_layout_warnings(members: Sequence[Member]) -> list[str]:
+    """Return warnings about the number of master-eligible nodes, and about zones."""
+    count, warnings = sum(map(is_eligible, members)), []
+    if count == 2:
+        warnings.append(
+            "With 2 master-eligible nodes, the loss of one stops the cluster. Add a third; it may be voting_only"
+        )
+    elif count > 2 and count % 2 == 0:
+        warnings.append(f"{count} master-eligible nodes tolerate no more failures than {count - 1}. Use an odd number")
+    zones = {member["zone"] for member in members if has_data(member)}
+    if len(zones) > 1 and "" in zones:
+        warnings.append("Some data nodes have no zone. Set elasticsearch_zone on all of them")
+    return warnings
+
+
+def is_secured(config: Config) -> bool:
+    """Tell whether the node has users. From version 8 on, that is the default."""
+    default = "true" if parse_version(config["version"]) >= (8, 0, 0) else "false"
+    return config["settings"].get(SECURITY, default) == "true"

@@ -1,0 +1,146 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Versions, node roles, and the settings that are managed by the role, removed or misspelt."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+
+from ...pipeline.errors import ValidationError, find_nearest, suggest
+from ...pipeline.types import Variables
+
+Version = tuple[int, int, int]
+
+#: what a node can be; an empty list is one that only coordinates
+NODE_ROLES = frozenset(
+    "master data ingest ml transform remote_cluster_client voting_only data_content data_hot data_warm data_cold "
+    "data_frozen".split()
+)
+
+#: major version -> the oldest version that can be upgraded to it, by the vendor's page on rolling upgrades
+_UPGRADE_FROM = {7: (6, 8), 8: (7, 17), 9: (8, 18)}
+WIPE = re.compile(r"lose the data of (\S+?)(?:, (\S+))?")
+#: first words of settings of the versions 6 to 9
+ROOTS = frozenset(
+    "action async_search azure bootstrap cache cluster discovery enrich gateway gcs http indices ingest logger monitor "
+    "network node path plugin plugins processors readiness reindex repositories resource s3 script search searchable "
+    "security slm stack telemetry thread_pool tracing transport xpack".split()
+)
+#: setting -> the variable that sets it
+MANAGED = {
+    "cluster.name": "elasticsearch_cluster_name",
+    "node.name": "elasticsearch_node_name",
+    "node.roles": "elasticsearch_node_roles",
+    "node.attr.zone": "elasticsearch_zone",
+    "network.host": "elasticsearch_bind",
+    "network.bind_host": "elasticsearch_bind",
+    "network.publish_host": "elasticsearch_address",
+    "transport.host": "elasticsearch_transport_address",
+    "transport.bind_host": "elasticsearch_transport_address",
+    "transport.publish_host": "elasticsearch_transport_address",
+    "http.port": "elasticsearch_http_port",
+    "transport.port": "elasticsearch_transport_port",
+    "discovery.seed_hosts": "elasticsearch_members",
+    "path.data": "elasticsearch_data_dir",
+    "path.logs": "elasticsearch_log_dir",
+    "path.repo": "elasticsearch_repository_paths",
+    "bootstrap.memory_lock": "elasticsearch_memory_lock_enabled",
+    "cluster.fault_detection.follower_check.interval": "elasticsearch_fault_interval_ms",
+    "cluster.fault_detection.follower_check.timeout": "elasticsearch_fault_timeout_ms",
+    "cluster.fault_detection.follower_check.retry_count": "elasticsearch_fault_retries",
+    "cluster.fault_detection.leader_check.interval": "elasticsearch_fault_interval_ms",
+    "cluster.fault_detection.leader_check.timeout": "elasticsearch_fault_timeout_ms",
+    "cluster.fault_detection.leader_check.retry_count": "elasticsearch_fault_retries",
+    "cluster.publish.timeout": "elasticsearch_publish_timeout_ms",
+}
+REMOVED = {
+    "node.master": "put 'master' into elasticsearch_node_roles, or leave it out",
+    "node.data": "put 'data' into elasticsearch_node_roles, or leave it out",
+    "node.ingest": "put 'ingest' into elasticsearch_node_roles, or leave it out",
+    "node.ml": "put 'ml' into elasticsearch_node_roles, or leave it out",
+    "node.voting_only": "put 'voting_only' into elasticsearch_node_roles, or leave it out",
+    "transport.tcp.port": "its name is now transport.port. Set elasticsearch_transport_port",
+    "discovery.zen.ping.unicast.hosts": "its name is now discovery.seed_hosts. It follows from elasticsearch_members",
+    "discovery.zen.minimum_master_nodes": (
+        "from version 7 on the cluster itself keeps account of who may vote, and there is nothing to set; for version "
+        "6 the role computes it from elasticsearch_members"
+    ),
+    "cluster.initial_master_nodes": (
+        "remove it. The role passes it to the first start of a new cluster, with all master-eligible members, and "
+        "never again. With one name on one node and another on another, each of them forms a cluster of its own"
+    ),
+    "discovery.type": "with single-node a node never joins the others",
+}
+
+
+def parse_version(text: str) -> Version:
+    """Return ``8.15.3`` as numbers. Raises ValidationError."""
+    parts = str(text).split(".")
+    if len(parts) != 3 or not all(part.isdigit() for part in parts):
+        raise ValidationError(f"elasticsearch_version is {text!r}, has to be exact, such as 8.15.3")
+    major, minor, patch = (int(part) for part in parts)
+    if not 6 <= major <= 9:
+        raise ValidationError(f"elasticsearch_version is {text}: this role knows the versions 6 to 9")
+    return major, minor, patch
+
+
+def check_upgrade_path(version: str, data_version: str) -> list[str]:
+    """Return an error if data that ``data_version`` has written cannot go to ``version``."""
+    wanted, present = parse_version(version), parse_version(data_version or version)
+    text = f"elasticsearch_version is {version}, but the data is of {data_version}"
+    if wanted < present:
+        return [f"{text}: a node can't go back. Go on with {data_version}, or restore a snapshot into a new cluster"]
+    if wanted[0] > present[0] and present[:2] < _UPGRADE_FROM[wanted[0]]:
+        return [f"{text}. Upgrade to {'.'.join(map(str, _UPGRADE_FROM[wanted[0]]))} first"]
+    return []
+
+
+def to_list(value: object) -> list[str]:
+    """Return a list, also from a text with commas, as Elasticsearch and Ansible read it."""
+    if isinstance(value, (list, tuple)):
+        return [str(item) for item in value]
+    return [item.strip() for item in str(value or "").split(",") if item.strip()]
+
+
+def _strip_punctuation(text: str) -> str:
+    return text.replace(".", "").replace("_", "").lower()
+
+
+def check_extra_settings(config: Variables) -> list[str]:
+    """Return an error for each setting that does not belong into elasticsearch_config."""
+    errors = []
+    unpunctuated = {_strip_punctuation(name): name for name in [*MANAGED, *REMOVED]}
+    for name in config:
+        key = str(name)
+        if isinstance(config[name], Mapping):
+            errors.append(f"elasticsearch_config: {key} has settings below it; write each with its whole name, {key}.…")
+        elif key in MANAGED:
+            errors.append(f"elasticsearch_config: {key} is set by the role. Remove it, and set {MANAGED[key]}")
+        elif key in REMOVED:
+            errors.append(f"elasticsearch_config: {key}: {REMOVED[key]}")
+        elif key.startswith("index."):
+            errors.append(f"elasticsearch_config: {key} belongs to an index, not to a node")
+        elif (root := key.partition(".")[0]) not in ROOTS:
+            # plugins have first words of their own: the test start judges those
+            meant = unpunctuated.get(_strip_punctuation(key)) or find_nearest(root, ROOTS, cutoff=0.8)
+            errors += [f"elasticsearch_config: unknown setting {key}; did you mean {meant!r}?"] if meant else []
+    return errors
+
+
+def check_roles(roles: Iterable[str], version: Version) -> list[str]:
+    """Return an error for each role that a node of this version cannot have."""
+    names = [str(role) for role in roles]
+    errors = [
+        f"elasticsearch_node_roles: unknown role {suggest(role, sorted(NODE_ROLES))}"
+        for role in names
+        if role not in NODE_ROLES
+    ]
+    if "voting_only" in names and "master" not in names:
+        errors.append("elasticsearch_node_roles: voting_only needs 'master' beside it")
+    if version < (7, 9, 0):
+        newer = sorted(set(names) & NODE_ROLES - {"master", "data", "ingest", "voting_only", "ml"})
+        errors += [
+            f"elasticsearch_node_roles: version {'.'.join(map(str, version))} has no role {role!r}" for role in newer
+        ]
+    return errors

@@ -1,0 +1,120 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compares and writes the roles and users of a secured cluster.
+
+The server keeps only the hash of a password, so a password is tested by a login.
+"""
+
+from __future__ import annotations
+
+import copy
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+from urllib.parse import quote
+
+from ...pipeline.errors import suggest
+from .api import ApiError, Client
+
+#: built-in users; only their password can be set
+BUILT_IN = frozenset(
+    "elastic kibana kibana_system logstash_system beats_system apm_system remote_monitoring_user".split()
+)
+#: characters of a password, as the server wants it
+SHORTEST = 6
+USER_KEYS = frozenset({"password", "roles", "full_name", "email", "metadata", "enabled"})
+
+
+def _to_sorted_list(value: Any) -> list[str]:
+    return sorted(str(row) for row in ([value] if isinstance(value, str) else value or []))
+
+
+def _privileges(entry: Mapping[str, Any]) -> dict[str, Any]:
+    lists = {key: _to_sorted_list(entry.get(key)) for key in ("names", "privileges")}
+    return {"allow_restricted_indices": False, **entry, **lists}
+
+
+def normalize_role(body: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a role without the keys that only the server sets, and with its defaults."""
+    role = {key: value for key, value in body.items() if key not in ("indices", "transient_metadata")}
+    for key in ("cluster", "run_as"):
+        role[key] = _to_sorted_list(body.get(key))
+    # "index" is the older word for it
+    entries = body.get("indices") or body.get("index") or []
+    role.pop("index", None)
+    role["indices"] = sorted((_privileges(entry) for entry in entries), key=str)
+    role.setdefault("applications", [])
+    role.setdefault("metadata", {})
+    return role
+
+
+def normalize_user(body: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a user with its defaults, and without the password."""
+    return {
+        "roles": _to_sorted_list(body.get("roles")),
+        "full_name": body.get("full_name") or "",
+        "email": body.get("email") or "",
+        "metadata": dict(body.get("metadata") or {}),
+        "enabled": bool(body.get("enabled", True)),
+    }
+
+
+def apply_user(client: Client, name: str, body: Mapping[str, Any], is_check: bool) -> list[str]:
+    """Bring a user to what is declared, and return the keys that differed. An empty body removes the user."""
+    path = f"/_security/user/{quote(name, safe='')}"
+    present = client.get(path).get(name)
+    if not body:
+        if present and not is_check:
+            client.call("DELETE", path)
+        return ["remove"] if present else []
+    wanted = {} if name in BUILT_IN else normalize_user(body)
+    keys = [key for key in wanted if wanted[key] != normalize_user(present)[key]] if present else ["create"]
+    # a disabled user cannot log in to test the password
+    if present and present.get("enabled", True) and not _can_log_in(client, name, body["password"]):
+        keys.append("password")
+    if keys and not is_check:
+        client.call("PUT", path if wanted else f"{path}/_password", {**wanted, "password": body["password"]})
+    return keys
+
+
+def _can_log_in(client: Client, name: str, password: str) -> bool:
+    own = copy.copy(client)
+    own.credentials = replace(client.credentials, user=name, password=password)
+    try:
+        own.call("GET", "/_security/_authenticate")
+    except ApiError as error:
+        if error.status == 401:
+            return False
+        raise
+    return True
+
+
+def check_users(users: Mapping[str, Any], own: str) -> list[str]:
+    """Return the errors in elasticsearch_users. None shows a password. ``own`` is the user that the role logs in as."""
+    errors = []
+    for name, entry in users.items():
+        where = f"elasticsearch_users: {name}"
+        if name == own:
+            errors.append(f"{where} is elasticsearch_user. Its password is elasticsearch_password")
+        elif not isinstance(entry, Mapping):
+            errors.append(f"{where} has to be a mapping with password and roles, or {{}} to remove the user")
+        elif not entry and name in BUILT_IN:
+            errors.append(f"{where} is built in and cannot be removed")
+        elif entry:
+            errors += _check_user(where, str(name), entry)
+    return errors
+
+
+def _check_user(where: str, name: str, entry: Mapping[str, Any]) -> list[str]:
+    errors = [f"{where}: unknown key {suggest(key, sorted(USER_KEYS))}" for key in entry if key not in USER_KEYS]
+    if not isinstance(entry.get("password"), str) or len(entry["password"]) < SHORTEST:
+        errors.append(f"{where} needs a password of {SHORTEST} characters at least, in quotes")
+    if name in BUILT_IN and set(entry) - {"password"}:
+        errors.append(f"{where} is built in: only the password can be set")
+    elif name not in BUILT_IN and not _is_list(entry.get("roles")):
+        errors.append(f"{where} needs roles, a list of names")
+    return errors
+
+
+def _is_list(value: Any) -> bool:
+    return isinstance(value, Sequence) and not isinstance(value, str)

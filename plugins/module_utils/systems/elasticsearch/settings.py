@@ -1,0 +1,137 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads the settings of elasticsearch.yml, with the names and defaults of the versions 6 to 9."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import re
+from collections.abc import Sequence
+
+from .schema import to_list
+from .types import Settings
+
+SECURITY = "xpack.security.enabled"
+TLS = "xpack.security.transport.ssl.enabled"
+HTTP_TLS = "xpack.security.http.ssl.enabled"
+HTTP_CA = "xpack.security.http.ssl.certificate_authorities"
+#: In each of these lists, the first setting that is present wins.
+SEED_HOSTS = ("discovery.seed_hosts", "discovery.zen.ping.unicast.hosts")
+TRANSPORT_PORTS = ("transport.port", "transport.tcp.port")
+TRANSPORT_HOSTS = ("transport.publish_host", "transport.host", "network.publish_host", "network.host")
+HTTP_HOSTS = ("http.publish_host", "http.host", "network.publish_host", "network.host")
+#: The settings of a node that the controller compares. Others may be secret, and stay on the node.
+SHARED = (TLS, "transport.port", "discovery.seed_hosts", "network.publish_host", "transport.publish_host")
+#: What ``parse_simple_yaml`` has to get right in a file that the role writes.
+READ_ON_NODE = (*SHARED, *HTTP_HOSTS, *TRANSPORT_PORTS, HTTP_TLS, HTTP_CA, "http.port", "path.data", "node.roles")
+_MILLISECONDS = {"ms": 1, "s": 1000, "m": 60000}
+
+
+def get_first(settings: Settings, names: Sequence[str], default: str = "") -> str | list[str]:
+    """Return the value of the first of these settings that is not empty."""
+    return next((settings[name] for name in names if settings.get(name)), default)
+
+
+def get_http_port(settings: Settings) -> int:
+    """Return the port for clients; of a range, the first."""
+    match = re.match(r"[0-9]+", str(settings.get("http.port", "")))
+    return int(match.group()) if match else 9200
+
+
+def get_transport_port(settings: Settings) -> int:
+    """Return the port for other nodes; of a range, the first."""
+    match = re.match(r"[0-9]+", str(get_first(settings, TRANSPORT_PORTS)))
+    return int(match.group()) if match else 9300
+
+
+def get_roles(settings: Settings) -> list[str]:
+    """Return node.roles. Without it, a node has each role that the older settings do not turn off."""
+    if "node.roles" in settings:
+        return to_list(settings["node.roles"])
+    return [role for role in ("master", "data", "ingest") if settings.get(f"node.{role}") != "false"]
+
+
+def compute_longest_election_ms(settings: Settings) -> int:
+    """Return how long the cluster can be without a master after that node has lost its power."""
+
+    def get_ms(name: str, default: int) -> int:
+        match = re.fullmatch(r"([0-9]+)(ms|s|m)", str(settings.get(f"cluster.{name}", "")))
+        return int(match.group(1)) * _MILLISECONDS[match.group(2)] if match else default
+
+    check = "fault_detection.leader_check"
+    retries = str(settings.get(f"cluster.{check}.retry_count", ""))
+    check_ms = get_ms(f"{check}.interval", 1000) + get_ms(f"{check}.timeout", 10000)
+    # Checks have to fail, an election takes 5 s, and the new master waits for the dead one; 2 s of that overlap.
+    return (
+        (int(retries) if retries.isdigit() else 3) * check_ms + 5000 + max(0, get_ms("publish.timeout", 30000) - 2000)
+    )
+
+
+def isolate_settings(settings: Settings) -> Settings:
+    """Return the settings for a test node beside the real one: no peers, free ports, data below its own logs."""
+    ports = ("http.", "transport.", "readiness.", "remote_cluster.")
+    dropped = ("shared_cache.size", "discovery.seed_providers")
+    isolated = {name: value for name, value in settings.items() if not name.endswith(dropped)}
+    isolated.update({name: "0" for name in settings if name.startswith(ports) and name.endswith(".port")})
+    isolated.update({name: [] for name in SEED_HOSTS if name in settings})
+    if "data_frozen" in get_roles(settings):
+        # A frozen tier would take most of the disk.
+        isolated["node.roles"] = ["data"]
+    return {
+        **isolated,
+        "cluster.name": "steadfast-trial",
+        "path.data": f"{to_list(settings['path.logs'])[0]}/data",
+        "http.port": "0",
+        TRANSPORT_PORTS[TRANSPORT_PORTS[1] in settings]: "0",
+        "http.publish_port": "1",
+        "transport.publish_port": "1",
+        "discovery.initial_state_timeout": "0s",
+        "node.portsfile": "true",
+    }
+
+
+def parse_simple_yaml(text: str) -> Settings:
+    """Return the settings of an elasticsearch.yml. Nodes have no YAML library; this reads the usual layouts."""
+    settings: Settings = {}
+    parents: dict[int, str] = {}
+    for line in text.splitlines():
+        if match := re.fullmatch(r"""( *)["']?([\w.-]+)["']? *:(?: +(.*))?""", line):
+            depth, value = len(match.group(1)), (match.group(3) or "").strip()
+            parents = {**{indent: name for indent, name in parents.items() if indent < depth}, depth: match.group(2)}
+            if value.startswith("["):
+                entries = to_list(value[1 : value.rfind("]", 0, len(value.partition(" #")[0]))])
+                settings[".".join(parents.values())] = [_parse_scalar(entry) for entry in entries]
+            elif value and not value.startswith("#"):
+                settings[".".join(parents.values())] = _parse_scalar(value)
+        elif line.lstrip().startswith("- "):
+            name = ".".join(parents.values())
+            settings[name] = [*to_list(settings.get(name)), _parse_scalar(line.lstrip()[2:].strip())]
+    return settings
+
+
+def _parse_scalar(text: str) -> str:
+    if text.startswith('"'):
+        with contextlib.suppress(ValueError):
+            return str(json.JSONDecoder().raw_decode(text)[0])
+    return text.partition(" #")[0].strip().strip("'")
+
+
+def format_settings(settings: Settings) -> str:
+    """Return the elasticsearch.yml of the test node. A value in JSON is one in YAML, too."""
+    return "".join(f"{name}: {json.dumps(settings[name], ensure_ascii=False)}\n" for name in sorted(settings))
+
+
+def relocate_jvm_paths(text: str, data_dir: str, log_dir: str) -> str:
+    """Return the archive's jvm.options with directories that the node may write to, as in the vendor's packages.
+
+    Its relative paths are below the program, which is read-only, and Java does not start without its log.
+    """
+
+    def relocate(line: str) -> str:
+        if line.lstrip().startswith("#"):
+            return line
+        line = re.sub(r"(?<=[=:])logs/", lambda _match: f"{log_dir}/", line)
+        return re.sub(r"(?<==)data(?=/|\s*$)", lambda _match: data_dir, line)
+
+    return "".join(relocate(line) for line in text.splitlines(keepends=True))

@@ -1,0 +1,76 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Why a shard lacks a copy. Yellow has many reasons, and only some of them are a fault."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from .allocation import ALLOCATION, LIMIT
+from .types import ShardSummary, UnassignedShard
+
+#: a copy is on its way; no node may have it; only upgraded nodes may; a fault keeps it away
+MOVING, NO_PLACE, VERSION, STUCK = "moving", "no place", "version", "stuck"
+#: allocation deciders that follow from the layout that the operator chose
+_LAYOUT = {"same_shard", "awareness", "filter", "shards_limit", "data_tier"}
+_VERSIONS = {"node_version", "index_version"}
+_Answer = Mapping[str, Any]
+
+
+def classify_unassigned(explained: _Answer, is_limited: bool = False) -> tuple[str, str]:
+    """Return kind and reason from an answer of _cluster/allocation/explain. ``is_limited``: by the role itself."""
+    decision = explained.get("can_allocate")
+    if decision == "no_valid_shard_copy":
+        return STUCK, "no node has its data. Start the node that had it, restore a snapshot, or delete the index"
+    denials = [
+        {item["decider"]: item["explanation"] for item in node.get("deciders", []) if item["decision"] == "NO"}
+        for node in explained.get("node_allocation_decisions", [])
+    ]
+    possible = [deciders for deciders in denials if not _LAYOUT & set(deciders)]
+    # "awaiting_info" and "allocation_delayed" say nothing about the end
+    if decision != "no":
+        return MOVING, "the cluster is assigning it"
+    if not possible:
+        reasons = [text for deciders in denials if "same_shard" not in deciders for text in deciders.values()]
+        return NO_PLACE, [*reasons, "it has more replicas than there are other data nodes"][0]
+    if is_limited and any(set(deciders) == {"enable"} for deciders in possible):
+        return MOVING, "allocation is still limited for a restart. Run the playbook again"
+    if any(_VERSIONS & set(deciders) for deciders in possible):
+        return VERSION, "its primary is on an upgraded node, and the other nodes are not upgraded yet"
+    return STUCK, "; ".join(possible[0].values())[:500] or str(explained.get("allocate_explanation"))
+
+
+def summarize_shards(
+    cluster_state: _Answer, explain: Callable[[_Answer], _Answer], settings: Mapping[str, str]
+) -> ShardSummary:
+    """Return ``status``, ``unassigned``, ``only_copies`` and ``copies`` of elasticsearch_info from a cluster state."""
+    unassigned: list[UnassignedShard] = []
+    only: dict[str, set[str]] = {}
+    most: dict[str, int] = {}
+    for index, table in sorted(cluster_state.get("routing_table", {}).get("indices", {}).items()):
+        expands = cluster_state["metadata"].get("indices", {}).get(index, {}).get("settings", {}).get("index", {})
+        for number, copies in sorted(table["shards"].items()):
+            active = [copy["node"] for copy in copies if copy["state"] in ("STARTED", "RELOCATING")]
+            holders = sorted(cluster_state["nodes"][node_id]["name"] for node_id in active)
+            if expands.get("auto_expand_replicas", "false") == "false":
+                most[index] = max(most.get(index, 0), len(holders))
+            if len(holders) == 1:
+                only.setdefault(holders[0], set()).add(index)
+            if len(holders) == len(copies):
+                continue
+            if any(copy["state"] == "INITIALIZING" for copy in copies):
+                explained: _Answer = {}
+            elif len(holders) == len(cluster_state["nodes"]):
+                explained = {"can_allocate": "no"}
+            else:
+                explained = explain({"index": index, "shard": int(number), "primary": not holders})
+            kind, why = classify_unassigned(explained, settings.get(ALLOCATION) == LIMIT)
+            kind = kind if holders or kind == MOVING else STUCK
+            unassigned.append({"shard": f"{index}[{number}]", "holders": holders, "kind": kind, "why": why})
+    return {
+        "status": "green" if not unassigned else "yellow" if all(item["holders"] for item in unassigned) else "red",
+        "unassigned": unassigned,
+        "only_copies": {name: sorted(indices) for name, indices in only.items()},
+        "copies": most,
+    }

@@ -1,0 +1,25 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The system Elasticsearch."""
+
+from __future__ import annotations
+
+from ...pipeline.system import System
+from . import config, health, params, plan, rules, state, values
+from .types import Config, Params, State, Validation, Values
+
+ELASTICSEARCH: System[Params, State, Values, Config, Validation] = System(
+    name="elasticsearch",
+    templates=config.TEMPLATES,
+    parse_params=params.parse_params,
+    build_state_arguments=state.build_state_arguments,
+    compute_values=values.compute_values,
+    render_config=config.render_config,
+    check_configs=rules.check_configs,
+    plan_change=plan.plan_change,
+    check_health=health.check_health,
+    list_served=health.list_served,
+    list_secrets=config.list_secrets,
+    logs="'journalctl -u elasticsearch'",
+    facts=("network",),
+)

@@ -1,0 +1,296 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The data that travels between the steps of the system Elasticsearch."""
+
+from __future__ import annotations
+
+from typing import Any, Optional, TypedDict, Union
+
+from ...host.network import Interfaces
+from ...host.packages import OsFamily
+from ...pipeline.templates import RenderedFile
+from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Host
+
+#: The settings of elasticsearch.yml by their full names. The server reads every scalar as a string.
+Settings = dict[str, Union[str, list[str]]]
+
+
+class Source(TypedDict, total=False):
+    """A file that a node needs: the program, or a plugin."""
+
+    name: str
+    url: str
+    #: on the controller
+    file: str
+    checksum: str
+    #: on the node
+    dest: str
+
+
+class ApiObject(TypedDict):
+    """A template, repository, policy, role or user."""
+
+    kind: str
+    name: str
+    #: as the API of the cluster takes it; empty to remove the object
+    body: dict[str, Any]
+
+
+class Params(CommonParams):
+    """The variables that Python needs. The templates read the others."""
+
+    #: empty in verify, which needs none
+    version: str
+    leaving: list[str]
+    cluster_name: str
+    node_name: str
+    node_roles: list[str]
+    zone: str
+    wipe_data: str
+    install: str
+    source: Source
+    prefix: str
+    java_packages: list[str]
+    java_home: str
+    plugins: list[Source]
+    address: str
+    transport_address: str
+    bind: list[str]
+    transport_port: int
+    heap: str
+    memory_percent: float
+    #: without those that set the heap
+    jvm_options: list[str]
+    objects: list[ApiObject]
+    ca_dir: str
+    certificate_names: list[str]
+    user: str
+    password: str
+    keystore: dict[str, str]
+    enabled: bool
+    unit_extra: str
+    config_dir: str
+    data_dir: list[str]
+    allow_unsafe_change: bool
+    allow_data_move: bool
+    replace_config: bool
+    restart_older_than: float
+    #: ports and ranges that the role node opens; None if it does not manage the firewall
+    open_ports: Optional[list[str]]
+
+
+class Identity(TypedDict, total=False):
+    """The owner of a data directory. Empty without data."""
+
+    node_id: str
+    #: the version of the last accepted cluster state; 0: never in a cluster, -1: unknown
+    accepted: int
+    version: str
+
+
+class UnassignedShard(TypedDict):
+    """A shard that lacks a copy."""
+
+    shard: str
+    #: the nodes that have an active copy
+    holders: list[str]
+    #: see shards.py
+    kind: str
+    why: str
+
+
+class ShardSummary(TypedDict):
+    """The shards of a cluster."""
+
+    status: str
+    unassigned: list[UnassignedShard]
+    #: node -> the indices that are incomplete without it
+    only_copies: dict[str, list[str]]
+    #: index -> its number of active copies
+    copies: dict[str, int]
+
+
+class View(ShardSummary):
+    """What a node sees of its cluster."""
+
+    #: why the node did not answer
+    error: str
+    certificate_error: str
+    name: str
+    cluster_name: str
+    cluster_uuid: str
+    master: str
+    members: list[str]
+    eligible: list[str]
+    voting: list[str]
+    cluster_settings: dict[str, str]
+
+
+class NodeView(View):
+    """What the health rules need."""
+
+    running: bool
+
+
+class Memory(TypedDict):
+    """The memory of a machine, and the file that has this limit."""
+
+    bytes: int
+    source: str
+
+
+class State(View, CommonState):
+    """What the module elasticsearch_info returns."""
+
+    is_listening: bool
+    version: str
+    #: only those of settings.SHARED
+    settings: Settings
+    longest_election_ms: int
+    is_foreign: bool
+    data: dict[str, Identity]
+    #: the file that shows that the node has been in a cluster, or ''
+    joined: str
+    memory: Memory
+    interfaces: Interfaces
+    default_interface: str
+    os_family: OsFamily
+
+
+class Member(TypedDict):
+    """One node of the cluster."""
+
+    host: str
+    name: str
+    roles: list[str]
+    #: "address:port"
+    transport: str
+    zone: str
+
+
+class ConfigValues(TypedDict):
+    """``computed`` of elasticsearch.yml.j2."""
+
+    #: ``elasticsearch_address``, with a word such as ``_eth0_`` replaced by the address
+    address: str
+    #: ``elasticsearch_transport_address``, in the same way
+    transport_address: str
+    #: what the node listens on, from ``elasticsearch_bind``
+    bind: list[str]
+    #: the same with the transport address
+    transport_bind: list[str]
+    #: ``address:port`` of each master-eligible member, sorted
+    seed_hosts: list[str]
+    #: the zones of all members
+    zones: list[str]
+    #: ``elasticsearch_data_dir`` as a list
+    data_dirs: list[str]
+
+
+class JvmValues(TypedDict):
+    """``computed`` of steadfast.options.j2."""
+
+    #: ``elasticsearch_heap``, or ``elasticsearch_memory_percent`` of the memory, in MiB
+    heap_mib: int
+    #: ``elasticsearch_jvm_options`` without those that set the heap
+    options: list[str]
+
+
+class UnitValues(TypedDict):
+    """``computed`` of elasticsearch.service.j2. It follows from the other two files."""
+
+    #: the directory of the program
+    home: str
+    #: ``path.data``
+    data_dirs: list[str]
+    #: ``path.data``, ``path.logs`` and ``path.repo``
+    writable_dirs: list[str]
+    #: ``bootstrap.memory_lock``
+    memory_lock: bool
+    #: the JVM options, quoted for systemd, for versions before 7.7; otherwise empty
+    java_options: str
+
+
+class CertificateFile(TypedDict):
+    """A file of the cluster's own CA that is copied to a node."""
+
+    file: str
+    dest: str
+    sum: str
+
+
+class Values(TypedDict):
+    """What depends on other hosts, on the node, or on files of the controller."""
+
+    config: ConfigValues
+    jvm: JvmValues
+    #: as the inventory declares them
+    absent_members: list[Member]
+    #: the host names and addresses in the node's certificate
+    names: list[str]
+    #: why that certificate has to be issued
+    renewal: list[str]
+    certificates: list[CertificateFile]
+
+
+class Config(TypedDict):
+    """All that a node needs to validate and apply its files. It contains secrets."""
+
+    yml: RenderedFile
+    unit: RenderedFile
+    #: the parsed elasticsearch.yml, and the line of each setting
+    settings: Settings
+    lines: dict[str, int]
+    #: path -> content
+    files: dict[str, str]
+    version: str
+    home: str
+    config_dir: str
+    data_dir: list[str]
+    log_dir: str
+    directories: list[str]
+    ports: list[int]
+    #: bytes
+    heap: int
+    java_home: str
+    java_packages: list[str]
+    #: where the archive or package is put
+    download: str
+    #: path on the node -> where it comes from
+    sources: dict[str, Source]
+    #: name -> checksum; '' for a plugin of the vendor
+    plugins: dict[str, str]
+    keystore: dict[str, str]
+    objects: list[ApiObject]
+    renewal: list[str]
+    certificates: list[CertificateFile]
+    user: str
+    password: str
+    enabled: bool
+    is_leaving: bool
+    restart_older_than: float
+    settle_timeout: int
+
+
+class Validation(CommonValidation):
+    """What the module elasticsearch_validate returns."""
+
+    action: Action
+    reasons: list[str]
+    #: whether program, files, plugins or keystore differ
+    is_different: bool
+    is_installed: bool
+    #: what the tag install has to do
+    install: list[str]
+    #: other changes that need no restart
+    finish: list[str]
+    identity: Identity
+    #: data directories that the node would no longer use
+    left_behind: list[str]
+    has_other_ca: bool
+    downloads: list[Source]
+    objects: list[str]
+
+
+ElasticsearchHost = Host[Params, State, Values]
+ElasticsearchCluster = Cluster[Params, State, Values, Config, Validation]

@@ -1,0 +1,19 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# The plan may have seen a node that was still starting, or an election.
+- name: Check that these nodes are still outside of the cluster
+  when: inventory_hostname in __elasticsearch_plan.details.outside
+  steadfast.ha.elasticsearch_info:
+    user: "{{ elasticsearch_user }}"
+    password: "{{ elasticsearch_password }}"
+    expect: outside
+    fail_on_problems: true
+
+- name: Change these nodes at the same time
+  ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/apply.yml"
+  when: inventory_hostname in __elasticsearch_plan.details.together
+
+- name: Stop if a node has failed
+  ansible.builtin.import_tasks: assert_all_present.yml

@@ -1,0 +1,10 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Allow shard allocation
+  steadfast.ha.elasticsearch_node:
+    user: "{{ elasticsearch_user }}"
+    password: "{{ elasticsearch_password }}"
+    state: open
+  when: inventory_hostname == __elasticsearch_plan.details.first

@@ -1,0 +1,58 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Change the node, or give it its previous files back
+  # When nodes change together, the others have to start although one fails.
+  any_errors_fatal: false
+  block:
+    - name: Stop the node
+      steadfast.ha.elasticsearch_instance:
+        config: "{{ __elasticsearch_config }}"
+        step: stop
+
+    - name: Install the package
+      ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/package.yml"
+      when: elasticsearch_install != 'archive'
+
+    - name: Write the files of the node, and move its data if needed
+      steadfast.ha.elasticsearch_instance:
+        config: "{{ __elasticsearch_config }}"
+        step: install
+        arguments: "{{ __elasticsearch_plan.details.arguments }}"
+        is_wiped: "{{ inventory_hostname == __elasticsearch_plan.details.wiped }}"
+
+    - name: Start the node
+      ansible.builtin.systemd_service:
+        name: elasticsearch.service
+        state: started
+        enabled: "{{ elasticsearch_enabled }}"
+      # the next task has the reason
+      failed_when: false
+
+    - name: Wait until the node has joined the cluster
+      steadfast.ha.elasticsearch_info:
+        user: "{{ elasticsearch_user }}"
+        password: "{{ elasticsearch_password }}"
+        expect: joined
+        wait: "{{ elasticsearch_settle_timeout }}"
+        fail_on_problems: true
+  rescue:
+    - name: Start the node with its previous files
+      steadfast.ha.elasticsearch_instance:
+        config: "{{ __elasticsearch_config }}"
+        step: restore
+      register: __elasticsearch_restored
+      failed_when: false
+
+    - name: Allow shard allocation again
+      steadfast.ha.elasticsearch_node:
+        user: "{{ elasticsearch_user }}"
+        password: "{{ elasticsearch_password }}"
+        state: open
+      delegate_to: "{{ __elasticsearch_plan.details.via[inventory_hostname] }}"
+      failed_when: false
+
+    - name: Fail with the reason
+      ansible.builtin.fail:
+        msg: "{{ inventory_hostname }} did not come up: {{ ansible_failed_result.msg }}. {{ __elasticsearch_restored.msg }}."

@@ -1,0 +1,84 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Prepare the node while it runs
+  when: inventory_hostname in __elasticsearch_plan.details.installing
+  block:
+    - name: Create the group
+      ansible.builtin.group:
+        name: elasticsearch
+        system: true
+
+    - name: Create the user
+      ansible.builtin.user:
+        name: elasticsearch
+        group: elasticsearch
+        system: true
+        create_home: false
+        home: /nonexistent
+        shell: /usr/sbin/nologin
+
+    - name: Create the directories
+      steadfast.ha.node_files:
+        files:
+          - {path: "{{ __elasticsearch_config.download | dirname }}", state: directory}
+          - {path: "{{ __elasticsearch_config.directories }}", state: directory, owner: elasticsearch, group: elasticsearch, mode: "0750"}
+          - {path: "{{ __elasticsearch_config.certificates[:1] | map(attribute='dest') | map('dirname') | list }}", state: directory}
+
+    - name: Install Java
+      ansible.builtin.include_role:
+        name: steadfast.ha.cluster
+        tasks_from: install
+      vars:
+        cluster_packages: "{{ elasticsearch_java_packages }}"
+        cluster_os_family: "{{ __elasticsearch_state.os_family }}"
+      when: elasticsearch_java_packages | length > 0
+
+    - name: Add the vendor's repository
+      ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/repository.yml"
+      when: elasticsearch_install == 'repository' and not __elasticsearch_validation.validation.is_installed
+
+    - name: Download the program and plugins
+      ansible.builtin.get_url:
+        url: "{{ item.url }}"
+        dest: "{{ item.dest }}"
+        checksum: "{{ item.checksum }}"
+        mode: "0644"
+      loop: "{{ __elasticsearch_validation.validation.downloads | selectattr('url', 'defined') | list }}"
+      loop_control: &file
+        label: "{{ item.dest | basename }}"
+
+    - name: Copy the program and plugins
+      ansible.builtin.copy:
+        src: "{{ item.file }}"
+        dest: "{{ item.dest }}"
+        mode: "0644"
+      diff: false
+      loop: "{{ __elasticsearch_validation.validation.downloads | selectattr('file', 'defined') | list }}"
+      loop_control: *file
+
+    - name: Make the certificate of the node
+      steadfast.ha.elasticsearch_certificate:
+        directory: "{{ elasticsearch_ca_dir }}"
+        cluster: "{{ elasticsearch_cluster_name }}"
+        name: "{{ inventory_hostname }}"
+        names: "{{ __elasticsearch_values.by_host[inventory_hostname].names }}"
+        days: "{{ elasticsearch_certificate_days }}"
+      delegate_to: localhost
+      become: false
+      # the first one creates the CA
+      throttle: 1
+      when: __elasticsearch_config.renewal | length > 0
+
+    # A running node loads them by itself.
+    - name: Copy the certificates
+      ansible.builtin.copy:
+        src: "{{ item.file }}"
+        dest: "{{ item.dest }}"
+        owner: root
+        group: elasticsearch
+        mode: "0640"
+      diff: false
+      loop: "{{ __elasticsearch_config.certificates }}"
+      loop_control: *file

@@ -1,0 +1,29 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Move all shards off the nodes that leave, and take their votes
+  steadfast.ha.elasticsearch_node:
+    user: "{{ elasticsearch_user }}"
+    password: "{{ elasticsearch_password }}"
+    state: drained
+    names: "{{ __elasticsearch_plan.details.leaving }}"
+    voters: "{{ __elasticsearch_plan.details.leaving_voters }}"
+    wait: "{{ elasticsearch_drain_timeout }}"
+  when: inventory_hostname == __elasticsearch_plan.details.first
+
+- name: Stop the nodes that leave, and keep their directories
+  ansible.builtin.systemd_service:
+    name: elasticsearch.service
+    state: stopped
+    enabled: false
+  when: __elasticsearch_config.is_leaving and __elasticsearch_state.version | length > 0
+
+- name: End their exclusion
+  steadfast.ha.elasticsearch_node:
+    user: "{{ elasticsearch_user }}"
+    password: "{{ elasticsearch_password }}"
+    state: gone
+    names: "{{ __elasticsearch_plan.details.leaving }}"
+    voters: "{{ __elasticsearch_plan.details.leaving_voters }}"
+  when: inventory_hostname == __elasticsearch_plan.details.first

@@ -1,0 +1,19 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Allow shard allocation again
+  steadfast.ha.elasticsearch_node:
+    user: "{{ elasticsearch_user }}"
+    password: "{{ elasticsearch_password }}"
+    state: open
+
+- name: Wait until the shards have their copies again
+  steadfast.ha.elasticsearch_info:
+    user: "{{ elasticsearch_user }}"
+    password: "{{ elasticsearch_password }}"
+    expect: no_worse
+    gate:
+      known: "{{ __elasticsearch_before.unassigned | map(attribute='shard') | list }}"
+    wait: "{{ elasticsearch_settle_timeout }}"
+    fail_on_problems: true

@@ -1,0 +1,89 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Users, allocation and the restore drill, against a server that answers as the vendor's documentation says."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.elasticsearch import allocation, objects, snapshots
+from module_utils.systems.elasticsearch.allocation import ALLOCATION, EXCLUDED, LIMIT
+from module_utils.systems.elasticsearch.api import Client, Credentials
+from stand_in import Asked, serving
+
+
+class Server:
+    def __init__(self) -> None:
+        self.client = Client("127.0.0.1", 0, Credentials())
+        self.settings: dict[str, str] = {}
+        self.kept: dict[str, Any] = {"/_cat/shards": []}
+        self.changes: list[str] = []
+
+    def answer(self, asked: Asked) -> tuple[int, Any]:
+        if asked.path == "/_cluster/settings":
+            merged = {**self.settings, **(asked.body or {}).get("persistent", {})}
+            self.settings = {key: value for key, value in merged.items() if value}
+            return 200, {"persistent": self.settings, "transient": {}}
+        if asked.path == "/_security/_authenticate":
+            name, password = asked.user.split(":")
+            return 200 if self.kept[f"/_security/user/{name}"][name]["password"] == password else 401, {}
+        if asked.method != "GET":
+            self.changes.append(f"{asked.method} {asked.path}")
+        if asked.method in ("PUT", "DELETE"):
+            self.kept[asked.path] = {asked.path.rpartition("/")[2]: asked.body}
+        return 404 if asked.method == "GET" and asked.path not in self.kept else 200, self.kept.get(asked.path, {})
+
+
+@pytest.fixture
+def server() -> Iterator[Server]:
+    found = Server()
+    with serving(found.answer) as found.client.port:
+        yield found
+
+
+def test_a_user_is_changed_only_where_it_differs(server: Server) -> None:
+    user = {"password": "one", "roles": ["a"]}
+    steps = {"create": user, "roles": {**user, "roles": []}, "password": {"password": "two"}, "remove": {}}
+    for key, body in steps.items():
+        rows = objects.list_objects({"users": {"shop": body}})
+        found = [objects.apply_objects(server.client, rows, is_check) for is_check in (True, False, False)]
+        assert found == [[f"user shop ({key})"]] * 2 + [[]]
+
+
+def test_of_a_built_in_user_only_the_password_is_set(server: Server) -> None:
+    server.kept["/_security/user/kibana"] = {"kibana": {"roles": ["x"], "password": "old"}}
+    objects.apply_objects(server.client, objects.list_objects({"users": {"kibana": {"password": "new"}}}), False)
+    assert server.changes == ["PUT /_security/user/kibana/_password"]
+
+
+@pytest.mark.parametrize("before", [{}, {ALLOCATION: "primaries"}])
+def test_only_the_own_limit_is_set_and_taken_back(server: Server, before: dict[str, str]) -> None:
+    server.settings = before
+    allocation.limit_allocation(server.client)
+    assert server.settings == (before or {ALLOCATION: LIMIT})
+    allocation.allow_allocation(server.client)
+    assert server.settings == before
+
+
+def test_a_node_loses_its_shards_before_its_vote(server: Server) -> None:
+    server.settings = {EXCLUDED: "es9"}
+    server.kept["/_cat/shards"] = [{"index": "a", "node": "es2 -> 192.0.2.1 AbC es1"}, {"index": "b", "node": None}]
+    with pytest.raises(ValidationError, match="1 shards are still on es2"):
+        allocation.drain_nodes(server.client, ["es2"], ["es2"], 0)
+    assert (server.settings, server.changes) == ({EXCLUDED: "es2,es9"}, [])
+    server.kept["/_cat/shards"] = []
+    allocation.drain_nodes(server.client, ["es2"], ["es2"], 0)
+    allocation.clear_exclusions(server.client, ["es2"], ["es2"])
+    assert server.settings == {EXCLUDED: "es9"}
+    assert server.changes == [f"{method} /_cluster/voting_config_exclusions" for method in ("POST", "DELETE")]
+
+
+def test_a_restore_drill_removes_only_what_drills_have_restored(server: Server) -> None:
+    prefix = snapshots.PREFIX
+    server.kept["/_cat/indices"] = [{"index": "logs"}, {"index": f"{prefix}old"}]
+    server.kept[f"/_data_stream/{prefix}*"] = {"data_streams": [{"name": f"{prefix}s"}]}
+    snapshots.remove_restored(server.client)
+    assert server.changes == [f"DELETE /_data_stream/{prefix}s", f"DELETE /{prefix}old"]

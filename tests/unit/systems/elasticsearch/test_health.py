@@ -1,0 +1,100 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Health and gates, from answers that a real cluster of 7.17 gave."""
+
+from __future__ import annotations
+
+import itertools
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+from elasticsearch_world import HOSTS, World, state
+from module_utils.systems.elasticsearch import health
+from module_utils.systems.elasticsearch.api import Client, Credentials
+from module_utils.systems.elasticsearch.local import find_cause
+from module_utils.systems.elasticsearch.shards import MOVING, NO_PLACE, STUCK, VERSION, classify_unassigned
+from module_utils.systems.elasticsearch.state import read_view
+from stand_in import Asked, serving
+
+RECORDED = Path(__file__).parent / "recorded"
+YELLOW = json.loads((RECORDED / "yellow.json").read_text())
+
+
+def viewed(answers: dict[str, Any]) -> dict[str, Any]:
+    def answer(asked: Asked) -> tuple[int, Any]:
+        if asked.body:
+            return 200, YELLOW["explained"][{"pinned": "filter", "late": "limited"}[asked.body["index"]]]
+        return 200, answers[asked.path]
+
+    with serving(answer) as port:
+        return read_view(Client("127.0.0.1", port, Credentials()))
+
+
+@pytest.mark.parametrize(
+    ("case", "kind", "words"),
+    [
+        ("too many replicas", NO_PLACE, "more replicas"),
+        ("filter", NO_PLACE, "index.routing.allocation.require"),
+        ("limited", STUCK, "cluster.routing.allocation.enable"),
+        ("upgrade", VERSION, "not upgraded yet"),
+        ("disk", STUCK, "low watermark"),
+    ],
+)
+def test_each_yellow_has_its_reason(case: str, kind: str, words: str) -> None:
+    found, why = classify_unassigned(YELLOW["explained"][case])
+    assert (found, words in why) == (kind, True)
+
+
+def test_a_view_names_shards_and_reasons() -> None:
+    found = state(**viewed(YELLOW["answers"]))
+    kinds = {item["shard"]: item["kind"] for item in found["unassigned"]}
+    assert kinds == {"big[0]": NO_PLACE, "pinned[0]": NO_PLACE, "late[0]": MOVING}
+    assert (found["status"], found["voting"]) == ("yellow", ["node1", "node2", "node3"])
+    assert "pinned" in found["only_copies"]["node1"]
+    assert [sentence.partition(":")[0] for sentence in found["problems"]] == ["shard late[0]"]
+    assert "shard big[0]" in health.describe_cluster({"node1": found})
+
+
+def test_a_node_that_waits_for_a_cluster_has_no_master() -> None:
+    told = json.loads((RECORDED / "waiting.json").read_text())
+    assert viewed({"/": told["main"], "/_cluster/state": told["state"]})["master"] == ""
+
+
+def test_gates_close_only_if_the_step_makes_something_worse() -> None:
+    for kind, count, size in itertools.product((MOVING, NO_PLACE, STUCK, VERSION), range(4), (3, 4)):
+        seen = state(unassigned=[{"shard": "a[0]", "holders": HOSTS[:count], "kind": kind, "why": ""}])
+        # the last copy stays up, unless a complete cluster has no second one either
+        protected = ["es1"] if count == 1 and (kind, size) != (NO_PLACE, 3) else []
+        assert [host for host in HOSTS if health.check_stop(seen, host, size)] == protected
+        assert bool(health.check_no_worse(seen, ["a[0]"])) == (kind == MOVING)
+        assert bool(health.check_no_worse(seen, [])) == (kind in (MOVING, STUCK))
+
+
+@pytest.mark.parametrize(
+    ("seen", "words"),
+    [
+        ({"master": "es3"}, "follow different masters"),
+        ({"cluster_uuid": "u2"}, "different clusters"),
+        ({"members": [*HOSTS, "es9"]}, "es9 is in the cluster, but not"),
+        ({"voting": ["es1", "es2", "AbC"]}, "id AbC is not in the cluster"),
+        ({"voting": ["es1"]}, "only es1 may vote"),
+        ({"running": False}, "does not run"),
+        ({"certificate_error": "expired"}, "cannot trust its certificate"),
+    ],
+)
+def test_complaints(seen: dict[str, Any], words: str) -> None:
+    assert health.check_health(World().states).problems == []
+    assert [words in item for item in health.check_health(World().seeing("es3", **seen).states).problems] == [True]
+
+
+def test_the_cause_is_found_between_stack_traces() -> None:
+    log = (
+        "[2026-12-25T03:55:58,224][INFO ][o.e.n.Node ] [es1] JVM arguments [-XX:ErrorFile=x]\n"
+        "org.elasticsearch.bootstrap.StartupException: java.lang.IllegalArgumentException: unknown setting [a]\n"
+        "\tat org.elasticsearch.cli.Command.mainWithoutErrorHandling(Command.java:112)\n"
+        "Caused by: java.lang.IllegalArgumentException: unknown setting [a]\n"
+        "elasticsearch.service: Failed with result 'exit-code'.\n"
+    )
+    assert find_cause(log) == "unknown setting [a]"

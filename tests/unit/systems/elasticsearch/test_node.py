@@ -1,0 +1,144 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Program, plugins, keystore and the way back, in directories of the test. systemd is a stand-in."""
+
+from __future__ import annotations
+
+import shutil
+import socket
+import subprocess
+import tarfile
+from pathlib import Path
+from typing import Any
+
+import pytest
+from elasticsearch_world import World
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.elasticsearch import apply, install, local, validate
+from module_utils.systems.elasticsearch import config as render
+from module_utils.systems.elasticsearch.local import Node
+
+TOOLS = {
+    "env": "",
+    "plugin": 'mkdir "$(dirname "$0")/../plugins/$3"',
+    "keystore": """file=$ES_PATH_CONF/elasticsearch.keystore; touch "$file"
+case $1 in
+list) sed 's/=.*//' "$file" ;;
+show) sed -n "s/^$2=//p" "$file" ;;
+remove) sed -i "/^$2=/d" "$file" ;;
+add) sed -i "/^$4=/d" "$file"; printf '%s=%s\\n' "$4" "$(cat)" >>"$file" ;;
+esac""",
+}
+
+
+class Machine:
+    def __init__(self, root: Path) -> None:
+        self.root = root
+
+    def run(self, command: list[str], data: str | None = None, cwd: str | None = None) -> tuple[int, str, str]:
+        assert "horse" not in " ".join(command)
+        if command[0] in ("systemctl", "sync", "restorecon"):
+            shown = f"Id={local.UNIT}\nActiveState=inactive\nEnvironment={(self.root / 'unit').read_text()}"
+            return 0, shown, ""
+        command = command[4:] if command[0] == "runuser" else command
+        done = subprocess.run(command, input=data or "", cwd=cwd, capture_output=True, text=True, check=False)
+        return done.returncode, done.stdout, done.stderr
+
+    def config(self, **given: Any) -> dict[str, Any]:
+        """The draft of es1, with all paths below the test's directory, and an archive of its version."""
+        found = dict(World(**given).start_run().render().configs["es1"])
+        version, root = found["version"], self.root
+        found.update(home=f"{root}/opt/{version}", config_dir=f"{root}{found['config_dir']}", ports=[])
+        found.update(data_dir=[f"{root}{item}" for item in found["data_dir"]], download=f"{root}/scratch/archive")
+        found["files"] = {f"{root}{path}": text.replace('"/', f'"{root}/') for path, text in found["files"].items()}
+        found["files"].popitem()
+        unit = f"ES_HOME={found['home']} ES_PATH_CONF={found['config_dir']}\n# role steadfast.ha"
+        found["files"][f"{root}/unit"] = unit
+        tree = root / "scratch" / version
+        for name in ("bin", "plugins", f"lib/elasticsearch-{version}.jar"):
+            (tree / name).mkdir(parents=True, exist_ok=True)
+        for name, text in TOOLS.items():
+            (tree / f"bin/elasticsearch-{name}").write_text(f"#!/bin/sh\n{text}\n")
+            (tree / f"bin/elasticsearch-{name}").chmod(0o755)
+        with tarfile.open(found["download"], "w") as archive:
+            archive.add(tree, "top")
+        return found
+
+    def change(self, **given: Any) -> None:
+        wanted = self.config(**given)
+        before = self.in_use()
+        apply.stage(Node(self.run), wanted)
+        assert self.in_use() == before
+        apply.stop(Node(self.run))
+        apply.install_files(Node(self.run), wanted, "", False)
+        assert not validate.validate_config(Node(self.run), wanted)["is_different"]
+
+    def in_use(self) -> dict[Path, bytes]:
+        node = Node(self.run)
+        directories = map(Path, (node.home, node.config_dir, *node.data_dirs))
+        return {path: path.read_bytes() for directory in directories for path in directory.rglob("*") if path.is_file()}
+
+
+COMMIT = b"\x15last_accepted_version\x017\x0cnode_version\x07"
+FIRST = {"plugins": ["icu"], "keystore": {"a": "horse"}}
+
+
+@pytest.fixture
+def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
+    for name, path in {"NEXT": "next", "PREVIOUS": "former", "ARGUMENTS": "arguments", "UNIT_FILE": "unit"}.items():
+        monkeypatch.setattr(apply, name, str(tmp_path / path))
+    monkeypatch.setattr(render, "WORK", str(tmp_path / "scratch"))
+    monkeypatch.setattr(apply, "_describe_problems", lambda *_arguments: "")
+    monkeypatch.setattr(shutil, "chown", lambda *_arguments, **_keywords: None)
+    (tmp_path / "unit").write_text(f"ES_HOME={tmp_path}/none ES_PATH_CONF={tmp_path}/none")
+    found = Machine(tmp_path)
+    found.change(**FIRST)
+    (tmp_path / "var/lib/elasticsearch/_state").mkdir(parents=True)
+    (tmp_path / "var/lib/elasticsearch/_state/segments_1").write_bytes(COMMIT + b"7172899")
+    return found
+
+
+@pytest.mark.parametrize(
+    "given",
+    [
+        {"heap": "1g"}, {"cluster_name": "b", "allow_unsafe_change": True}, {"version": "7.17.29"},
+        {"plugins": []}, {"plugins": ["icu", "s3"]}, {"keystore": {"a": "a horse"}}, {"keystore": {"a": ""}},
+        {"data_dir": ["/d1", "/d2"]}, {"config_dir": "/etc/other"},
+    ],
+    ids=str,
+)  # fmt: skip
+def test_every_kind_of_change_is_seen_made_and_taken_back(machine: Machine, given: dict[str, Any]) -> None:
+    before = machine.in_use()
+    found = validate.validate_config(Node(machine.run), machine.config(**{**FIRST, **given}))
+    assert found["is_different"]
+    assert "horse" not in str(found)
+    machine.change(**{**FIRST, **given})
+    assert machine.in_use() != before
+    assert "previous files back" in apply.restore(Node(machine.run), 0)
+    assert machine.in_use() == before
+
+
+def test_upgraded_data_does_not_go_back(machine: Machine) -> None:
+    machine.change(**FIRST, version="7.17.29")
+    assert (machine.root / "opt/7.17.29/plugins/icu").is_dir()
+    (machine.root / "var/lib/elasticsearch/_state/segments_1").write_bytes(COMMIT + b"7172999")
+    assert "cannot go back to 7.17.28" in apply.restore(Node(machine.run), 0)
+    assert "can't go back" in validate.validate_config(Node(machine.run), machine.config())["errors"][0]
+
+
+def test_what_an_operator_has_added_is_kept_or_named(machine: Machine) -> None:
+    (machine.root / "opt/7.17.28/plugins/own").mkdir()
+    machine.change()
+    assert [path.name for path in (machine.root / "opt/7.17.28/plugins").iterdir()] == ["own"]
+    (machine.root / "etc/elasticsearch/jvm.options.d/z.options").write_text("-Xmx9g\n")
+    with socket.create_server(("127.0.0.1", 0)) as other:
+        wanted = {**machine.config(version="7.17.29"), "ports": [other.getsockname()[1]]}
+        found = " ".join(validate.validate_config(Node(machine.run), wanted)["errors"])
+    assert all(words in found for words in ("another program", "sets the heap", "own was installed by hand"))
+
+
+def test_an_archive_of_another_version_is_not_installed(machine: Machine) -> None:
+    wanted = {**machine.config(version="7.17.29"), "version": "7.17.30"}
+    with pytest.raises(ValidationError, match=r"has version 7\.17\.29"):
+        install.unpack(Node(machine.run), wanted, "")
+    assert not Path(wanted["home"]).exists()

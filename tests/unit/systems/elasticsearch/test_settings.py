@@ -1,0 +1,239 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""From variables to files, in the words of each version; and what is refused instead."""
+
+from __future__ import annotations
+
+import ipaddress
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+from elasticsearch_world import DEFAULTS, HOSTS, SECURED, TLS, World
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.elasticsearch.schema import check_upgrade_path
+from module_utils.systems.elasticsearch.objects import VARIABLES
+from module_utils.systems.elasticsearch.settings import (
+    compute_longest_election_ms,
+    isolate_settings,
+    parse_simple_yaml,
+    relocate_jvm_paths,
+)
+
+PEERS = ["10.0.0.1:9300", "10.0.0.2:9300", "10.0.0.3:9300"]
+VERSIONS = ("6.8.23", "7.17.28", "8.15.3", "9.1.0")
+
+
+def fresh(**given: Any) -> World:
+    return World(**given).seeing(master="", members=[])
+
+
+@pytest.mark.parametrize("version", VERSIONS)
+def test_each_version_gets_its_own_words(version: str) -> None:
+    world = fresh(version=version, config={"node.attr.rack": "a: b #c"})
+    found = world.settings()
+    assert "cluster.initial_master_nodes" not in found
+    assert found["node.attr.rack"] == "a: b #c"
+    if version < "7":
+        assert (found["discovery.zen.minimum_master_nodes"], found["discovery.zen.ping.unicast.hosts"]) == (2, PEERS)
+        assert (found["node.master"], found["transport.tcp.port"]) == (True, 9300)
+    else:
+        assert (found["discovery.seed_hosts"], found["node.roles"]) == (PEERS, ["master", "data", "ingest"])
+    assert ('Environment="ES_JAVA_OPTS=-Xms4096m -Xmx4096m"' in world.file(".service")) == (version < "7")
+    assert [value for key, value in found.items() if "xpack" in key] == [False] * (3 if version > "8" else 0)
+
+
+@pytest.mark.parametrize("version", VERSIONS)
+def test_a_test_node_shares_no_port_peer_or_data_with_the_real_one(version: str) -> None:
+    text = json.dumps(isolate_settings(fresh(version=version).check().configs["es1"]["settings"]))
+    assert [word for word in ("9200", "9300", "/var/lib", '"steadfast"') if word in text] == []
+
+
+def test_an_absent_member_changes_no_file() -> None:
+    assert World(HOSTS[:2], members=HOSTS, absent_members=["es3"]).settings() == World().settings()
+
+
+@pytest.mark.parametrize(
+    ("given", "words"),
+    [
+        ({"version": "7.x"}, "has to be exact"),
+        ({"version": "5.6.16"}, "versions 6 to 9"),
+        ({"cluster_name": "two words"}, "elasticsearch_cluster_name: invalid"),
+        ({"node_name": "same"}, "es1 and es2 both have same"),
+        ({"address": "_local_"}, "both have 127.0.0.1:9300"),
+        ({"address": "_eth7_"}, "no address for '_eth7_'. Its interfaces: lo, eth0"),
+        ({"config": {"node.master": True}}, "put 'master' into elasticsearch_node_roles"),
+        ({"config": {"cluster.initial_master_nodes": ["es1"]}}, "forms a cluster of its own"),
+        ({"config": {"clustername": "x"}}, "did you mean 'cluster.name'"),
+        ({"config": {"clutser.routing.x": 1}}, "did you mean 'cluster'"),
+        ({"config": {"cluster": {"routing": 1}}}, "each with its whole name"),
+        ({"config": {"index.number_of_shards": 3}}, "belongs to an index"),
+        ({"node_roles": ["masterr"]}, "did you mean 'master'"),
+        ({"node_roles": ["data"]}, "needs a node with the role 'master'"),
+        ({"node_roles": ["voting_only", "data"]}, "needs 'master'"),
+        ({"version": "7.3.2", "node_roles": ["master", "data_hot"]}, "has no role"),
+        ({"version": "7.3.2", "jvm_options": ["8:-Da=b"]}, "given in ES_JAVA_OPTS"),
+        ({"install": "archive"}, "needs either url or file"),
+        ({"install": "archive", "source": {"file": __file__, "checksum": "sha256:00"}}, "has the checksum"),
+        ({"plugins": [{"name": "x", "url": "u"}]}, "plugins x needs a checksum"),
+        ({"plugins": ["x", {"name": "x"}]}, "x is listed twice"),
+        ({"data_dir": ["/a", "/a/"]}, "/a is listed twice"),
+        ({"data_dir": "data"}, "must be an absolute path"),
+        ({"data_dir": "/home/data"}, "cannot reach /home/data"),
+        ({"http_port": "9300"}, "are both 9300"),
+        ({"transport_port": 70000}, "between 1 and 65535"),
+        ({"fault_interval_ms": 50}, "at least 100"),
+        ({"security_enabled": True}, "elasticsearch_transport_tls; elasticsearch_password is empty"),
+        ({**SECURED, "ca_dir": "ca"}, "must be an absolute path"),
+        ({"users": {"a": {}}}, "needs elasticsearch_security_enabled"),
+        ({"certificate_names": ["a"]}, "needs elasticsearch_ca_dir"),
+        ({"http_tls": {"ca_file": "/etc/elasticsearch/../ca"}}, "needs cert_file.*reads it nowhere else"),
+        ({"wipe_data": "yes"}, "lose the data of NODE, ID"),
+        ({"leaving": ["es9"]}, "no member 'es9'"),
+        ({"leaving": HOSTS}, "has to stay"),
+        ({"unit_extra": "Environment=ES_JAVA_OPTS=-Xmx1g"}, "set elasticsearch_heap"),
+        ({"jvm_options": ["-XX:MaxRAMPercentage=90"]}, "set elasticsearch_memory_percent"),
+    ],
+)
+def test_what_cannot_work_is_refused(given: dict[str, Any], words: str) -> None:
+    with pytest.raises(ValidationError, match=words):
+        fresh(**given).check()
+
+
+@pytest.mark.parametrize("versions", ["", "17-:"])
+@pytest.mark.parametrize("option", ["-Xmx", "-Xms", "-XX:MaxHeapSize=", "-XX:InitialHeapSize=", "-XX:MinHeapSize="])
+def test_the_heap_is_set_in_one_place(versions: str, option: str) -> None:
+    assert World(jvm_options=[f"{versions}{option}300m"]).file(".options").splitlines()[2:] == ["-Xms300m", "-Xmx300m"]
+    with pytest.raises(ValidationError, match="also set to 256m"):
+        World(heap="256m", jvm_options=[f"{versions}{option}300m"]).check()
+    with pytest.raises(ValidationError, match="50 % of the 8192 MiB"):
+        World(jvm_options=[f"{versions}{option}9g"]).check()
+
+
+@pytest.mark.parametrize("version", VERSIONS)
+def test_no_setting_of_the_role_can_be_overruled_in_silence(version: str) -> None:
+    given = {**SECURED, "http_tls": TLS, "zone": "a", "repository_paths": ["/r"], "transport_address": "_eth1_"}
+    accepted = {}
+    for key in fresh(version=version, **given).settings():
+        try:
+            accepted[key] = fresh(version=version, config={key: "other"}, **given).settings()[key]
+        except ValidationError:
+            continue
+    assert accepted == {"cluster.routing.allocation.awareness.attributes": "zone,other"}
+
+
+@pytest.mark.parametrize("key", ["address", "transport_address"])
+@pytest.mark.parametrize(
+    ("word", "meant"),
+    [
+        *((word, "10.0.0.1") for word in ("_site_", "_eth0_", "_eth0:ipv4_", "_site:ipv4_", "0.0.0.0", "0", "::", "")),
+        *((word, "198.51.100.1") for word in ("_global_", "_eth1_")),
+        ("_eth0:ipv6_", "fd00::1"),
+    ],
+)
+def test_no_special_address_is_taken_literally(key: str, word: str, meant: str) -> None:
+    found = World(**{key: word}).settings()
+    assert found.get("transport.publish_host", found["network.publish_host"]) == meant
+    assert ipaddress.ip_address(found["network.publish_host"])
+    assert found["discovery.seed_hosts"][0] == (f"[{meant}]:9300" if ":" in meant else f"{meant}:9300")
+    list_bind_addresses = found.get("transport.bind_host", found["network.host"])
+    assert meant in list_bind_addresses or list_bind_addresses == [word]
+
+
+def test_every_list_refuses_an_entry_that_it_has_twice() -> None:
+    # a second pattern, option or source takes nothing from the first
+    harmless = {"client_sources", "firewall_openings", "jvm_options", "snapshot_indices"}
+    for key in {"members", "data_dir", *(key for key, value in DEFAULTS.items() if isinstance(value, list))} - harmless:
+        with pytest.raises(ValidationError, match=f"elasticsearch_{key}: es2 is listed twice"):
+            World(**{key: ["es2", "es2"]}).check()
+
+
+def test_every_variable_of_a_node_reaches_its_files(tmp_path: Path) -> None:
+    """What is not rendered is never compared with what runs."""
+    of_the_run = (
+        "group members absent_members wipe_data repository_url client_sources snapshot_name snapshot_indices "
+        "snapshot_timeout certificate_days user password sysctl replace_config drain_timeout firewall_openings "
+        # only the default of transport_address reads it
+        "cluster_network_enabled "
+        # shared by the cluster, or tested with the templates
+        "cluster_name security_enabled ca_dir leaving allow_unsafe_change allow_data_move config_template "
+        "jvm_options_template unit_template"
+    ).split()
+    source = {"url": "u", "checksum": "md5:0"}
+    given = {**SECURED, "ca_dir": str(tmp_path), "install": "archive", "source": source, "transport_tls": {}}
+    other = {
+        "source": {**source, "url": "v"}, "heap": "1g", "config": {"node.attr.a": 1}, "keystore": {"a": "b"},
+        "node_roles": ["master"], "transport_tls": TLS, "http_tls": TLS, "repository_paths": ["/r"], "bind": ["::"],
+        "install": "package", "enabled": False, "memory_lock_enabled": True,
+    }  # fmt: skip
+    resolved = {"node_name": "es1", "transport_address": "10.0.0.1", "java_home": ""}
+
+    def render(world: World) -> object:
+        cluster = world.start_run().render()
+        return cluster.configs["es1"], cluster.values["es1"]["names"]
+
+    before = render(fresh(**given))
+    for key in set(DEFAULTS) - {*of_the_run, *VARIABLES}:
+        world = fresh(**given)
+        old = {**DEFAULTS, **resolved, **world.variables["es1"]}[key]
+        world.variables["es1"][key] = other[key] if key in other else old + {str: "x", list: ["x"]}.get(type(old), 1)
+        assert render(world) != before, key
+
+
+def test_members_agree_on_the_cluster_name() -> None:
+    world = fresh()
+    world.variables["es2"]["cluster_name"] = "other"
+    with pytest.raises(
+        ValidationError, match=r"es2: elasticsearch.yml:1 .*cluster.name is other, but steadfast on es1"
+    ):
+        world.check()
+
+
+@pytest.mark.parametrize("directories", [["/mnt/d1", "/mnt/d2/"], "/mnt/d1,/mnt/d2"])
+def test_the_node_may_write_to_each_data_folder(directories: Any) -> None:
+    assert World(data_dir=directories).settings()["path.data"] == ["/mnt/d1", "/mnt/d2"]
+    assert " /mnt/d1 /mnt/d2 /var/log/elasticsearch" in World(data_dir=directories).file(".service")
+
+
+def test_a_secret_may_be_a_number() -> None:
+    world = fresh(**{**SECURED, "password": 123456, "keystore": {"bootstrap.password": 123456}})
+    assert world.plan().tasks
+    assert world.check().configs["es1"]["keystore"] == {"bootstrap.password": "123456"}
+
+
+def test_the_longest_election_follows_from_the_settings() -> None:
+    lab = World(fault_interval_ms=500, fault_timeout_ms=1500, fault_retries=2, publish_timeout_ms=2000)
+    assert [compute_longest_election_ms(item.check().configs["es1"]["settings"]) for item in (lab, World())] == [
+        9000,
+        66000,
+    ]
+
+
+@pytest.mark.parametrize(
+    ("version", "now", "words"),
+    [
+        ("8.15.3", "7.17.0", ""),
+        ("7.17.29", "", ""),
+        ("8.15.3", "7.16.3", "to 7.17 first"),
+        ("9.0.1", "7.17.28", "to 8.18 first"),
+        ("7.17.27", "7.17.28", "can't go back"),
+    ],
+)
+def test_only_the_vendors_upgrade_paths_are_taken(version: str, now: str, words: str) -> None:
+    assert [words in sentence for sentence in check_upgrade_path(version, now)] == [True] * bool(words)
+
+
+def test_a_file_written_by_hand_is_read() -> None:
+    text = "#path.data: /no\npath: # two\n  data:\n  - /a\n  - '/b'\n  logs: /l # c\nhttp.port: 9201\nx: [a, b]\n"
+    assert parse_simple_yaml(text) == {
+        "path.data": ["/a", "/b"],
+        "path.logs": "/l",
+        "http.port": "9201",
+        "x": ["a", "b"],
+    }
+
+
+def test_java_writes_where_the_node_may() -> None:
+    text = "# -Xloggc:logs/a\n-XX:HeapDumpPath={}\n-Da=database\n8:-Xloggc:{}/gc.log\n-Xlog:file=/srv/logs/gc.log\n"
+    assert relocate_jvm_paths(text.format("data", "logs"), "/d", "/l") == text.format("/d", "/l")
