@@ -7,11 +7,13 @@ from __future__ import annotations
 import socket
 import ssl
 import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from typing import Any
 
 import pytest
 from module_run import answer_of
+from module_utils.systems.elasticsearch.api import ApiError, Client, Credentials, Untrusted
 
 
 @pytest.fixture
@@ -107,3 +109,34 @@ def test_another_authority_is_a_reason_and_the_key_stays(folder: Path) -> None:
     run(folder, name="es2", names=["*.example.net"])
     assert run(folder, **ES1)["reasons"] == ["another CA has signed it"]
     assert files(folder)["es1.key"] == key
+
+
+def test_the_client_verifies_a_node_and_can_go_on_without(folder: Path) -> None:
+    class Handler(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            self.send_response(200 if self.headers["Authorization"] == "Basic YTpi" else 401)
+            self.end_headers()
+            self.wfile.write(b'{"name": "es1"}')
+
+    run(folder, **ES1)
+    side = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    side.load_cert_chain(folder / "es1.crt", folder / "es1.key")
+    with HTTPServer(("127.0.0.1", 0), Handler) as server:
+        server.socket = side.wrap_socket(server.socket, server_side=True)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+
+        def connect(ca_file: str, password: str = "b") -> Client:
+            return Client("127.0.0.1", server.server_port, Credentials(True, ca_file, "a", password))
+
+        try:
+            assert connect(str(folder / "ca.crt")).call("GET", "/") == {"name": "es1"}
+            with pytest.raises(ApiError, match="401"):
+                connect(str(folder / "ca.crt"), "wrong").call("GET", "/")
+            for ca_file in ("", str(folder / "missing.crt")):
+                client = connect(ca_file)
+                with pytest.raises(Untrusted):
+                    client.call("GET", "/")
+                client.certificate_error = "unknown CA"
+                assert client.call("GET", "/") == {"name": "es1"}
+        finally:
+            server.shutdown()

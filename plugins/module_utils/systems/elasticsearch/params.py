@@ -43,7 +43,8 @@ def parse_params(host_input: HostInput) -> Params:
     errors += [error for key in _LISTS for error in check_unique(f"elasticsearch_{key}", variables[key])]
     errors += [error for key in _ONE_LINE for error in check_single_line(f"elasticsearch_{key}", variables[key])]
     errors += _check_sources(variables) + check_extra_settings(variables["config"]) + _check_security(variables)
-    errors += check_roles(variables["node_roles"], parse_version(variables["version"] or "9.0.0"))
+    version = parse_version(variables["version"] or "9.0.0")
+    errors += [f"elasticsearch_node_roles: {error}" for error in check_roles(variables["node_roles"], version)]
     raise_errors(errors)
     size, options = heap.split_heap(variables["heap"], variables["jvm_options"])
     derived = {"objects": list_objects(variables), "open_ports": _list_open_ports(variables)}

@@ -131,16 +131,10 @@ def check_extra_settings(config: Variables) -> list[str]:
 def check_roles(roles: Iterable[str], version: Version) -> list[str]:
     """Return an error for each role that a node of this version cannot have."""
     names = [str(role) for role in roles]
-    errors = [
-        f"elasticsearch_node_roles: unknown role {suggest(role, sorted(NODE_ROLES))}"
-        for role in names
-        if role not in NODE_ROLES
-    ]
+    errors = [f"unknown role {suggest(role, sorted(NODE_ROLES))}" for role in names if role not in NODE_ROLES]
     if "voting_only" in names and "master" not in names:
-        errors.append("elasticsearch_node_roles: voting_only needs 'master' beside it")
+        errors.append("voting_only needs 'master' beside it")
     if version < (7, 9, 0):
         newer = sorted(set(names) & NODE_ROLES - {"master", "data", "ingest", "voting_only", "ml"})
-        errors += [
-            f"elasticsearch_node_roles: version {'.'.join(map(str, version))} has no role {role!r}" for role in newer
-        ]
+        errors += [f"version {'.'.join(map(str, version))} has no role {role!r}" for role in newer]
     return errors

@@ -5,8 +5,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any
+from typing import Any, TypedDict
 
+from ...pipeline.types import Arguments
 from .allocation import ALLOCATION, LIMIT
 from .types import ShardSummary, UnassignedShard
 
@@ -15,10 +16,23 @@ MOVING, NO_PLACE, VERSION, STUCK = "moving", "no place", "version", "stuck"
 #: allocation deciders that follow from the layout that the operator chose
 _LAYOUT = {"same_shard", "awareness", "filter", "shards_limit", "data_tier"}
 _VERSIONS = {"node_version", "index_version"}
-_Answer = Mapping[str, Any]
 
 
-def classify_unassigned(explained: _Answer, is_limited: bool = False) -> tuple[str, str]:
+class _Decider(TypedDict):
+    decider: str
+    decision: str
+    explanation: str
+
+
+class Explanation(TypedDict, total=False):
+    """A response of _cluster/allocation/explain."""
+
+    can_allocate: str
+    allocate_explanation: str
+    node_allocation_decisions: list[dict[str, list[_Decider]]]
+
+
+def classify_unassigned(explained: Explanation, is_limited: bool = False) -> tuple[str, str]:
     """Return kind and reason from an answer of _cluster/allocation/explain. ``is_limited``: by the role itself."""
     decision = explained.get("can_allocate")
     if decision == "no_valid_shard_copy":
@@ -42,7 +56,7 @@ def classify_unassigned(explained: _Answer, is_limited: bool = False) -> tuple[s
 
 
 def summarize_shards(
-    cluster_state: _Answer, explain: Callable[[_Answer], _Answer], settings: Mapping[str, str]
+    cluster_state: Mapping[str, Any], explain: Callable[[Arguments], Explanation], settings: Mapping[str, str]
 ) -> ShardSummary:
     """Return ``status``, ``unassigned``, ``only_copies`` and ``copies`` of elasticsearch_info from a cluster state."""
     unassigned: list[UnassignedShard] = []
@@ -60,7 +74,7 @@ def summarize_shards(
             if len(holders) == len(copies):
                 continue
             if any(copy["state"] == "INITIALIZING" for copy in copies):
-                explained: _Answer = {}
+                explained: Explanation = {}
             elif len(holders) == len(cluster_state["nodes"]):
                 explained = {"can_allocate": "no"}
             else:

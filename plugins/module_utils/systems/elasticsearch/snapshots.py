@@ -5,26 +5,37 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Optional
+from typing import Optional, TypedDict
 
+from ...pipeline.types import Arguments
 from .api import ApiError, Client
 
 #: of the names under which a drill restores; nothing else has names that begin so
 PREFIX = "steadfast-restore-drill-"
 
 
-def build_snapshot_request(indices: Sequence[str]) -> dict[str, Any]:
+class Snapshot(TypedDict, total=False):
+    """A snapshot, or the result of a restore, as the API describes it."""
+
+    snapshot: str
+    state: str
+    start_time_in_millis: int
+    shards: dict[str, int]
+    failures: list[dict[str, str]]
+
+
+def build_snapshot_request(indices: Sequence[str]) -> Arguments:
     """Return the body for a snapshot of indices only: templates and settings come from the inventory."""
     return {"indices": ",".join(indices), "include_global_state": False}
 
 
-def choose_snapshot(snapshots: Sequence[Mapping[str, Any]], name: str) -> Optional[Mapping[str, Any]]:
+def choose_snapshot(snapshots: Sequence[Snapshot], name: str) -> Optional[Snapshot]:
     """Return the complete snapshot of that name, or the newest complete one."""
     whole = [row for row in snapshots if row.get("state") == "SUCCESS" and name in ("", row.get("snapshot"))]
     return max(whole, key=lambda row: int(row.get("start_time_in_millis") or 0), default=None)
 
 
-def build_restore_request(indices: Sequence[str], prefix: str) -> dict[str, Any]:
+def build_restore_request(indices: Sequence[str], prefix: str) -> Arguments:
     """Return the body that restores beside the live indices: other names, no aliases, no replicas."""
     return {
         "indices": ",".join(indices),
@@ -36,9 +47,9 @@ def build_restore_request(indices: Sequence[str], prefix: str) -> dict[str, Any]
     }
 
 
-def list_failures(answer: Mapping[str, Any]) -> list[str]:
+def list_failures(answer: Mapping[str, Snapshot]) -> list[str]:
     """Return the failed shards from the response to a snapshot or a restore."""
-    snapshot = answer.get("snapshot") or {}
+    snapshot = answer.get("snapshot") or Snapshot()
     problems = [
         f"{row.get('index')}[{row.get('shard_id')}]: {row.get('reason')}" for row in snapshot.get("failures") or []
     ]

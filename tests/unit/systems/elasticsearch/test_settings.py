@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 from elasticsearch_world import DEFAULTS, HOSTS, SECURED, TLS, World
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch.schema import check_upgrade_path
 from module_utils.systems.elasticsearch.objects import VARIABLES
+from module_utils.systems.elasticsearch.schema import check_upgrade_path
 from module_utils.systems.elasticsearch.settings import (
     compute_longest_election_ms,
     isolate_settings,
@@ -84,7 +84,7 @@ def test_an_absent_member_changes_no_file() -> None:
         ({"http_port": "9300"}, "are both 9300"),
         ({"transport_port": 70000}, "between 1 and 65535"),
         ({"fault_interval_ms": 50}, "at least 100"),
-        ({"security_enabled": True}, "elasticsearch_transport_tls; elasticsearch_password is empty"),
+        ({"security_enabled": True}, "elasticsearch_transport_tls; .*elasticsearch_password is empty"),
         ({**SECURED, "ca_dir": "ca"}, "must be an absolute path"),
         ({"users": {"a": {}}}, "needs elasticsearch_security_enabled"),
         ({"certificate_names": ["a"]}, "needs elasticsearch_ca_dir"),
