@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Brings an Elasticsearch cluster of the hosts in the inventory group "elasticsearch" to what is declared. Run it again after every
+# Builds or changes the cluster of the hosts in the inventory group "elasticsearch", and adds or removes nodes. Run it again after every
 # change of variables; a second run reports changed=0 and moves nothing, also after an election.
 - name: Elasticsearch cluster
   hosts: "{{ __target_found }}"

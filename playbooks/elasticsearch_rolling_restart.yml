@@ -4,24 +4,24 @@
 
 # Restarts every node, one at a time, the elected master last. After an interruption go on with the time that was printed:
 #   ansible-playbook steadfast.ha.elasticsearch_rolling_restart -e elasticsearch_restart_older_than=1795180037
-- name: Note what counts as restarted
+- name: Record when the rolling restart starts
   hosts: "{{ __target_found }}"
   vars:
     __target: "{{ target | default('elasticsearch') }}"
   vars_files: [vars/target.yml]
   gather_facts: false
   tasks:
-    - name: Take the time
+    - name: Record the time
       ansible.builtin.set_fact:
         __elasticsearch_restart_begins: "{{ elasticsearch_restart_older_than | default(now().timestamp() | int) }}"
       run_once: true
 
-    - name: Say how to go on
+    - name: Show how to resume
       ansible.builtin.debug:
         msg: "Interrupted? Go on with -e elasticsearch_restart_older_than={{ __elasticsearch_restart_begins }}"
       run_once: true
 
-- name: Restart what was started before
+- name: Restart the nodes that were started before that time
   ansible.builtin.import_playbook: elasticsearch.yml
   vars:
     elasticsearch_restart_older_than: "{{ __elasticsearch_restart_begins }}"

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Takes a snapshot, and waits until it is whole.
+# Takes a snapshot, and waits until it is complete.
 #   ansible-playbook steadfast.ha.elasticsearch_snapshot -e elasticsearch_repository=backup
 - name: Snapshot of the Elasticsearch cluster
   hosts: "{{ __target_found }}"

@@ -4,7 +4,7 @@
 
 argument_specs:
   main:
-    short_description: Bring an Elasticsearch cluster to what is declared
+    short_description: Build or change an Elasticsearch cluster
     description:
       - Installs the program, writes its configuration and a hardened unit, and forms a cluster if there is none.
       - Prints a plan and tests the new configuration first. Changes a running cluster one node at a time, the elected master last.
@@ -36,7 +36,7 @@ argument_specs:
         elements: str
         description:
           - Members that are to leave. Their shards are moved away, their votes taken, then they are stopped. Their directories stay.
-          - Take them out of the inventory group after that.
+          - Needs O(elasticsearch_allow_data_move). Take them out of the inventory group afterwards.
       elasticsearch_cluster_name:
         type: str
         default: steadfast
@@ -63,7 +63,7 @@ argument_specs:
       elasticsearch_wipe_data:
         type: str
         default: ''
-        description: To have one node start empty, say V(lose the data of NODE, ID) with its inventory name and the id of what lies there, which a
+        description: To have one node start empty, say V(lose the data of NODE, ID) with its inventory name and the id of its data, which a
           refusal names. For a copied machine, or a node of another cluster. A node that is in the cluster is left alone, and so is one
           that has started empty since.
       elasticsearch_install:
@@ -174,14 +174,14 @@ argument_specs:
         default: 30000
         description:
           - Milliseconds that the master waits for nodes to take over a change. A new one waits so long for a node that has lost its power,
-            and answers nobody until then.
+            and answers no request until then.
           - The longest time without a master after a power loss is O(elasticsearch_fault_retries) times interval and timeout, 5 s for an
             election, and what this is beyond 2 s.
       elasticsearch_config:
         type: dict
         default: {}
-        description: More settings of C(elasticsearch.yml), each with its whole name. What a variable of its own says is refused here, and so
-          is what has another name today.
+        description: More settings of C(elasticsearch.yml), each with its whole name. Settings that have their own variable are refused here, and
+          so are removed settings.
       elasticsearch_repository_paths:
         type: list
         default: []
@@ -190,7 +190,7 @@ argument_specs:
       elasticsearch_component_templates:
         type: dict
         default: {}
-        description: Component templates, name to body, as the cluster's own API takes it. An empty body takes one away.
+        description: Component templates, name to body, as the cluster's own API takes it. An empty body removes one.
       elasticsearch_index_templates:
         type: dict
         default: {}
@@ -224,14 +224,14 @@ argument_specs:
         type: str
         default: ''
         description:
-          - Directory on the controller where the role keeps an authority of the cluster's own, and a certificate for each node. They serve for TLS
+          - Directory on the controller where the role keeps the cluster's own CA, and a certificate for each node. They serve for TLS
             between nodes and for clients, unless O(elasticsearch_transport_tls) or O(elasticsearch_http_tls) names others.
-          - Whoever can read C(ca.key) there can make nodes of the cluster. Empty where all certificates are brought.
+          - With C(ca.key), any machine can join the cluster. Leave it empty if you provide all certificates.
       elasticsearch_certificate_names:
         type: list
         default: []
         elements: str
-        description: More host names and addresses for the certificate of the own authority, such as the name of a load balancer.
+        description: More host names and addresses for the certificate of the own CA, such as the name of a load balancer.
       elasticsearch_certificate_days:
         type: int
         default: 730
@@ -275,7 +275,7 @@ argument_specs:
       elasticsearch_user:
         type: str
         default: elastic
-        description: User that the role itself asks the cluster as, with O(elasticsearch_security_enabled).
+        description: User that the role logs in as, with O(elasticsearch_security_enabled).
       elasticsearch_password:
         type: str
         default: ''
@@ -283,18 +283,18 @@ argument_specs:
       elasticsearch_security_roles:
         type: dict
         default: {}
-        description: Roles, name to body, as the cluster's own API takes it. An empty body takes one away.
+        description: Roles, name to body, as the cluster's own API takes it. An empty body removes one.
       elasticsearch_users:
         type: dict
         default: {}
         description:
-          - Users, name to C(password), C(roles), C(full_name), C(email), C(metadata) and C(enabled). An empty one takes the user away. Others stay.
-          - Of users that come with the cluster, such as V(kibana_system), only the password can be said.
+          - Users, name to C(password), C(roles), C(full_name), C(email), C(metadata) and C(enabled). An empty one removes the user. Others stay.
+          - For built-in users, such as V(kibana_system), only the password can be set.
       elasticsearch_keystore:
         type: dict
         default: {}
         description:
-          - Secure settings, name to secret; an empty one takes the setting away. Others stay. A change is rolled, one node at a time.
+          - Secure settings, name to secret; an empty one removes the setting. Others stay. A change is rolled, one node at a time.
           - V(bootstrap.password) is what a new cluster takes for the password of the user C(elastic).
       elasticsearch_sysctl:
         type: dict

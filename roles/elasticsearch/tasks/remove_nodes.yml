@@ -19,7 +19,7 @@
     enabled: false
   when: __elasticsearch_config.is_leaving and __elasticsearch_state.version | length > 0
 
-- name: End their exclusion
+- name: Clear the exclusions of the removed nodes
   steadfast.ha.elasticsearch_node:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
