@@ -7,6 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 from ..module_utils.pipeline.system import System
+from ..module_utils.systems.elasticsearch.system import ELASTICSEARCH
 from ..module_utils.systems.heartbeat.system import HEARTBEAT
 from ..module_utils.systems.keepalived.system import KEEPALIVED
 from ..module_utils.systems.node.system import NODE
@@ -18,6 +19,7 @@ from ..module_utils.systems.tomcat.system import TOMCAT
 AnySystem = System[Any, Any, Any, Any, Any]
 
 _ALL: list[AnySystem] = [
+    ELASTICSEARCH,
     HEARTBEAT,
     KEEPALIVED,
     NODE,

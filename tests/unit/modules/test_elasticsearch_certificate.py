@@ -7,11 +7,13 @@ from __future__ import annotations
 import socket
 import ssl
 import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from typing import Any
 
 import pytest
 from module_run import answer_of
+from module_utils.systems.elasticsearch.api import ApiError, Client, Credentials, Untrusted
 
 
 @pytest.fixture
@@ -21,7 +23,7 @@ def folder(tmp_path: Path) -> Path:
 
 def run(folder: Path, is_check: bool = False, **arguments: Any) -> dict[str, Any]:
     """What the module answers."""
-    given = {"folder": str(folder), "cluster": "logs", **arguments, "_ansible_check_mode": is_check}
+    given = {"directory": str(folder), "cluster": "logs", **arguments, "_ansible_check_mode": is_check}
     return answer_of("elasticsearch_certificate", given)
 
 
@@ -43,7 +45,7 @@ def test_what_is_right_stays_and_keys_are_for_the_owner(folder: Path) -> None:
     assert files(folder) == made
 
 
-def test_a_certificate_for_other_names_or_that_ends_soon_is_made_anew_by_the_same_authority(folder: Path) -> None:
+def test_a_certificate_for_other_names_or_that_ends_soon_is_issued_again_by_the_same_authority(folder: Path) -> None:
     run(folder, **ES1)
     before = files(folder)
     assert run(folder, name="es1", names=["es1", "2001:db8::1"])["reasons"] == ["it is for DNS:es1, IP:127.0.0.1"]
@@ -64,7 +66,7 @@ def test_an_authority_that_has_lost_its_key_is_not_replaced(folder: Path) -> Non
 
 def test_what_is_no_name_is_refused(folder: Path) -> None:
     assert "invalid host name or address 'a b'" in run(folder, name="es1", names=["a b"])["msg"]
-    assert "the authority's own" in run(folder, name="ca", names=["ca"])["msg"]
+    assert "certificate of the CA" in run(folder, name="ca", names=["ca"])["msg"]
     assert not folder.exists()
 
 
@@ -105,5 +107,36 @@ def test_another_authority_is_a_reason_and_the_key_stays(folder: Path) -> None:
     for name in ("ca.crt", "ca.key"):
         (folder / name).unlink()
     run(folder, name="es2", names=["*.example.net"])
-    assert run(folder, **ES1)["reasons"] == ["another authority has signed it"]
+    assert run(folder, **ES1)["reasons"] == ["another CA has signed it"]
     assert files(folder)["es1.key"] == key
+
+
+def test_the_client_verifies_a_node_and_can_go_on_without(folder: Path) -> None:
+    class Handler(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            self.send_response(200 if self.headers["Authorization"] == "Basic YTpi" else 401)
+            self.end_headers()
+            self.wfile.write(b'{"name": "es1"}')
+
+    run(folder, **ES1)
+    side = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    side.load_cert_chain(folder / "es1.crt", folder / "es1.key")
+    with HTTPServer(("127.0.0.1", 0), Handler) as server:
+        server.socket = side.wrap_socket(server.socket, server_side=True)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+
+        def connect(ca_file: str, password: str = "b") -> Client:
+            return Client("127.0.0.1", server.server_port, Credentials(True, ca_file, "a", password))
+
+        try:
+            assert connect(str(folder / "ca.crt")).call("GET", "/") == {"name": "es1"}
+            with pytest.raises(ApiError, match="401"):
+                connect(str(folder / "ca.crt"), "wrong").call("GET", "/")
+            for ca_file in ("", str(folder / "missing.crt")):
+                client = connect(ca_file)
+                with pytest.raises(Untrusted):
+                    client.call("GET", "/")
+                client.certificate_error = "unknown CA"
+                assert client.call("GET", "/") == {"name": "es1"}
+        finally:
+            server.shutdown()
