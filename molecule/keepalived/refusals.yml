@@ -53,7 +53,7 @@
           instances: "{{ keepalived_instances + [scenario_third | combine({'virtual_router_id': 77})] }}"
         - words: "do not hear each other.* web changes virtual_router_id"
           instances: "{{ [keepalived_instances[0] | combine({'virtual_router_id': 53})] + keepalived_instances[1:] }}"
-        - words: "node1: .*{{ hostvars.node1.lab_addresses.service }} is on eth0 already, and keepalived did not put it there"
+        - words: "{{ hostvars.node1.lab_addresses.service }} is on eth0 of node1 already, and keepalived did not put it there"
           instances: "{{ keepalived_instances + [scenario_third | combine({'addresses': [{'ip': hostvars.node1.lab_addresses.service}]})] }}"
         - words: has no interface 'eth7'; did you mean 'eth
           instances: "{{ keepalived_instances + [scenario_third | combine({'interface': 'eth7'})] }}"

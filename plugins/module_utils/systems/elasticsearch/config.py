@@ -21,7 +21,7 @@ from .types import Config, ConfigValues, ElasticsearchHost, JvmValues, UnitValue
 
 CONFIG = Template("elasticsearch", "elasticsearch.yml.j2", ConfigValues, "elasticsearch_config_template")
 JVM_OPTIONS = Template("elasticsearch", "steadfast.options.j2", JvmValues, "elasticsearch_jvm_options_template")
-UNIT = Template("elasticsearch", "elasticsearch.service.j2", UnitValues, "elasticsearch_unit_template")
+UNIT = Template("elasticsearch", "elasticsearch.service.j2", UnitValues, "elasticsearch_unit_template", is_parsed=False)
 TEMPLATES = (CONFIG, JVM_OPTIONS, UNIT)
 #: the first version that reads jvm.options.d
 _OPTIONS_DIR_VERSION = (7, 7, 0)

@@ -14,7 +14,7 @@ from .parser import Statement, find_all, parse_config
 from .types import Config, ConfValues, KeepalivedHost, Params, UnitValues
 
 CONF = Template("keepalived", "keepalived.conf.j2", ConfValues, "keepalived_config_template")
-DROP_IN = Template("keepalived", "steadfast.conf.j2", UnitValues, "keepalived_unit_template")
+DROP_IN = Template("keepalived", "steadfast.conf.j2", UnitValues, "keepalived_unit_template", is_parsed=False)
 SYSCTL = Template("keepalived", "sysctl.conf.j2", NoValues, "keepalived_sysctl_template", is_parsed=False)
 TMPFILES = Template("keepalived", "tmpfiles.conf.j2", NoValues)
 CHECK = Template("keepalived", "steadfast-check.j2", NoValues)

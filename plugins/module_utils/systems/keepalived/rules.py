@@ -16,6 +16,11 @@ from .types import KeepalivedCluster, OtherRouter, State
 
 Routers = Mapping[str, Sequence[Router]]
 
+NOT_A_FREE_ADDRESS = (
+    "and keepalived did not put it there. If it is the node's own address, choose another one. If another program "
+    "holds it, stop that first"
+)
+
 
 def check_configs(cluster: KeepalivedCluster) -> Findings:
     """Return what is wrong with the new files. Each error names host, file and line."""
@@ -127,9 +132,8 @@ def _check_own_addresses(routers: Sequence[Router], state: State) -> Iterator[st
         for address in list_vips([router]):
             if address in own and address not in state["vips"]:
                 yield (
-                    f"{locate(router, 'virtual_ipaddress')}: {address} is on {own[address]} already, and keepalived "
-                    "did not put it there. If it is the node's own address, choose another one. If another program "
-                    "holds it, stop that first"
+                    f"{locate(router, 'virtual_ipaddress')}: {address} is on {own[address]} already, "
+                    + NOT_A_FREE_ADDRESS
                 )
 
 

@@ -12,7 +12,8 @@ from dataclasses import dataclass, field
 from ...host.network import Interfaces
 from ...pipeline.errors import ValidationError, raise_errors, suggest
 from .params import parse_instance, parse_source_addresses
-from .types import InstanceParams, KeepalivedCluster, OtherRouter, Params, Values, VrrpValues
+from .rules import NOT_A_FREE_ADDRESS
+from .types import InstanceParams, KeepalivedCluster, OtherRouter, Params, State, Values, VrrpValues
 
 
 @dataclass(frozen=True)
@@ -30,6 +31,9 @@ def compute_values(cluster: KeepalivedCluster) -> dict[str, Values]:
     """Return the values of each host. Raises ValidationError."""
     nodes = {member: _describe_node(cluster, member) for member in cluster.members}
     raise_errors(error for host, params in cluster.params.items() for error in _check_interfaces(params, nodes[host]))
+    raise_errors(
+        error for host, params in cluster.params.items() for error in _check_vips(params, cluster.states[host])
+    )
     member_addresses = sorted({address for node in nodes.values() for address in _list_addresses(node)})
     other_routers, salt = list(_list_other_routers(cluster)), secrets.token_hex(16)
     values: dict[str, Values] = {}
@@ -96,6 +100,16 @@ def _check_interfaces(params: Params, node: _Node) -> list[str]:
         + suggest(instance["interface"], node.interfaces)
         for instance in params["instances"]
         if instance["interface"] not in ("", *node.interfaces) and not params["has_dynamic_interfaces"]
+    ]
+
+
+def _check_vips(params: Params, state: State) -> list[str]:
+    """The rules check this too, but a node whose only address is a VIP has no source address to get that far."""
+    return [
+        f"keepalived_instances: {entry['address']} is on {interface} of {params['host']} already, {NOT_A_FREE_ADDRESS}"
+        for interface, entries in state["interfaces"].items()
+        for entry in entries
+        if entry["address"] in params["vips"] and entry["address"] not in state["vips"]
     ]
 
 

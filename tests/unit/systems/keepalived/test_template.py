@@ -88,6 +88,7 @@ def test_lvs_is_rendered_and_the_unit_may_load_its_module() -> None:
         ({"addresses": [{"ip": "192.0.2.300"}]}, "keepalived_instances web: '192.0.2.300' is not an IP address"),
         ({"excluded_addresses": [{"ip": "x"}]}, "keepalived_instances web: 'x' is not an IP address"),
         ({"excluded_addresses": [{"ip": VIP}]}, "192.0.2.100 is listed twice"),
+        ({"addresses": [{"ip": "192.0.2.12"}]}, "192.0.2.12 is on eth0 of n2 already, and keepalived did not put"),
         ({"network": "192.0.2/24"}, "Correct network"),
         ({"virtual_router_id": 300}, "between 1 and 255, not 300"),
         ({"advert_interval": 0.5}, "whole seconds"),
