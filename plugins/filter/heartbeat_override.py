@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from typing import Optional, Union
 
 DOCUMENTATION = r"""
 name: heartbeat_override
@@ -37,7 +38,11 @@ _value:
 """
 
 
-def override_directives(text: str, directives: Mapping[str, object]) -> str:
+#: directive -> its value, or one value for each line
+Directives = Mapping[str, Optional[Union[str, float, bool, list[str]]]]
+
+
+def override_directives(text: str, directives: Directives) -> str:
     """Return the text with these directives in place of its own."""
     pending = dict(directives)
     lines = []
@@ -60,6 +65,6 @@ def _format_lines(name: str, value: object) -> list[str]:
 class FilterModule:
     """What Ansible looks for."""
 
-    def filters(self) -> dict[str, Callable[[str, Mapping[str, object]], str]]:
+    def filters(self) -> dict[str, Callable[[str, Directives], str]]:
         """Return name -> function."""
         return {"heartbeat_override": override_directives}

@@ -9,11 +9,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, Optional
+from typing import Any, cast
 
 from ...pipeline.types import Variables
 from .api import Client
-from .security import apply_user, normalize_role
+from .security import User, apply_user, normalize_role
 from .types import ApiObject
 
 
@@ -27,7 +27,7 @@ class Kind:
     path: str
     list_key: str
     inner: str
-    form: Callable[[Mapping[str, Any]], Mapping[str, Any]] = dict
+    form: Callable[[Mapping[str, Any]], object] = dict
 
 
 KINDS: Mapping[str, Kind] = {
@@ -57,12 +57,12 @@ def get_path(kind: str, name: str) -> str:
     return f"{KINDS[kind].path}/{name}"
 
 
-def normalize(kind: str, body: Mapping[str, Any]) -> Mapping[str, Any]:
+def normalize(kind: str, body: Mapping[str, Any]) -> object:
     """Return a wanted body in the form in which it is compared."""
     return KINDS[kind].form(body)
 
 
-def find_object(kind: str, name: str, answer: Mapping[str, Any]) -> Optional[Mapping[str, Any]]:
+def find_object(kind: str, name: str, answer: Mapping[str, Any]) -> object:
     """Return the normalized object from the response to a GET, or None if it does not exist."""
     rules = KINDS[kind]
     if rules.list_key:
@@ -71,17 +71,16 @@ def find_object(kind: str, name: str, answer: Mapping[str, Any]) -> Optional[Map
         entry = answer.get(name)
     if entry is None:
         return None
-    inner: Mapping[str, Any] = (entry.get(rules.inner) or {}) if rules.inner else entry
-    return rules.form(inner)
+    return rules.form((entry.get(rules.inner) or {}) if rules.inner else entry)
 
 
-def _to_text(value: Any) -> str:
+def _to_text(value: object) -> str:
     if isinstance(value, Mapping):
         return str(sorted(_to_flat(value).items()))
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
-def _flatten(value: Any, prefix: str, flat: dict[str, list[str]]) -> None:
+def _flatten(value: object, prefix: str, flat: dict[str, list[str]]) -> None:
     if isinstance(value, Mapping):
         if not value and prefix:
             # Present and without more to say, such as a data stream.
@@ -102,7 +101,7 @@ def _add_index_prefix(key: str) -> str:
     return key
 
 
-def _to_flat(body: Mapping[str, Any]) -> dict[str, list[str]]:
+def _to_flat(body: object) -> dict[str, list[str]]:
     """Return dotted key -> values. Two bodies that mean the same give equal results."""
     flat: dict[str, list[str]] = {}
     _flatten(body, "", flat)
@@ -113,7 +112,7 @@ def _to_flat(body: Mapping[str, Any]) -> dict[str, list[str]]:
     return normalized
 
 
-def diff_object(wanted: Mapping[str, Any], present: Optional[Mapping[str, Any]]) -> dict[str, tuple[str, str]]:
+def diff_object(wanted: object, present: object) -> dict[str, tuple[str, str]]:
     """Return dotted key -> present and wanted value, for each key that differs. A missing value is ''."""
     before, after = _to_flat(present or {}), _to_flat(wanted)
     keys = [key for key in sorted(before.keys() | after.keys()) if before.get(key) != after.get(key)]
@@ -135,7 +134,7 @@ def apply_objects(client: Client, rows: Sequence[ApiObject], is_check: bool) -> 
     differences = []
     for kind, name, body in ((row["kind"], row["name"], row["body"]) for row in rows):
         if kind == "user":
-            keys = apply_user(client, name, body, is_check)
+            keys = apply_user(client, name, cast(User, body), is_check)
         else:
             present = find_object(kind, name, client.get(get_path(kind, name)))
             if present is None:

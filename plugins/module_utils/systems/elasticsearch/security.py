@@ -10,7 +10,7 @@ from __future__ import annotations
 import copy
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, TypedDict
 from urllib.parse import quote
 
 from ...pipeline.errors import suggest
@@ -23,6 +23,18 @@ BUILT_IN = frozenset(
 #: characters of a password, as the server wants it
 SHORTEST = 6
 USER_KEYS = frozenset({"password", "roles", "full_name", "email", "metadata", "enabled"})
+
+
+class User(TypedDict, total=False):
+    """A user, as ``elasticsearch_users`` and the API have it."""
+
+    password: str
+    roles: list[str]
+    full_name: str
+    email: str
+    #: free JSON
+    metadata: object
+    enabled: bool
 
 
 def _to_sorted_list(value: Any) -> list[str]:
@@ -48,18 +60,18 @@ def normalize_role(body: Mapping[str, Any]) -> dict[str, Any]:
     return role
 
 
-def normalize_user(body: Mapping[str, Any]) -> dict[str, Any]:
+def normalize_user(body: User) -> User:
     """Return a user with its defaults, and without the password."""
     return {
         "roles": _to_sorted_list(body.get("roles")),
         "full_name": body.get("full_name") or "",
         "email": body.get("email") or "",
-        "metadata": dict(body.get("metadata") or {}),
+        "metadata": body.get("metadata") or {},
         "enabled": bool(body.get("enabled", True)),
     }
 
 
-def apply_user(client: Client, name: str, body: Mapping[str, Any], is_check: bool) -> list[str]:
+def apply_user(client: Client, name: str, body: User, is_check: bool) -> list[str]:
     """Bring a user to what is declared, and return the keys that differed. An empty body removes the user."""
     path = f"/_security/user/{quote(name, safe='')}"
     present = client.get(path).get(name)
@@ -67,8 +79,8 @@ def apply_user(client: Client, name: str, body: Mapping[str, Any], is_check: boo
         if present and not is_check:
             client.call("DELETE", path)
         return ["remove"] if present else []
-    wanted = {} if name in BUILT_IN else normalize_user(body)
-    keys = [key for key in wanted if wanted[key] != normalize_user(present)[key]] if present else ["create"]
+    wanted = {} if name in BUILT_IN else dict(normalize_user(body))
+    keys = [key for key in wanted if wanted[key] != dict(normalize_user(present))[key]] if present else ["create"]
     # a disabled user cannot log in to test the password
     if present and present.get("enabled", True) and not _can_log_in(client, name, body["password"]):
         keys.append("password")
@@ -89,14 +101,14 @@ def _can_log_in(client: Client, name: str, password: str) -> bool:
     return True
 
 
-def check_users(users: Mapping[str, Any], own: str) -> list[str]:
+def check_users(users: Mapping[str, User], own: str) -> list[str]:
     """Return the errors in elasticsearch_users. None shows a password. ``own`` is the user that the role logs in as."""
     errors = []
     for name, entry in users.items():
         where = f"elasticsearch_users: {name}"
         if name == own:
             errors.append(f"{where} is elasticsearch_user. Its password is elasticsearch_password")
-        elif not isinstance(entry, Mapping):
+        elif not _is_mapping(entry):
             errors.append(f"{where} has to be a mapping with password and roles, or {{}} to remove the user")
         elif not entry and name in BUILT_IN:
             errors.append(f"{where} is built in and cannot be removed")
@@ -105,9 +117,10 @@ def check_users(users: Mapping[str, Any], own: str) -> list[str]:
     return errors
 
 
-def _check_user(where: str, name: str, entry: Mapping[str, Any]) -> list[str]:
+def _check_user(where: str, name: str, entry: User) -> list[str]:
     errors = [f"{where}: unknown key {suggest(key, sorted(USER_KEYS))}" for key in entry if key not in USER_KEYS]
-    if not isinstance(entry.get("password"), str) or len(entry["password"]) < SHORTEST:
+    password: object = entry.get("password")
+    if not isinstance(password, str) or len(password) < SHORTEST:
         errors.append(f"{where} needs a password of {SHORTEST} characters at least, in quotes")
     if name in BUILT_IN and set(entry) - {"password"}:
         errors.append(f"{where} is built in: only the password can be set")
@@ -116,5 +129,9 @@ def _check_user(where: str, name: str, entry: Mapping[str, Any]) -> list[str]:
     return errors
 
 
-def _is_list(value: Any) -> bool:
+def _is_mapping(value: object) -> bool:
+    return isinstance(value, Mapping)
+
+
+def _is_list(value: object) -> bool:
     return isinstance(value, Sequence) and not isinstance(value, str)

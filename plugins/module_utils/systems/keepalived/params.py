@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Iterator, Mapping
+from typing import Union
 
 from ...pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors, suggest
 from ...pipeline.members import check_members
@@ -78,7 +79,7 @@ def parse_instance(instance: Variables) -> InstanceParams:
     }
 
 
-def parse_source_addresses(addresses: Mapping[str, object]) -> dict[str, list[str]]:
+def parse_source_addresses(addresses: Mapping[str, Union[str, list[str]]]) -> dict[str, list[str]]:
     """Return ``keepalived_addresses`` with a list for each key. Raises ValidationError."""
     lists = {key: value if isinstance(value, list) else [value] for key, value in addresses.items() if value}
     return {key: [_parse_address(f"keepalived_addresses {key}", entry) for entry in lists[key]] for key in lists}
