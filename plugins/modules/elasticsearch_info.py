@@ -96,7 +96,7 @@ def main() -> None:
         "no_worse": lambda state: health.check_no_worse(state, **module.params["gate"]),
         "nothing": lambda _state: [],
     }
-    module = AnsibleModule(
+    module: AnsibleModule = AnsibleModule(
         argument_spec={
             **LOGIN,
             "expect": {"type": "str", "choices": list(rules), "default": "healthy"},

@@ -57,14 +57,16 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
 def main() -> None:
     """Run the module."""
     steps = {
-        "stage": lambda node: apply.stage(node, params["config"]),
-        "test": lambda node: apply.run_test_node(node, params["config"]),
+        "stage": lambda node: apply.stage(node, module.params["config"]),
+        "test": lambda node: apply.run_test_node(node, module.params["config"]),
         "stop": apply.stop,
-        "install": lambda node: apply.install_files(node, params["config"], params["arguments"], params["is_wiped"]),
-        "restore": lambda node: apply.restore(node, params["config"]["settle_timeout"]),
+        "install": lambda node: apply.install_files(
+            node, module.params["config"], module.params["arguments"], module.params["is_wiped"]
+        ),
+        "restore": lambda node: apply.restore(node, module.params["config"]["settle_timeout"]),
         "finish": apply.finish,
     }
-    module = AnsibleModule(
+    module: AnsibleModule = AnsibleModule(
         argument_spec={
             **CONFIG,
             "step": {"type": "str", "choices": list(steps), "required": True},
@@ -72,10 +74,12 @@ def main() -> None:
             "is_wiped": {"type": "bool", "default": False},
         }
     )
-    params = module.params
     # the user of the node has to read what is unpacked
     os.umask(0o022)
-    run_on_node(module, lambda node: {"changed": params["step"] != "test", "msg": steps[params["step"]](node) or ""})
+    run_on_node(
+        module,
+        lambda node: {"changed": module.params["step"] != "test", "msg": steps[module.params["step"]](node) or ""},
+    )
 
 
 if __name__ == "__main__":

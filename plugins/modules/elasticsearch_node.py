@@ -56,11 +56,13 @@ def main() -> None:
     states = {
         "limited": allocation.limit_allocation,
         "open": allocation.allow_allocation,
-        "drained": lambda client: allocation.drain_nodes(client, params["names"], params["voters"], params["wait"]),
-        "gone": lambda client: allocation.clear_exclusions(client, params["names"], params["voters"]),
+        "drained": lambda client: allocation.drain_nodes(
+            client, module.params["names"], module.params["voters"], module.params["wait"]
+        ),
+        "gone": lambda client: allocation.clear_exclusions(client, module.params["names"], module.params["voters"]),
         "tested": allocation.check_write,
     }
-    module = AnsibleModule(
+    module: AnsibleModule = AnsibleModule(
         argument_spec={
             **LOGIN,
             "state": {"type": "str", "choices": list(states), "required": True},
@@ -69,8 +71,7 @@ def main() -> None:
             "wait": {"type": "float", "default": 600},
         }
     )
-    params = module.params
-    run_on_node(module, lambda node: {"changed": states[params["state"]](node.client)})
+    run_on_node(module, lambda node: {"changed": states[module.params["state"]](node.client)})
 
 
 if __name__ == "__main__":

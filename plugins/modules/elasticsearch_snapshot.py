@@ -122,6 +122,7 @@ def check_restore(module: AnsibleModule, client: Client) -> Arguments:
         wanted = params["name"] or "any"
         there = ", ".join(f"{row['snapshot']} ({row['state']})" for row in rows) or "none"
         module.fail_json(msg=f"no whole snapshot in {repository}; wanted: {wanted}, there are: {there}")
+        raise AssertionError("fail_json does not return")
     name = str(chosen["snapshot"])
     result: dict[str, object] = {
         "snapshot": name,
