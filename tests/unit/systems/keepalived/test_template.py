@@ -22,6 +22,7 @@ def render_instance(host: str = "n2", **changes: Any) -> list[Any]:
 def test_peers_source_and_priority_follow_from_the_group() -> None:
     group = Group(instances=[{**WEB, "addresses": DUAL_STACK}])
     # A VIP that a node holds is not its own address.
+    group.states["n1"]["vips"] = [VIP]
     group.states["n1"]["interfaces"]["eth0"].insert(0, {"address": VIP, "prefix": 24, "scope": "global"})
     block = find_block(group.render(), "vrrp_instance web")
     for line in (
