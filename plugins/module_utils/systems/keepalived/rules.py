@@ -58,7 +58,7 @@ def check_agreement(routers: Routers, states: Mapping[str, State]) -> Iterator[s
         for router in host_routers:
             by_name.setdefault(router["name"], {})[host] = router
     for name, by_host in by_name.items():
-        first_host, first = next(iter(by_host.items()))
+        (first_host, first), *_others = by_host.items()
         if missing := [host for host in routers if host not in by_host]:
             yield f"{first_host}: {locate(first)}: {name} is missing on {', '.join(missing)}. All members need it"
         for host, router in by_host.items():
