@@ -31,23 +31,3 @@ def ansible_playbook(*arguments: str | Path, cwd: Path, **environment: str) -> s
         text=True,
         check=False,
     )
-
-
-def rendering(tasks: Path, role: Path) -> dict[str, str]:
-    """Make tasks that only render files those of a role. Returns the environment in which that needs no modules."""
-    (role / "tasks").mkdir(exist_ok=True)
-    if not role.with_name("cluster").exists():
-        role.with_name("cluster").symlink_to(ROOT / "roles" / "cluster")
-    text = tasks.read_text().replace("ansible.builtin.copy:", "ansible.legacy.copy:")
-    (role / "tasks" / "main.yml").write_text(text)
-    return {"ANSIBLE_ACTION_PLUGINS": str(HERE / "writer"), "ANSIBLE_ROLES_PATH": str(role.parent)}
-
-
-def unit_of(path: Path) -> dict[str, list[str]]:
-    """Read a unit file: key -> its values, in their order."""
-    found: dict[str, list[str]] = {}
-    for row in path.read_text().splitlines():
-        key, mark, value = row.partition("=")
-        if mark and not row.startswith("#"):
-            found.setdefault(key, []).append(value)
-    return found

@@ -156,7 +156,7 @@ def check_unit(config: Config) -> list[str]:
         for word in needed
         if word not in words
     ]
-    # Before version 7.7 there is no file of options, and the unit carries them.
+    # Before version 7.7 there is no jvm.options.d, so the JVM options are in the unit.
     has_options_file = any(path.endswith(".options") for path in config["files"])
     return errors + [
         f"{format_location(unit, number)}: this overrides the heap. Remove it, and set elasticsearch_heap"
