@@ -160,6 +160,12 @@ class Settings:
     take_used_addresses: bool = False
     #: 0: the default of each resource
     resource_timeout_ms: int = 0
+    #: how often each service is asked for its status, on the holder and on standbys
+    monitor_interval_ms: int = 10000
+    #: restarts of a dead service before its group moves; None: dead and stray services are only reported
+    service_restarts: Optional[int] = None
+    #: reboot this machine when a service does not stop, instead of keeping the group
+    reset_on_stop_failure: bool = False
     log_badpack: bool = True
     realtime: bool = True
     rtprio: int = 1
