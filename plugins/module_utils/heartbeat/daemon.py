@@ -43,6 +43,7 @@ if TYPE_CHECKING:
     from .wire.envelope import Identity
 
 _SIGNALS = (signal.SIGTERM, signal.SIGINT, signal.SIGHUP, signal.SIGUSR1, signal.SIGUSR2)
+_ORDERS = (fx.TakeGroup, fx.StopServices, fx.ReleaseGroup, fx.AbandonGroup, fx.Announce, fx.Silence)
 
 
 class StartError(RuntimeError):
@@ -58,6 +59,7 @@ class Start:
     identity: Identity
     configuration: Configuration
     loaded: Loaded
+    runtime_directory: str
     #: what could not be saved about this node, as sentences
     unsaved: tuple[str, ...] = ()
 
@@ -77,6 +79,7 @@ class Daemon:
         self._active = False
         self._leaving = False
         self._ending = False
+        self._clean = True
         self._load = (-SECOND, "n/a")
         self._requests: dict[int, Reply] = {}
         self._request_number = 0
@@ -100,6 +103,7 @@ class Daemon:
             ),
             ping_payload=lambda name: self._station.ping_payload(name, wall_s()),
             foretell=self._station.foretell,
+            runtime_directory=start.runtime_directory,
         )
         self._host.hooks.use(start.loaded.scripts)
         worker.on_death = lambda: log.emit(Level.ERROR, "worker-died")
@@ -113,10 +117,10 @@ class Daemon:
         problems = problems or self._watch(self._configuration)
         if problems:
             raise StartError("\n".join(problems))
-        self._leftovers = self._host.leftovers()
+        self._leftovers = self._host.leftovers(self._configuration)
 
-    def run(self, control_path: str) -> None:
-        """Serve until everything is handed over or released."""
+    def run(self, control_path: str) -> bool:
+        """Serve until a shutdown has ended. False: something would not stop, and stays on this machine."""
         self._control.open(control_path)
         directories = Directories(self._directory, os.path.dirname(control_path), self._state_directory)
         self._scripts.open(self._loop, directories, self._view)
@@ -128,7 +132,14 @@ class Daemon:
         self._notifier.ready("starting: waiting for peers")
         # initdead counts from here: before, nobody could have been heard, however long the start has taken
         now, configuration = self._loop.now(), self._host.located(self._configuration)
-        self._node = Node(self._identity.name, configuration, found=self._leftovers, machines=self._machines, now=now)
+        self._node = Node(
+            self._identity.name,
+            configuration,
+            found=self._leftovers,
+            machines=self._machines,
+            services=self._host.services.list_states(),
+            now=now,
+        )
         self._perform(self._node.start(now))
         for device in self._host.missing_carriers():
             self._feed(CarrierChanged(device, False))
@@ -140,6 +151,7 @@ class Daemon:
         self._host.close()
         self._end_watch()
         self._log.emit(Level.NOTICE, "stopped")
+        return self._clean
 
     # --- inwards: time, signals, datagrams ----------------------------------------------------------------
 
@@ -253,7 +265,7 @@ class Daemon:
 
     def _perform(self, effects: fx.Effects) -> None:
         for effect in effects:
-            if isinstance(effect, (fx.TakeGroup, fx.StopServices, fx.ReleaseGroup, fx.Announce, fx.Silence)):
+            if isinstance(effect, _ORDERS):
                 self._host.orders.add(effect)
             elif isinstance(effect, fx.Send):
                 self._send(effect)
@@ -263,21 +275,15 @@ class Daemon:
                 reply = self._requests.pop(effect.request, None)
                 if reply is not None:
                     reply(verdict(effect.ok, effect.text))
-            elif isinstance(effect, fx.Redirect):
-                self._host.redirect(effect.key)
-            elif isinstance(effect, fx.AskAgain):
-                self._host.ask_again(effect.macs)
-            elif isinstance(effect, fx.Fence):
-                self._host.fencer.fence(effect.peer)
-            elif isinstance(effect, fx.Avoid):
-                self._host.avoid(effect.addresses)
             elif isinstance(effect, fx.PeerStatusChanged):
                 self._station.peer_status(effect.peer, effect.status)
             elif isinstance(effect, fx.BecameActive):
                 self._active = True
                 self._host.start_clients(self._configuration)
-            elif not self._ending:  # Exit
-                self._ending = True
+            elif not isinstance(effect, fx.Exit):
+                self._host.perform(effect)
+            elif not self._ending:
+                self._ending, self._clean = True, effect.clean
                 self._host.clients.stop(self._loop.stop)
         self._host.hooks.performed(effects)
 

@@ -8,11 +8,12 @@ import pytest
 
 from heartbeat.host.addresses import Portions
 from heartbeat.host.agents import Toolbox
-from heartbeat.host.groups import STOP_RETRIES, Groups
+from heartbeat.host.groups import Groups
+from heartbeat.host.services import STOP_RETRIES, Services
 from heartbeat.host.worker import Outcome
 from heartbeat.protocol.clock import MS, SECOND
-from heartbeat.protocol.events import Stage
-from heartbeat.settings.model import Address, Group, Service
+from heartbeat.protocol.events import ServicesSeen, ServiceState, Stage
+from heartbeat.settings.model import Address, Group, Service, Settings
 
 KEY = "vip"
 RUNS, STOPPED, DONE, BAD = Outcome(0, "running"), Outcome(3, "stopped"), Outcome(0), Outcome(1, "no way\n")
@@ -73,13 +74,21 @@ class Bench:
         self.interfaces: list[str] = []
         self.answers: dict[Stage, Any] = {}  # stage -> the order that its report leads to at once
         kernel: Any = self.kernel
-        self.groups = Groups(loop, runner, kernel, kernel, report=self._report, log=lambda *_: None)
+        self.services = Services(loop, runner, report=self._allow, save=lambda _owned: None, log=lambda *_: None)
+        self.groups = Groups(loop, runner, kernel, kernel, self.services, report=self._report, log=lambda *_: None)
         self.configure(*services)
 
     def configure(self, *services: str) -> None:
         resources = (Address("10.0.0.9"), *(Service(name, (), name) for name in services))
         machine: Any = AnyMachine()
-        self.groups.configure([Group(KEY, "n1", resources)], Toolbox(machine))
+        group = Group(KEY, "n1", resources)
+        self.services.configure(group.services(), Toolbox(machine), Settings(("n1",), ()))
+        self.groups.configure([group])
+
+    def _allow(self, seen: ServicesSeen) -> None:
+        for label, state in seen.states.items():
+            if state is ServiceState.WAITING:
+                self.services.allow_start(label)
 
     def take(self, key: str = KEY) -> None:
         for _portion in self.groups.take(key):
@@ -193,7 +202,10 @@ def test_a_script_that_does_not_answer_has_not_stopped(virtual: Any, runner: Any
     assert bench.stages[-1] is Stage.STOPPED
     bench.take()
     bench.end(*[silence] * 4)
-    assert bench.stages[-1] is Stage.START_FAILED, "what never started here may go to the peer"
+    if silence.timed_out:
+        assert bench.stages[-1] is Stage.ADDRESSES_UP, "a start that was killed may have left the service running"
+    else:
+        assert bench.stages[-1] is Stage.START_FAILED, "what never started here may go to the peer"
 
 
 def test_a_stop_that_fails_on_something_stopped_is_good_enough(virtual: Any, runner: Any) -> None:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Requests that the daemon grants or refuses, and says why: ``standby``, ``takeover``, ``confirm-off``, ``reload`` and
-``notify``."""
+"""Requests that the daemon grants or refuses, and says why: ``standby``, ``takeover``, ``confirm-off``, ``pause``,
+``resume``, ``cleanup``, ``reload`` and ``notify``."""
 
 from __future__ import annotations
 
@@ -16,7 +16,8 @@ if TYPE_CHECKING:
     import argparse
 
 _WHAT = "all, local (this node's own groups), foreign (the peer's), failback (foreign), or a group (address or key)"
-_TIMEOUTS_S = {"standby": 90.0, "takeover": 90.0, "confirm-off": 5.0, "reload": 30.0, "notify": 5.0}
+_TIMEOUTS_S = {"standby": 130.0, "takeover": 130.0, "reload": 30.0}
+_DEFAULT_TIMEOUT_S = 5.0
 
 
 def add_parser(subparsers: Any) -> None:
@@ -24,6 +25,9 @@ def add_parser(subparsers: Any) -> None:
     moves = {"standby": "give groups to the peer", "takeover": "get groups from the peer"}
     others = {
         "confirm-off": "say that a silent node is off, when it could not be fenced",
+        "pause": "restart, move and stop no service because of its status, on all nodes",
+        "resume": "end the pause",
+        "cleanup": "forget the failures of services on this node, so that their groups may come here again",
         "reload": "read the configuration anew; nothing that is still configured moves",
         "notify": "try the notification hooks",
     }
@@ -41,7 +45,7 @@ def add_parser(subparsers: Any) -> None:
         if name == "confirm-off":
             parser.add_argument("node", metavar="NODE", help="its name in ha.cf")
         parser.add_argument("--runtime-dir", default=RUNTIME_DIRECTORY, metavar="DIR", help="default: %(default)s")
-        parser.set_defaults(func=run, command=name, timeout=_TIMEOUTS_S[name])
+        parser.set_defaults(func=run, command=name, timeout=_TIMEOUTS_S.get(name, _DEFAULT_TIMEOUT_S))
 
 
 def run(args: argparse.Namespace) -> int:

@@ -54,7 +54,7 @@ def add_parser(subparsers: Any) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    """0: ended as asked, 1: cannot run here, 6: the configuration has errors (all of them on stderr)."""
+    """0: ended as asked, 1: cannot run here or a service would not stop, 6: the configuration has errors."""
     notifier = Notifier()
     name = (args.node_name or local_node_name(args.config_dir)).lower()
     loaded = load(args.config_dir, name)
@@ -76,7 +76,7 @@ def run(args: argparse.Namespace) -> int:
         identity, unsaved = _identity(args.state_dir, name, configuration.settings, log)
         loop = Loop()
         worker.attach(loop)
-        start = Start(args.config_dir, args.state_dir, identity, configuration, loaded, unsaved)
+        start = Start(args.config_dir, args.state_dir, identity, configuration, loaded, args.runtime_dir, unsaved)
         try:
             daemon = Daemon(start, loop=loop, worker=worker, log=log, notifier=notifier)
         except StartError:
@@ -84,7 +84,7 @@ def run(args: argparse.Namespace) -> int:
             refused = True
             raise
         else:
-            daemon.run(os.path.join(args.runtime_dir, SOCKET_NAME))
+            is_clean = daemon.run(os.path.join(args.runtime_dir, SOCKET_NAME))
         lock.release()
     except (AlreadyRunning, StartError, OSError) as error:
         plain = f"{error.filename}: {error.strerror}" if isinstance(error, OSError) and error.filename else str(error)
@@ -95,7 +95,7 @@ def run(args: argparse.Namespace) -> int:
         return DEGRADED
     finally:
         worker.close()
-    return OK
+    return OK if is_clean else DEGRADED
 
 
 def _cannot_serve(runtime_directory: str, name: str, notifier: Notifier) -> None:

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
 _ALIVE = ("active",)
+_GROUP_HEADS = ("GROUP", "HOLDER", "STATE HERE", "SINCE", "PREFERRED", "ADDRESSES")
 _BAD_STATES = ("failed", "stuck")
 
 
@@ -26,9 +27,8 @@ def add_parser(subparsers: Any) -> None:
     parser = subparsers.add_parser(
         "status",
         help="show who holds what",
-        description="Exit code 0: every group has its one holder, every peer is active, all have the same files;"
-        " 1: not so; 3: not running;"
-        " 4: two machines have one address.",
+        description="Exit code 0: every group is served by one node and could move; 1: not so, and a line that"
+        " begins with 'problem:' says why; 3: not running; 4: two machines have one address or one service.",
     )
     parser.add_argument("--json", action="store_true", help="print the reply as it is (schema_version 1), one object")
     parser.add_argument("--watch", nargs="?", type=float, const=1.0, metavar="SECONDS", help="repeat, every second")
@@ -64,6 +64,16 @@ def _once(args: argparse.Namespace) -> int:
 
 def judge(report: dict[str, Any]) -> int:
     """The exit code that a report deserves."""
+    problems = report.get("problems")
+    if problems is None:
+        return _judge_older_daemon(report)
+    if any(problem["conflict"] for problem in problems):
+        return CONFLICT
+    return DEGRADED if problems else OK
+
+
+def _judge_older_daemon(report: dict[str, Any]) -> int:
+    """During an upgrade, the running daemon may be older than this program and list no problems."""
     groups = report["groups"]
     if any(len(group.get("holders", ())) > 1 for group in groups):
         return CONFLICT
@@ -92,6 +102,7 @@ def table(report: dict[str, Any]) -> str:
             _span(group["since_ms"]),
             group["preferred"],
             ", ".join(group["addresses"]),
+            ", ".join(f"{service['name']} {service['state']}" for service in group.get("services", ())),
         )
         for group in report["groups"]
     ]
@@ -109,7 +120,7 @@ def table(report: dict[str, Any]) -> str:
     peers += [(ping["name"], ping["state"], "-", "-", "ping node", "-") for ping in report["pings"]]
     parts = [
         head,
-        _columns(("GROUP", "HOLDER", "STATE HERE", "SINCE", "PREFERRED", "ADDRESSES"), groups),
+        _columns((*_GROUP_HEADS, "SERVICES HERE" if any(row[-1] for row in groups) else ""), groups),
         _columns(("PEER", "STATE", "HEARD", "DEAD AFTER", "LINKS", "DIALECT"), peers),
     ]
     move = report.get("last_move")
@@ -118,6 +129,10 @@ def table(report: dict[str, Any]) -> str:
     parts += [f"fencing: {item['why']}" for item in report.get("fencing", [])]
     parts += [f"duplicate address: {item['why']}" for item in report.get("duplicates", [])]
     parts += [f"files differ: {item['why']}" for item in report.get("differences", [])]
+    printed = {item["why"] for item in (*report.get("duplicates", ()), *report.get("differences", ()))}
+    parts += [f"problem: {item['why']}" for item in report.get("problems", []) if item["why"] not in printed]
+    if report.get("monitoring_paused"):
+        parts.append("warning: monitoring is paused, so a dead service is not restarted. To go on: hbctl resume")
     parts += [f"warning: {text}" for text in report.get("warnings", [])]
     return "\n\n".join(parts)
 

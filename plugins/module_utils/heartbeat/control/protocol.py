@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The control protocol: one JSON object per line in each direction, on a unix stream socket.
 
-Request: ``{"command": "status"}``; commands: status, standby, takeover, confirm-off, reload, version, metrics, events,
-notify.
+Request: ``{"command": "status"}``; commands: status, standby, takeover, confirm-off, pause, resume, cleanup, reload,
+version, metrics, events, notify.
 ``standby`` and ``takeover`` take ``scope`` (all, local, foreign, failback, group) and, with ``group``, ``key``;
 ``confirm-off`` takes ``node``. Replies to them, to ``notify`` (a test event for the hooks) and to a request that is not
 understood: ``{"ok": bool, "text": str}``; ``reload`` adds ``diagnostics``. ``status``, ``metrics`` and ``events`` (what
@@ -21,7 +21,20 @@ SOCKET_NAME = "control.sock"
 PUBLIC_SOCKET_NAME = "status.sock"
 LINE_LIMIT = 4096
 SCOPES = ("all", "local", "foreign", "failback", "group")
-COMMANDS = ("status", "standby", "takeover", "confirm-off", "reload", "version", "metrics", "events", "notify")
+COMMANDS = (
+    "status",
+    "standby",
+    "takeover",
+    "confirm-off",
+    "pause",
+    "resume",
+    "cleanup",
+    "reload",
+    "version",
+    "metrics",
+    "events",
+    "notify",
+)
 
 
 class RequestError(ValueError):

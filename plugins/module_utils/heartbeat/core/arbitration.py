@@ -19,7 +19,8 @@ class Party:
     ``steady``: its interfaces do not come and go. ``reachable``: by an interface that has carrier. ``held_ms``: for how
     long it had held the group when it noticed the other holder; None until it has said so. ``old``: of version 0.1,
     which settles conflicts by claims, and by its own file. ``agrees``: its file says the same about the group; else
-    moves that nobody needs could go on for ever.
+    moves that nobody needs could go on for ever. ``isolated``: it hears no node at all, while others hear each other.
+    ``unstoppable``: a stop of one of the group's services has failed there. ``broken``: one of them is dead there.
     """
 
     name: str
@@ -37,6 +38,9 @@ class Party:
     agrees: bool = True
     held_ms: int | None = None
     old: bool = False
+    isolated: bool = False
+    unstoppable: bool = False
+    broken: bool = False
 
     def holds(self) -> bool:
         """Does it count as holder?"""
@@ -97,11 +101,12 @@ def last_resort(others: Iterable[Party]) -> Party | None:
 
 
 def outranks(peer: Party, me: Party) -> bool:
-    """Both hold: must I yield? To a node that cannot hear me always, because only I can know. Else whoever holds it
-    longer stays, then the node whose name comes first: nothing that only one node's file says. Nodes that are leaving,
-    that cannot stop it, or that were cut off lately, yield to others."""
+    """Both hold: must I yield? To a node that cannot hear me, because only I can know; but not if it hears no other
+    node either, for then clients do not reach it. Else whoever holds it longer stays, then the node whose name comes
+    first: nothing that only one node's file says. Nodes that are leaving or were cut off lately yield to others. A node
+    that cannot stop a service keeps the group, because only so the service runs once."""
     if peer.deaf:
-        return True
+        return not peer.isolated
     if peer.old or me.old:
         return _old_strength(peer) > _old_strength(me)
     if me.entry.to == peer.name or peer.entry.to == me.name:
@@ -136,8 +141,8 @@ def better_connected(me: Party, others: Iterable[Party]) -> Party | None:
     return target((party for party in others if party.agrees and party.pings > me.pings), willing=me.pings > 0)
 
 
-def _weakness(party: Party) -> tuple[bool, bool, bool]:
-    return party.leaving, party.entry.letter is Letter.STUCK, not party.steady
+def _weakness(party: Party) -> tuple[bool, bool, bool, bool]:
+    return party.leaving, not party.unstoppable, party.entry.letter is Letter.STUCK, not party.steady
 
 
 def _old_strength(party: Party) -> tuple[int, bool, int]:

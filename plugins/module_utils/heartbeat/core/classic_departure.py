@@ -107,7 +107,7 @@ class Departure:
         if waiting:
             return
         if stuck:  # a peer that trusts our goodbye would start what still runs here
-            self._end(ok=False, text="would not stop: " + ", ".join(stuck))
+            self._end(stuck)
             return
         self._desk.send(*messages.SHUTDONE)
         self._goodbye_ns = self._desk.now
@@ -130,14 +130,14 @@ class Departure:
         if desk.now < stay:
             desk.arm(TIMER, stay)
             return
-        self._end(ok=True, text="everything is released")
+        self._end([])
 
-    def _end(self, *, ok: bool, text: str) -> None:
+    def _end(self, stuck: list[str]) -> None:
         self._gone = True
+        text = "would not stop: " + ", ".join(stuck) if stuck else "everything is released"
         for request in self._requests:
-            self._desk.answer(request, ok, text)
-        self._desk.log(Level.NOTICE, "left")
-        self._desk.exit()
+            self._desk.answer(request, not stuck, text)
+        self._desk.exit(stuck)
 
     def _heir(self) -> str | None:
         """A live, active node that has not itself said goodbye."""

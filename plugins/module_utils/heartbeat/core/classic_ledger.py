@@ -244,7 +244,8 @@ class Ledger:
         if desk.table.awaits(key):
             return  # its stop under its former name would remove the addresses again
         served = any(peer.last_status_ns is not None for peer in desk.membership.peers.values())
-        if state is State.IDLE and (desk.stands_back() or desk.in_use(key, served=served)):
+        occupied = state is State.IDLE and desk.silent_peers.find_obstacle(desk.table.groups[key]) is not None
+        if occupied or (state is State.IDLE and (desk.stands_back() or desk.in_use(key, served=served))):
             self._in_use = True
             return
         suspect = desk.suspect() if state is State.IDLE else None

@@ -89,6 +89,12 @@ class Requests:
                 request.outcome[key] = (ok, text)
                 self.finish(request)
 
+    def rename(self, old: str, new: str) -> None:
+        """A reload calls a group by another name: commands wait for it under that name."""
+        for request in self._open:
+            if old in request.outcome:
+                request.outcome[new] = request.outcome.pop(old)
+
     def finish(self, request: Request) -> None:
         """Answer a command if all its groups have settled: failures first, else what was done."""
         if None in request.outcome.values():

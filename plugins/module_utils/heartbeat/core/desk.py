@@ -11,10 +11,11 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Callable
 
 from ..protocol.effects import (
+    AbandonGroup,
     Announce,
     Answer,
     Effect,
@@ -23,19 +24,22 @@ from ..protocol.effects import (
     Fence,
     Level,
     Log,
+    ReleaseGroup,
     Send,
     Silence,
     TakeGroup,
 )
-from ..protocol.events import Outsider
+from ..protocol.events import Outsider, ServiceState
 from ..protocol.message import Message, Value
-from ..protocol.reasons import CATALOGUE
+from ..protocol.reasons import CATALOGUE, sentence
 from ..settings.model import Configuration
 from .fencing import Fencing
 from .membership import INIT, Membership
 from .outsiders import Outsiders
-from .ownership import Ask, Hold, Order, Ownership, ensure
+from .ownership import Ask, Hold, Order, Ownership, State, ensure
+from .services import OWNED, ServiceTable
 from .sightings import Sightings
+from .silent_peers import SilentPeers
 
 #: The timer of the next try to fence somebody.
 FENCING = "fencing"
@@ -70,10 +74,13 @@ class Desk:
         self.outsiders = Outsiders()
         self.sightings = Sightings(name, self.outsiders)
         self.fencing = Fencing()
+        self.services = ServiceTable(configuration.groups, {})
+        self.silent_peers = SilentPeers(self)
         self.still = False  # the event in hand told nothing new: no need to reconcile
         self.last_move: Move | None = None
         #: (origin, target, code) -> how often; a name that is not known is empty
         self.moves: Counter[tuple[str, str, str]] = Counter()
+        self._planned: dict[str, Move] = {}  # moves that have begun, and may still be undone
         self._hush_until: int | None = None
         self.report_status: Callable[[], None] = lambda: None  # the node puts its own status sender here
         self._urgent: list[Effect] = []
@@ -131,7 +138,7 @@ class Desk:
         """Begin a planned move: services stop (SERVICES_STOPPED follows), addresses stay."""
         done = self._ask(key, Ask.GIVE, code, facts, to)
         if done:
-            self._moved(Move(key, self.name, to, code, facts, self.now))
+            self._planned[key] = Move(key, self.name, to, code, facts, self.now)
         return done
 
     def keep(self, key: str, code: str, **facts: str) -> bool:
@@ -140,11 +147,25 @@ class Desk:
 
     def release(self, key: str, code: str, *, to: str | None = None, **facts: str) -> bool:
         """Take everything of a group down (STOPPED follows). ``to``: who has it now."""
-        moved = self.hold(key).holding() and self.hold(key).to is None
-        done = self._ask(key, Ask.RELEASE, code, facts)
-        if done and moved:
-            self._moved(Move(key, self.name, to, code, facts, self.now))
+        hold, move = self.hold(key), self._planned.pop(key, None)
+        if hold.to is None:
+            has_moved = hold.holding() and hold.state is not State.STUCK
+            move = Move(key, self.name, to, code, facts, self.now) if has_moved else None
+        done = self._ask(key, Ask.RELEASE, code, facts, to)
+        if done and move is not None:
+            self._moved(move)
         return done
+
+    def abandon(self, key: str, code: str, **facts: str) -> bool:
+        """Take down a group whose services cannot run here (START_FAILED follows)."""
+        done = self._ask(key, Ask.ABANDON, code, facts)
+        if done:
+            self._moved(Move(key, self.name, None, code, facts, self.now))
+        return done
+
+    def list_running_services(self) -> dict[str, ServiceState]:
+        """Label -> state of the services that this daemon has started and not stopped."""
+        return {label: state for label, state in self.services.here.items() if state in OWNED}
 
     def forgive(self, key: str, code: str, **facts: str) -> bool:
         """Forget that a group would not start here."""
@@ -167,9 +188,9 @@ class Desk:
         orders = self.table.apply(key, ask, self.now, to)
         if orders is None:
             return False
-        if ask in (Ask.GIVE, Ask.RELEASE):  # clients are to go to the next holder from now on
+        if ask in (Ask.GIVE, Ask.RELEASE, Ask.ABANDON):  # clients are to go to the next holder from now on
             self._urgent = [effect for effect in self._urgent if effect != Announce(key)]
-        self.order(orders)
+        self.order(_complete(order, code, facts, to) for order in orders)
         self.log(Level.DEBUG if ask in (Ask.CLAIM, Ask.WITHDRAW) else Level.NOTICE, code, group=key, **facts)
         return True
 
@@ -221,9 +242,14 @@ class Desk:
         """Answer an operator's command."""
         self._rest.append(Answer(request, ok, text))
 
-    def exit(self) -> None:
-        """Everything is released: end."""
-        self._rest.append(Exit())
+    def exit(self, stuck: Iterable[str] = ()) -> None:
+        """End the daemon. ``stuck``: the groups and services that would not stop."""
+        what = ", ".join(stuck)
+        if what:
+            self.log(Level.CRITICAL, "left-unclean", what=what)
+        else:
+            self.log(Level.NOTICE, "left")
+        self._rest.append(Exit(clean=not what))
 
     def effect(self, effect: Effect) -> None:
         """Any other effect."""
@@ -265,3 +291,12 @@ class Desk:
         effects = (*self._urgent, *self._rest)
         self._urgent, self._rest = [], []
         return effects
+
+
+def _complete(order: Order, code: str, facts: dict[str, str], holder: str | None) -> Order:
+    """Add what the table does not know to an order. ``holder``: the node that has the group now."""
+    if isinstance(order, ReleaseGroup):
+        return replace(order, addresses_first=holder is not None or code == "swept")
+    if isinstance(order, AbandonGroup):
+        return replace(order, reason=facts.get("detail") or sentence(code, {"group": order.key, **facts}))
+    return order

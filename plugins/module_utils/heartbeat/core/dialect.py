@@ -18,11 +18,14 @@ Order of the hooks for one event: membership is updated first, then the specific
 from __future__ import annotations
 
 import enum
-from typing import Protocol
+from typing import TYPE_CHECKING, Protocol
 
 from ..protocol.events import Command, GroupReport
 from ..protocol.message import Message
 from ..settings.model import Configuration
+
+if TYPE_CHECKING:
+    from .problems import Problem
 
 #: Extra (name, value) string fields of our own ``status``, in wire order.
 Pairs = tuple[tuple[str, str], ...]
@@ -93,6 +96,15 @@ class Dialect(Protocol):
     def reported(self, report: GroupReport) -> None:
         """The host finished a step; the table has already taken it in."""
 
+    def services_changed(self) -> None:
+        """The state of a service on this machine has changed, or monitoring was paused or resumed."""
+
+    def is_start_acknowledged(self, label: str) -> bool:
+        """Has every peer that hears us seen that this node waits to start a service?"""
+
+    def has_target(self, key: str) -> bool:
+        """Is another node able to take the group?"""
+
     def commanded(self, command: Command) -> None:
         """An operator asks; exactly one ``desk.answer`` must follow, now or later. SHUTDOWN ends in ``desk.exit``."""
 
@@ -124,6 +136,12 @@ class Dialect(Protocol):
     def holders(self, key: str) -> tuple[str, ...]:
         """Every live node that holds the group in its own right, as far as this dialect knows. Whoever is just handing
         it over does not count, so two are a conflict."""
+
+    def explain_no_holder(self, key: str) -> Problem:
+        """Why no node holds the group."""
+
+    def list_problems(self) -> list[Problem]:
+        """What is wrong with peers and their files, as far as this dialect tells."""
 
     def claim(self, key: str) -> int:
         """The claim number of our own hold, 0 where the dialect has none."""

@@ -30,6 +30,7 @@ from .dialect import Pairs
 from .membership import ACTIVE
 from .native_clues import FORGIVE_NS, STUCK_NS
 from .ownership import State
+from .problems import Problem, explain_obstacle
 
 #: an operator's request is answered after this long at the latest
 ANSWER_NS = 30 * SECOND
@@ -147,6 +148,17 @@ class ClassicDialect:
             at = max(self._desk.now + FAILED_START_NS, self._next_failed_start)
             self._desk.arm(FAILED_START, at)
 
+    def services_changed(self) -> None:
+        """The protocol has no word for it."""
+
+    def is_start_acknowledged(self, label: str) -> bool:
+        """The hand-over of the class is the only acknowledgement that the protocol has."""
+        return True
+
+    def has_target(self, key: str) -> bool:
+        """The other node does not tell its failures, so it is offered a failed group once a minute at most."""
+        return self._nice is not None and self._ledger.peer() is not None and self._desk.now >= self._next_failed_start
+
     def commanded(self, command: Command) -> None:
         """Standby and takeover move classes; shutdown gives everything up."""
         if command.verb is Verb.SHUTDOWN:
@@ -246,10 +258,18 @@ class ClassicDialect:
 
     def holders(self, key: str) -> tuple[str, ...]:
         """Ourselves while we hold it and do not give it away, and the other node if it says so."""
-        mine = key in self._desk.table and self._desk.hold(key).state is State.HELD
+        mine = key in self._desk.table and self._desk.hold(key).state in (State.HELD, State.STUCK)
         peer, theirs = self._ledger.peer(), self._ledger.theirs
         also = peer is not None and theirs is not None and bool(self._ledger.of(key) & theirs.mirrored())
         return (*((self._desk.name,) if mine else ()), *((peer,) if also and peer is not None else ()))
+
+    def explain_no_holder(self, key: str) -> Problem:
+        """The protocol only tells what is held."""
+        return explain_obstacle(self._desk, key) or Problem("no-holder", {"group": key})
+
+    def list_problems(self) -> list[Problem]:
+        """C daemons tell nothing about themselves."""
+        return []
 
     def claim(self, key: str) -> int:
         """The protocol has none."""

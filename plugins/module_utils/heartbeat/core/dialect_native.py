@@ -11,24 +11,27 @@ from __future__ import annotations
 
 from ..protocol.clock import MS, SECOND
 from ..protocol.effects import Level
-from ..protocol.events import Command, GroupReport, Verb
+from ..protocol.events import Command, GroupReport, ServiceState, Verb
 from ..protocol.message import Message
 from ..protocol.reasons import sentence
 from ..settings.identity import successors
 from ..settings.model import Configuration
 from . import gossip
 from .agenda import Agenda
-from .arbitration import Party, outranks, prevailing
+from .arbitration import Party, prevailing, target
 from .desk import Desk
 from .dialect import Pairs
 from .gossip import Entry, Gossip, Letter
 from .membership import ACTIVE, DEAD
 from .native_clues import ClueKeeper
 from .native_errands import Errands
+from .native_problems import NativeProblems
 from .native_view import Views
 from .own_state import OwnState
 from .ownership import State
+from .problems import Problem
 from .reconcile import Act, Decision, decide
+from .rivals import Rivals
 from .snapshot import rscstatus
 from .tenure import Tenure
 
@@ -38,9 +41,6 @@ HASTE_MAX_NS = 100 * MS
 HASTE_MIN_NS = 10 * MS
 #: The kernel repeats its question for the hardware address of a neighbour this often.
 NEIGHBOUR_NS = SECOND
-
-#: The group's addresses are on that machine.
-_PRESENT = gossip.ADDRESSED | {Letter.FOUND, Letter.RELEASING}
 
 
 class NativeDialect:
@@ -56,12 +56,11 @@ class NativeDialect:
         self._views = Views(desk)
         self._agenda = Agenda()
         self._claims: dict[str, int] = {}  # our own
-        self._rivals: dict[str, set[str]] = {}
-        self._given_by: dict[str, str] = {}  # key -> who handed it to us: still letting go is no conflict
-        self._returned: set[str] = set()
+        self._rivals = Rivals(desk, self._raise_claim)
         self._clues = ClueKeeper(desk)
         self._tenure = Tenure(desk, self._clues.earshot)
         self._errands = Errands(desk)
+        self._problems = NativeProblems(desk, self._views, self._clues)
         self._reply = False
         self._groups_changed()
 
@@ -87,7 +86,7 @@ class NativeDialect:
         """A peer that appears gets our state at once instead of with the next keepalive."""
         self._agenda.touch_all()
         if before == DEAD:
-            self._returned.add(peer)
+            self._rivals.returned.add(peer)
         if before == DEAD or peer not in self._views:
             self._reply = True
 
@@ -101,7 +100,7 @@ class NativeDialect:
         self._agenda.touch_all()
         self._reply = True
         if restarted:
-            self._given_by = {key: giver for key, giver in self._given_by.items() if giver != peer}
+            self._rivals.forget_giver(peer)
             self._orphan(peer, self._views.forget(peer), "peer-gave-up")
 
     def heard(self, peer: str, message: Message) -> None:
@@ -121,6 +120,7 @@ class NativeDialect:
         if known is None or told.stamp != known.stamp:
             # a claim waits for our echo
             self._reply = self._reply or any(entry.letter in gossip.CONTENDERS for entry in told.entries.values())
+            self._reply = self._reply or ServiceState.WAITING in told.more.services.values()
 
     def link_changed(self, peer: str, link: str, up: bool) -> None:
         """A group is only given to a peer that is heard by an interface with carrier."""
@@ -155,6 +155,25 @@ class NativeDialect:
         self._clues.reported(report)
         self._agenda.touch((report.key,))
 
+    def services_changed(self) -> None:
+        """Tell the peers at once."""
+        self._agenda.touch(key for keys in self._desk.services.groups.values() for key in keys)
+        waiting = self._desk.services.list_waiting()
+        self._state.waiting = {label: version for label, version in self._state.waiting.items() if label in waiting}
+        self._reply = True
+
+    def is_start_acknowledged(self, label: str) -> bool:
+        """By the echoes of our state."""
+        name = self._desk.name
+        return not self._desk.hushed() and all(
+            self._state.is_wait_echoed(label, view.echoes.get(name)) or self._clues.deaf(peer, name in view.echoes)
+            for peer, view in self._views.company()
+        )
+
+    def has_target(self, key: str) -> bool:
+        """Also a node in standby serves better than one on which a service is dead."""
+        return target(self.parties(key)[1], willing=False) is not None
+
     def commanded(self, command: Command) -> None:
         """Accept or refuse; the answer comes when the groups have settled."""
         self._errands.commanded(command, self.parties)
@@ -180,8 +199,8 @@ class NativeDialect:
             self._clues.forget(key)
             self._tenure.forget(key)
             self._claims.pop(key, None)
-            self._rivals.pop(key, None)
-            self._given_by.pop(key, None)
+            self._rivals.forget(key)
+            self._problems.forget(key)
 
     def woke(self, gap_ms: int) -> None:
         """After a pause longer than a dead time peers may hold what we held: say nothing before they were heard."""
@@ -222,7 +241,7 @@ class NativeDialect:
         self._notice_changes()
         self._tell()
         if not self._agenda.unfinished:
-            self._returned.clear()
+            self._rivals.returned.clear()
         self._errands.leave(self._clues.stop_tried)
         self._arm()
 
@@ -248,12 +267,20 @@ class NativeDialect:
         """The live holder; of several the one that will stay."""
         me, others = self.parties(key)
         holder = prevailing([party for party in (me, *others) if party.holds()])
-        return None if holder is None else holder.name
+        return self._views.witness(key) if holder is None else holder.name
 
     def holders(self, key: str) -> tuple[str, ...]:
-        """All live holders; who offers or hands over is none."""
+        """All live holders; who has stopped the services and offers the group is none."""
         me, others = self.parties(key)
-        return tuple(p.name for p in (me, *others) if p.holds() and p.entry.letter in (Letter.ANNOUNCED, Letter.HELD))
+        return tuple(p.name for p in (me, *others) if p.addressed() and p.entry.letter is not Letter.OFFERED)
+
+    def explain_no_holder(self, key: str) -> Problem:
+        """By the same facts that the decision uses."""
+        return self._problems.explain_no_holder(key, *self.parties(key))
+
+    def list_problems(self) -> list[Problem]:
+        """Peers that are deaf, unable or have failed, and files that differ."""
+        return self._problems.list_all()
 
     def claim(self, key: str) -> int:
         """Our claim on the group."""
@@ -285,6 +312,7 @@ class NativeDialect:
             pings=self._pings(),
             steady=self._clues.earshot.steady(),
             held_ms=self._tenure.told.get(key),
+            **desk.services.judge_group(desk.table.groups[key]),
         )
         return me, tuple(
             Party(
@@ -303,6 +331,8 @@ class NativeDialect:
                 reachable=peer.reachable(desk.carrier_lost),
                 held_ms=self._views.held_ms(view, key),
                 old=not view.more.digest,
+                isolated=self._views.is_isolated(view),
+                **desk.services.judge_group(desk.table.groups[key], peer.name),
             )
             for peer, view in self._views.company()
             if self._views.concerned(view, key)
@@ -338,6 +368,7 @@ class NativeDialect:
         more = self._views.more(steady=self._clues.earshot.steady(), tenures=self._tenure.told)
         news = self._state.update(self._untold, self._entry, self._pings(), self._errands.leaving, more)
         self._untold.clear()
+        self._state.note_waiting(self._desk.services.list_waiting())
         return news
 
     def _reconcile(self, key: str) -> None:
@@ -345,7 +376,9 @@ class NativeDialect:
         me = self._tenure.compare(key, me, others)
         claimed, witness = self._views.greatest_claim(key) > 0, self._views.witness(key)
         decision = decide(me, others, self._clues.read(key, me, others, claimed, witness))
-        self._watch_rivals(key, me, others, decision.act in (Act.RELEASE, Act.GIVE))
+        self._rivals.watch(key, me, others, self._clues.is_due, departing=decision.act in (Act.RELEASE, Act.GIVE))
+        if decision.act is Act.NOTHING:
+            self._problems.log_no_holder(key, me, others)
         if decision.act is Act.NOTHING or (self._desk.hushed() and decision.act is not Act.RELEASE):
             return
         self._carry_out(key, decision)
@@ -362,7 +395,7 @@ class NativeDialect:
                 self._raise_claim(key)
             self._tenure.took(key)
             desk.take(key, code, origin=decision.peer, peer=peer)
-            self._given_by[key] = peer if code == "handed" else ""
+            self._rivals.givers[key] = peer if code == "handed" else ""
             self._errands.taken(key)
         elif decision.act is Act.GIVE:
             ours, theirs = str(self._pings()), str(self._views[peer].pings)
@@ -383,44 +416,19 @@ class NativeDialect:
         self._claims[key] = self._views.greatest_claim(key) + 1
         self._views.saw_claim(key, self._claims[key])
 
-    def _watch_rivals(self, key: str, me: Party, others: tuple[Party, ...], departing: bool) -> None:
-        """The winner of a conflict announces when it notices the rival, and again when the rival has let go; after a
-        partition also when there is no rival any more, because there may have been one."""
-        if me.entry.letter not in (Letter.ANNOUNCED, Letter.HELD):
-            self._rivals.pop(key, None)
-            return
-        before = self._rivals.get(key, set())
-        now = {p.name for p in others if p.entry.letter in _PRESENT and p.entry.to != me.name}
-        now.discard(self._given_by.get(key, ""))
-        holders = [party for party in others if party.name in now and party.holds()]
-        losing = departing or any(outranks(party, me) for party in holders)
-        if not losing and not all(outranks(me, party) for party in holders):
-            return  # not settled yet: whoever loses must not have announced it again
-        self._rivals[key] = now
-        if losing:
-            return
-        if any(party.old and party.entry.claim == me.entry.claim for party in holders):
-            self._raise_claim(key)  # of equal claims its own file would decide
-        back = self._returned - now - before
-        for code, names in (("conflict-won", now - before), ("conflict-over", before - now), ("peer-back", back)):
-            for name in sorted(names):
-                if not self._desk.hushed():
-                    self._desk.announce(key)
-                level = Level.NOTICE if code == "peer-back" else Level.WARNING
-                self._desk.log(level, code, group=key, peer=name)
-
     def _entry(self, key: str) -> Entry:
         hold = self._desk.hold(key)
         claim = self._claims.get(key, 0) if hold.holding() or hold.state is State.CLAIMING else 0
-        lost = self._desk.carrier_lost
-        cut_off = bool(lost) and any(address.device in lost for address in self._desk.table.groups[key].addresses())
+        lost, group = self._desk.carrier_lost, self._desk.table.groups[key]
+        cut_off = bool(lost) and any(address.device in lost for address in group.addresses())
+        is_former_here = not hold.holding() and self._desk.table.awaits(key)  # under its name before a reload
         return Entry(
-            letter=gossip.letter(hold),
+            letter=Letter.RELEASING if is_former_here else gossip.letter(hold),
             claim=claim,
             to=hold.to,
             standby=key in self._errands.standby,
             asked=key in self._errands.asked,
-            unable=cut_off or self._clues.battered(key),
+            unable=cut_off or self._clues.battered(key) or self._clues.earshot.is_unlinked(group),
         )
 
     def _pings(self) -> int:
@@ -432,6 +440,9 @@ class NativeDialect:
         for key in self._views.held_in(view) if view is not None else ():
             self._clues.orphaned(key, peer, code)
 
+    def _is_echo_awaited(self) -> bool:
+        return any(not self.is_start_acknowledged(label) for label in self._state.waiting)
+
     def _arm(self) -> None:
         look = self._agenda.next_moment(self._desk.now)
         if look is None:
@@ -439,7 +450,7 @@ class NativeDialect:
         else:
             self._desk.arm("look", look)
         keepalive = self._desk.configuration.settings.keepalive_ms * MS
-        if not self._state.hasty:
+        if not self._state.hasty and not self._is_echo_awaited():
             self._desk.disarm("haste")
         elif self._desk.armed("haste") is None:
             self._desk.arm("haste", self._desk.now + max(HASTE_MIN_NS, min(keepalive // 4, HASTE_MAX_NS)))

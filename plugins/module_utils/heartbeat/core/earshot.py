@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Can this node hear the others? Silence only means that a group is free if it can.
 
-What speaks against it: the interface of the group has no carrier, or has had it again for less than a dead time; no
+What speaks against it: no interface of the group has had carrier for the last dead time; no
 ping node answers; or this machine has no address of its own to speak from. Whoever cannot hear takes nothing, however
 long that lasts: an operator may know better (``hbctl takeover``). Only the interfaces of the groups' addresses count:
 between two nodes with a direct cable for the heartbeat, the power loss of one takes the carrier of that cable along.
@@ -73,26 +73,32 @@ class Earshot:
     # --- questions ----------------------------------------------------------------------------------------
 
     def cut_off(self, group: Group) -> bool:
+        """The same as :meth:`is_cut_off`, for a decision: it also logs when the ping nodes become the reason."""
+        before, self._dark = self._dark, bool(self._list_missing()) and self.in_the_dark()
+        if self._dark and not before:
+            self._desk.log(Level.WARNING, "cut-off")
+        return self.is_cut_off(group)
+
+    def is_cut_off(self, group: Group) -> bool:
         """Is a peer silent that this node may only be unable to hear?"""
         desk = self._desk
         if desk.stands_back():
             return True
-        silent = (peer.name for peer in desk.membership.peers.values() if not peer.alive())
-        missing = {name for name in silent if not desk.fencing.is_confirmed(name)}
+        missing = self._list_missing()
         if not missing:
-            self._dark = False
             return desk.mute
         if desk.mute:
             return True
         used = devices(group)
-        if used & desk.carrier_lost:
+        doubtful = {
+            device
+            for device in used
+            if device in desk.carrier_lost or (missing - self._known_silent(device) and not self._returned(device))
+        }
+        # One working interface is enough, if the peers would be heard there: the other may be a cable to a dead peer.
+        if doubtful and not any(self._would_hear(device, missing) for device in used - doubtful):
             return True
-        if any(missing - self._known_silent(device) and not self._returned(device) for device in used):
-            return True
-        before, self._dark = self._dark, self.in_the_dark()
-        if self._dark and not before:
-            desk.log(Level.WARNING, "cut-off")
-        return self._dark
+        return self.in_the_dark()
 
     def in_the_dark(self) -> bool:
         """Does no ping node answer? Whoever is cut off loses them and the peers at the same moment. If a peer was heard
@@ -124,6 +130,17 @@ class Earshot:
             return False
         return self._due(max(self._lost.get(device, 0) for device in used) + self._deadtime())
 
+    def is_unlinked(self, group: Group) -> bool:
+        """Are several live peers heard no more on an interface of the group? Then this node is the one that is cut off.
+
+        With a single peer, neither node can tell."""
+        peers = self._desk.membership.alive()
+        if len(peers) < 2:
+            return False
+        return any(
+            all(device in peer.links and not peer.links[device].up for peer in peers) for device in devices(group)
+        )
+
     def doubts(self) -> tuple[str, ...]:
         """The reason, where an operator has to mend something."""
         if self._desk.mute:
@@ -135,6 +152,14 @@ class Earshot:
         return max([self._slept, *(self._back.get(device, 0) for device in devices(group))])
 
     # --- inside -------------------------------------------------------------------------------------------
+
+    def _list_missing(self) -> set[str]:
+        silent = (peer.name for peer in self._desk.membership.peers.values() if not peer.alive())
+        return {name for name in silent if not self._desk.fencing.is_confirmed(name)}
+
+    def _would_hear(self, device: str, names: set[str]) -> bool:
+        peers = (self._desk.membership.peers[name] for name in names)
+        return all(device in peer.links or peer.last_status_ns is None for peer in peers)
 
     def _returned(self, device: str) -> bool:
         back = self._back.get(device)

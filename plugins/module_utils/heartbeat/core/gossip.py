@@ -60,6 +60,7 @@ _PLAIN = {
     State.CLAIMING: Letter.CLAIMING,
     State.HELD: Letter.HELD,
     State.RELEASING: Letter.RELEASING,
+    State.FAILING: Letter.RELEASING,
     State.FAILED: Letter.FAILED,
     State.STUCK: Letter.STUCK,
 }

@@ -8,7 +8,9 @@ sights of the cluster, from holding the same address. Nodes of version 0.1 do no
 * ``sk=DIGEST,...``: the outlines of peers that this node has taken in;
 * ``su=1``: this node was cut off lately, or its interface comes and goes;
 * ``sn=GROUP:MS,...``: for how long it had held a group when it noticed that another node holds it, too;
-* ``sw=GROUP:NODE,...``: NODE holds the group, for those who do not hear it themselves.
+* ``sw=GROUP:NODE,...``: NODE holds the group, for those who do not hear it themselves;
+* ``sq=N``: this node has services, and has counted N pauses and resumptions of their monitoring;
+* ``sr=SERVICE:LETTER,...``: the state of each service that is not stopped here (:mod:`.services`).
 
 Numbers are hexadecimal, GROUP as in :mod:`.gossip`. Decoding is total.
 """
@@ -19,6 +21,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from ..protocol.events import ServiceState
 from ..protocol.message import Message
 from .dialect import Pairs
 
@@ -33,6 +36,8 @@ class More:
     unsteady: bool = False
     tenures: Mapping[str, int] = field(default_factory=dict)
     witnessed: Mapping[str, str] = field(default_factory=dict)
+    pause_count: int | None = None  # None: it does not tell about services
+    services: Mapping[str, ServiceState] = field(default_factory=dict)
 
 
 NOTHING_MORE = More()
@@ -46,6 +51,8 @@ def pairs(more: More) -> Pairs:
         ("su", "1" if more.unsteady else ""),
         ("sn", ",".join(f"{gid}:{tenure:x}" for gid, tenure in more.tenures.items())),
         ("sw", ",".join(f"{gid}:{node}" for gid, node in more.witnessed.items())),
+        ("sq", "" if more.pause_count is None else f"{more.pause_count:x}"),
+        ("sr", ",".join(f"{service}:{state.value}" for service, state in more.services.items())),
     )
     return tuple((name, value) for name, value in told if value)
 
@@ -62,9 +69,13 @@ def decode(message: Message) -> More:
         unsteady=message.get("su") == "1",
         tenures={found[1]: int(found[2], 16) for found in _TENURE.finditer(message.get("sn"))},
         witnessed={found[1]: found[2] for found in _WITNESS.finditer(message.get("sw"))},
+        pause_count=int(message.get("sq"), 16) if _COUNT.fullmatch(message.get("sq")) else None,
+        services={match[1]: ServiceState(match[2]) for match in _SERVICE.finditer(message.get("sr"))},
     )
 
 
 _DIGEST = re.compile(r"[0-9a-f]{16}")
 _TENURE = re.compile(r"(?<![^,])([0-9a-f]{8,64}):([0-9a-f]{1,16})(?![^,])")
 _WITNESS = re.compile(r"(?<![^,])([0-9a-f]{8,64}):([^,:]+)(?![^,])")
+_COUNT = re.compile(r"[0-9a-f]{1,15}")
+_SERVICE = re.compile(r"(?<![^,])([0-9a-f]{8}):([" + "".join(state.value for state in ServiceState) + r"])(?![^,])")

@@ -17,6 +17,7 @@ from .gossip import Letter
 from .membership import Peer
 from .ownership import State
 from .reconcile import Act, Clues, Decision
+from .recovery import FAILURE_TIMEOUT_NS
 
 #: Leftover addresses are adopted or removed within this time of our start, whoever was or was not heard.
 ADOPT_NS = SECOND
@@ -65,10 +66,11 @@ class ClueKeeper:
         self._stop_failed: dict[str, int] = {}
         self._lacking: dict[str, str] = {}  # group that would not start -> the interface that it lacked
         self._served: set[str] = set()  # somebody has held it since we started
+        self._replaced: set[str] = set()  # it failed here, and another node has served it since
         self._leaving_since: int | None = None
         self._went_on = 0  # when a planned move was last completed, or we could last not have noticed
         self._stop_tried: set[str] = set()
-        self.earshot = Earshot(desk, self._due)
+        self.earshot = Earshot(desk, self.is_due)
 
     # --- what happens -------------------------------------------------------------------------------------
 
@@ -94,6 +96,7 @@ class ClueKeeper:
             return  # a reload took it out
         if report.stage is Stage.START_FAILED:
             self._lacking[report.key] = report.interface
+            self._replaced.discard(report.key)
         if report.stage is Stage.ADDRESS_LOST and not report.interface:
             self._losses[report.key] = [*self._losses.get(report.key, []), self._desk.now][-LOSSES:]
         if report.stage is Stage.STOP_FAILED:
@@ -112,6 +115,7 @@ class ClueKeeper:
         self._losses.pop(key, None)
         self._lacking.pop(key, None)
         self._served.discard(key)
+        self._replaced.discard(key)
         self._stop_failed.pop(key, None)
         self._stop_tried.discard(key)
         self._since = {(what, k): at for (what, k), at in self._since.items() if k != key}
@@ -130,21 +134,21 @@ class ClueKeeper:
         """A live peer does not list us among those it hears, and has had time to hear us."""
         if lists_us:
             return False
-        return self._due(peer.alive_since_ns + DEAF_KEEPALIVES * self._keepalive())
+        return self.is_due(peer.alive_since_ns + DEAF_KEEPALIVES * self._keepalive())
 
     def settled(self, peer: Peer) -> bool:
         """Has the peer been active for long enough that a group may return to it without need?"""
         now, dead = self._desk.now, max(peer.dt_ns, SECOND)
         lately = sum(at > now - DAMPING_WINDOW_NS for at in peer.deaths)
         needed = min(dead << (lately - 1), DAMPING_MAX_NS) if lately else PING_KEEPALIVES * self._keepalive()
-        return self._due(peer.active_since_ns + needed)
+        return self.is_due(peer.active_since_ns + needed)
 
     def battered(self, key: str) -> bool:
         """Is somebody removing this group's addresses again and again?"""
         losses = [at for at in self._losses.get(key, []) if at > self._desk.now - LOSSES_WINDOW_NS]
         if len(losses) < LOSSES:
             return False
-        self._due(losses[0] + LOSSES_WINDOW_NS)
+        self.is_due(losses[0] + LOSSES_WINDOW_NS)
         return True
 
     def read(
@@ -159,6 +163,9 @@ class ClueKeeper:
             self._served.add(key)
         origin, code = self._orphans.get(key, (None, "nobody-holds"))
         letter = me.entry.letter
+        if letter is Letter.FAILED and any(party.entry.letter is Letter.HELD for party in others):
+            self._replaced.add(key)
+        group = self._desk.table.groups[key]
         offered = self._lasting("offered", key, letter is Letter.OFFERED)
         fewer = self._lasting("fewer-pings", key, letter is Letter.HELD and any(p.pings > me.pings for p in others))
         nobody = self._lasting("nobody", key, not held and letter is Letter.IDLE and me.able())
@@ -170,20 +177,23 @@ class ClueKeeper:
             offer_due=offered is not None and self._offer_due(me.entry.to or "", offered),
             leave_due=self._leave_due(letter, offered),
             ping_due=self._passed(fewer, PING_KEEPALIVES * keepalive),
-            forgive_due=hold.state is State.FAILED and self._due(hold.since_ns + FORGIVE_NS),
+            forgive_due=hold.state is State.FAILED
+            and ((key in self._replaced and not held) or self.is_due(hold.since_ns + FORGIVE_NS)),
+            failure_expired=hold.state is State.FAILED and self.is_due(hold.since_ns + FAILURE_TIMEOUT_NS),
+            addressless=hold.state is State.STUCK and not hold.address,
+            occupied=letter in _MAY_TAKE and self._desk.silent_peers.find_obstacle(group) is not None,
             interface_back=hold.state is State.FAILED and self._interface_back(key, hold.since_ns),
             in_use=letter in _MAY_TAKE and not me.entry.asked and self._desk.in_use(key, served=key in self._served),
             battered=letter is Letter.HELD and self.battered(key),
-            stranded=letter is Letter.HELD and self.earshot.stranded(self._desk.table.groups[key]),
+            stranded=letter is Letter.HELD and self.earshot.stranded(group),
             stuck_due=hold.state is State.STUCK and self._stuck_due(key, hold.since_ns),
-            wait_cold=waiting is not None and not self._due(waiting + COLD_NS),
-            sore=key in self._stop_failed and not self._due(self._stop_failed[key] + SORE_NS),
+            wait_cold=waiting is not None and not self.is_due(waiting + COLD_NS),
+            sore=key in self._stop_failed and not self.is_due(self._stop_failed[key] + SORE_NS),
             failback=settings.auto_failback is not Failback.OFF,
             patience_over=self._passed(nobody, patience),
             code=code,
             origin=origin,
-            cut_off=letter in _MAY_TAKE
-            and (self._desk.table.awaits(key) or self.earshot.cut_off(self._desk.table.groups[key])),
+            cut_off=letter in _MAY_TAKE and self.earshot.cut_off(group),
             witness=witness,
             suspect=self._desk.suspect() if letter in _MAY_TAKE else None,
         )
@@ -196,29 +206,29 @@ class ClueKeeper:
         pending = any(peer.pending() for peer in self._desk.membership.peers.values())
         if not pending and all(party.echoed or party.deaf for party in others):
             return True
-        return self._due(self._desk.started_ns + ADOPT_NS)
+        return self.is_due(self._desk.started_ns + ADOPT_NS)
 
     def _offer_due(self, to: str, offered: int) -> bool:
         since = max(offered, self._went_on)
         if self._leaving_since is None:
-            return self._due(since + max(OFFER_NS, self._desk.configuration.settings.deadtime_ms * MS))
+            return self.is_due(since + max(OFFER_NS, self._desk.configuration.settings.deadtime_ms * MS))
         target = self._desk.membership.peers.get(to)
         heard = target is not None and (target.last_status_ns or 0) > offered
-        return self._due(since + (LEAVE_NS if heard else OFFER_LEAVING_NS))
+        return self.is_due(since + (LEAVE_NS if heard else OFFER_LEAVING_NS))
 
     def _leave_due(self, letter: Letter, offered: int | None) -> bool:
         if self._leaving_since is None or letter not in (Letter.OFFERED, Letter.TAKING):
             return False
-        return self._due(max(offered or self._leaving_since, self._went_on) + LEAVE_NS)
+        return self.is_due(max(offered or self._leaving_since, self._went_on) + LEAVE_NS)
 
     def _interface_back(self, key: str, since_ns: int) -> bool:
         interface = self._lacking.get(key, "")
-        return interface != "" and interface not in self._desk.carrier_lost and self._due(since_ns + INTERFACE_NS)
+        return interface != "" and interface not in self._desk.carrier_lost and self.is_due(since_ns + INTERFACE_NS)
 
     def _stuck_due(self, key: str, since_ns: int) -> bool:
         if self._leaving_since is not None:
             return key not in self._stop_tried
-        return self._due(since_ns + STUCK_NS)
+        return self.is_due(since_ns + STUCK_NS)
 
     def _lasting(self, what: str, key: str, true_now: bool) -> int | None:
         """Since when (ns) this has been true without a break; None when it is not."""
@@ -228,9 +238,10 @@ class ClueKeeper:
         return self._since.setdefault((what, key), self._desk.now)
 
     def _passed(self, since: int | None, span_ns: int) -> bool:
-        return since is not None and self._due(since + span_ns)
+        return since is not None and self.is_due(since + span_ns)
 
-    def _due(self, at: int) -> bool:
+    def is_due(self, at: int) -> bool:
+        """Has this moment (ns) come? If not, the group in hand is decided again then."""
         if self._desk.now >= at:
             return True
         self._moments.append(at)

@@ -13,7 +13,7 @@ from typing import Callable
 
 from ..protocol.clock import MS, SECOND
 from ..protocol.effects import Level
-from ..protocol.events import Command, Verb
+from ..protocol.events import Command, ServiceState, Verb
 from ..protocol.reasons import sentence
 from .agenda import AT_ONCE
 from .arbitration import Party, target
@@ -30,7 +30,7 @@ ANSWER_NS = 120 * SECOND
 #: A holder that has not begun to give by then does not hear us, or will not.
 ASK_NS = 5 * SECOND
 #: What has to come to its end before anything can be answered.
-UNDER_WAY = frozenset({State.TAKING, State.GIVING, State.RELEASING})
+UNDER_WAY = frozenset({State.TAKING, State.GIVING, State.RELEASING, State.FAILING})
 
 
 class Errands:
@@ -90,7 +90,7 @@ class Errands:
             elif self._desk.hold(key).state is State.STUCK:
                 self._requests.settle(Verb.STANDBY, key, False, "its services would not stop here")
             elif target(others, willing=False) is None:
-                self._requests.settle(Verb.STANDBY, key, False, "no peer is able to take it")
+                self._requests.settle(Verb.STANDBY, key, False, _explain_no_target(others))
             else:
                 self._mark(self.standby, key)
         if not held:
@@ -130,6 +130,7 @@ class Errands:
 
     def renamed(self, old: str, new: str) -> None:
         """A reload calls the group by another name."""
+        self._requests.rename(old, new)
         for marks in (self.standby, self.asked):
             if old in marks:
                 self._mark(marks, new)
@@ -167,15 +168,18 @@ class Errands:
     def _given_away(self, request: Request, key: str, me: Party, others: tuple[Party, ...]) -> None:
         state = self._desk.hold(key).state
         if state is State.STUCK:
-            self.kept(key, "group-stop-failed", "")
+            self._unmark(self.standby, (key,))
+            self._requests.settle(Verb.STANDBY, key, False, "a service does not stop, so it stays here. See the log")
         elif state is State.HELD and (key not in self.standby or target(others, willing=False) is None):
             self.kept(key, "target-gone", "the peer")
         elif state in (State.IDLE, State.FAILED, State.CLAIMING):
-            holder = next((party.name for party in others if party.entry.letter is Letter.HELD), None)
-            broken = next((party.name for party in others if party.entry.letter is Letter.FAILED), None)
+            holder = next(
+                (party.name for party in others if party.entry.letter is Letter.HELD and not party.broken), None
+            )
+            broken = next((party.name for party in others if party.entry.letter is Letter.FAILED or party.broken), None)
             if holder:
                 self._requests.settle(Verb.STANDBY, key, True, f"moved to {holder}")
-            elif broken and not any(party.holds() for party in others):
+            elif broken and not any(party.holds() and not party.broken for party in others):
                 self._requests.settle(Verb.STANDBY, key, False, f"it would not start on {broken}")
         if self._desk.now >= request.since_ns + ANSWER_NS:
             self._requests.settle(Verb.STANDBY, key, False, "not finished yet")
@@ -183,9 +187,12 @@ class Errands:
     def _taken_over(self, request: Request, key: str, me: Party, others: tuple[Party, ...]) -> None:
         state = self._desk.hold(key).state
         refusal = ""
-        if state is State.HELD:
+        obstacle = self._desk.silent_peers.find_obstacle(self._desk.table.groups[key])
+        if state is State.HELD and not me.broken:
             self._requests.settle(Verb.TAKEOVER, key, True, "held here")
-        elif state is State.FAILED:
+        elif obstacle is not None and not me.holds():
+            refusal = sentence(obstacle.code, {"group": "it", "peer": obstacle.peer})
+        elif state in (State.HELD, State.FAILED):
             refusal = "it would not start here"
         elif state is State.STUCK:
             refusal = "it would not stop here"
@@ -216,17 +223,26 @@ class Errands:
 
         if any(is_under_way(key) for key in table.present_backwards()):  # the last group is released last
             return
-        stuck = table.present()
+        services = self._desk.list_running_services()
+        if ServiceState.CHANGING in services.values() and not table.present():
+            return  # a service that no group has any more is still stopping
+        stuck = table.present() or tuple(services)
         self.gone = True
         if not stuck:
             self._desk.send(("t", "shutdone"), ("st", "dead"))
         self._requests.close_all(
             not stuck, "would not stop: " + ", ".join(stuck) if stuck else "everything is released"
         )
-        self._desk.log(Level.NOTICE, "left")
-        self._desk.exit()
+        self._desk.exit(stuck)
 
     def abandon(self) -> None:
         """Another dialect steers: nobody will settle these any more."""
         self.leaving = False
         self._requests.close_all(False, "interrupted: a peer changed its dialect")
+
+
+def _explain_no_target(others: tuple[Party, ...]) -> str:
+    failed = [party.name for party in others if party.entry.letter is Letter.FAILED]
+    if failed:
+        return f"no peer is able to take it: it has failed on {failed[0]}. Fix the cause, then run there: hbctl cleanup"
+    return "no peer is able to take it; hbctl status says why"

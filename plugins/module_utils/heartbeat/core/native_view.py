@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 
 from ..protocol.clock import MS
 from ..protocol.effects import Level
@@ -65,6 +66,12 @@ class Views:
             self._desk.still = True  # the keepalive of a peer to which nothing has happened
             return None
         self._views[peer] = told
+        services = self._desk.services
+        if told.more.pause_count is None:
+            services.peers.pop(peer, None)
+        else:
+            services.peers[peer] = told.more.services
+            services.pause_count = max(services.pause_count, told.more.pause_count)
         if learned or known is None or known.more.digest != told.more.digest:
             self._compare_all()
         concerned = self.ids if learned else self._changed(known, told)
@@ -105,6 +112,7 @@ class Views:
     def goodbye(self, peer: str) -> Gossip | None:
         """A peer has left: nothing of this life of it counts any more. Returns what it told last."""
         view = self._views.pop(peer, None)
+        self._desk.services.peers.pop(peer, None)
         if view is not None:
             self._left[peer] = view.stamp[0]
         return view
@@ -137,6 +145,10 @@ class Views:
         """Does its teller's file have the same addresses in one group, and the same preferred node for it?"""
         return self._outlines.agrees(view.more.digest, key)
 
+    def is_isolated(self, view: Gossip) -> bool:
+        """Does its teller hear no node at all, while another peer hears us?"""
+        return not view.echoes and any(self._desk.name in other.echoes for _peer, other in self.company())
+
     def witness(self, key: str) -> str | None:
         """A node that holds a group, by the word of a peer that hears it while we do not."""
         company = {peer.name for peer, _view in self.company()} | {self._desk.name}
@@ -154,13 +166,15 @@ class Views:
         unheard = [
             (peer.name, view) for peer, view in company if any(peer.name not in (n, *echoes) for n, echoes in heard)
         ]
-        return self._outlines.told(
+        more = self._outlines.told(
             [view.more for _peer, view in company],
             unasked=self._desk.now // keepalive % OUTLINE_KEEPALIVES == 0,
             unsteady=not steady,
             tenures={self.ids[key]: tenure for key, tenure in tenures.items()},
             witnessed={self.ids[key]: name for name, view in unheard for key in self.held_in(view)},
         )
+        services = self._desk.services
+        return replace(more, pause_count=services.pause_count, services=services.encode()) if services.here else more
 
     def held_in(self, view: Gossip) -> Iterable[str]:
         """The groups that the teller of this view held."""
@@ -185,7 +199,7 @@ class Views:
 def _general(view: Gossip) -> tuple[object, ...]:
     """What a view says that concerns every group."""
     more = view.more
-    return view.pings, view.leaving, view.echoes.keys(), more.digest, more.known, more.unsteady
+    return view.pings, view.leaving, view.echoes.keys(), more.digest, more.known, more.unsteady, more.services
 
 
 def _unlike(before: Mapping[str, object], after: Mapping[str, object]) -> list[str]:

@@ -28,9 +28,12 @@ from ..protocol.events import (
     Fenced,
     GroupReport,
     Heard,
+    HeartbeatsDropped,
     LinkAlive,
+    MachineAnswered,
     Outsider,
     PingAnswered,
+    ServicesSeen,
     Stage,
     Verb,
     Woke,
@@ -39,8 +42,12 @@ from ..settings.identity import successors
 from ..settings.model import Configuration
 from .commands import by_key
 from .desk import FENCING, Desk
+from .fence_results import confirm_off, note_fence_result
 from .membership import ACTIVE, ANNOUNCED, DEAD, INIT, PING, UP
 from .ownership import LOGGED, State, ensure
+from .problems import find_problems
+from .recovery import TIMER as RECOVERY
+from .recovery import Recovery
 from .sightings import OVER
 from .snapshot import snapshot
 from .startup import StartUp
@@ -60,7 +67,7 @@ class Reloaded:
 
 class Node:
     """The decisions of one node. ``found``: keys of groups whose addresses are on this machine already; ``machines``:
-    what :meth:`machines` said last; ``now``: ns."""
+    what :meth:`machines` said last; ``services``: their states before the first status call; ``now``: ns."""
 
     def __init__(
         self,
@@ -69,6 +76,7 @@ class Node:
         *,
         found: AbstractSet[str] = frozenset(),
         machines: Mapping[str, frozenset[str]] | None = None,
+        services: ServicesSeen | None = None,
         now: int,
     ) -> None:
         ensure(name in configuration.settings.nodes, f"{name} is not among the configured nodes")
@@ -80,6 +88,8 @@ class Node:
         self._desk.report_status = self._send_status
         self._next_status = now
         self._startup = StartUp(self._desk)
+        self._recovery = Recovery(self._desk)
+        self._desk.services.here.update(services.states if services else {})
         self._promised = now
         self._handlers = self._ways_in()
         for key in sorted(found):
@@ -123,6 +133,7 @@ class Node:
                 self._startup.next_deadline(),
                 self._desk.membership.next_deadline(),
                 self._desk.outsiders.next_deadline(),
+                self._desk.silent_peers.next_deadline(),
                 self._desk.next_timer(),
             )
         )
@@ -149,7 +160,8 @@ class Node:
 
     def snapshot(self, now: int) -> dict[str, object]:
         """The status report, without what only the host knows (pid, generation, counters, warnings)."""
-        return snapshot(self._desk, self._dialect, max(now, self._desk.now))
+        problems = find_problems(self._desk, self._dialect, self._recovery)
+        return snapshot(self._desk, self._dialect, problems, max(now, self._desk.now))
 
     def check_invariants(self) -> None:
         """AssertionError: a defect of this program."""
@@ -168,6 +180,9 @@ class Node:
             CarrierChanged: self._carrier,
             GroupReport: self._report,
             AddressesSeen: self._seen,
+            ServicesSeen: self._services_seen,
+            MachineAnswered: self._sign_of_life,
+            HeartbeatsDropped: self._sign_of_life,
             Outsider: self._outsider,
             Fenced: self._fenced,
             Command: self._command,
@@ -183,9 +198,10 @@ class Node:
         for name in desk.due():
             if name == FENCING:
                 self._dialect.fencing_changed()
-            else:
+            elif name != RECOVERY:
                 self._dialect.timer(name)
         self._progress()
+        self._recovery.settle(self._dialect)
         self._dialect.settle()
         self._tell_findings()
         if desk.now >= self._next_status:
@@ -229,6 +245,7 @@ class Node:
             return
         first, was_dead = peer.last_status_ns is None, peer.status == DEAD
         desk.fencing.heard(name)
+        desk.silent_peers.note_heard(name)
         before, silence = desk.membership.status(name, status, _hex(message.get("dt")), desk.now, event.restarted)
         if learn_speech(desk, name, message):
             self._dialect = steer(desk, self._dialect)
@@ -290,7 +307,17 @@ class Node:
             desk.order(orders)
         facts = {"group": event.key, "detail": event.detail, "stage": event.stage.value, "state": state.value}
         desk.log(level, code, **facts)
+        self._recovery.note_report(event)
         self._dialect.reported(event)
+
+    def _services_seen(self, event: ServicesSeen) -> None:
+        self._recovery.note_states(event)
+        self._dialect.services_changed()
+
+    def _sign_of_life(self, event: MachineAnswered | HeartbeatsDropped) -> None:
+        self._desk.still = not self._desk.silent_peers.note_sign(event)
+        if not self._desk.still:
+            self._dialect.addresses_seen()
 
     def _seen(self, event: AddressesSeen) -> None:
         desk = self._desk
@@ -316,48 +343,24 @@ class Node:
             desk.log(Level.NOTICE, OVER, **finding.facts())
 
     def _fenced(self, event: Fenced) -> None:
-        desk, name = self._desk, event.peer
-        peer = desk.membership.peers.get(name)
-        if peer is None:
-            return
-        if peer.status != DEAD or name not in desk.fencing.cases:
-            desk.log(Level.NOTICE, "fenced-late", peer=name, detail=event.detail)
-        elif event.ok:
-            self._certain(name, "fenced", event.detail)
-        else:
-            case = desk.fencing.failed(name, event.detail, desk.now)
-            seconds = str(to_ms(case.next_ns - desk.now) // 1000) if case else "?"
-            desk.log(Level.ERROR, "fencing-failed", peer=name, detail=event.detail, seconds=seconds)
+        if note_fence_result(self._desk, event):
             self._dialect.fencing_changed()
-
-    def _certain(self, peer: str, code: str, detail: str = "") -> None:
-        self._desk.fencing.confirm(peer)
-        self._desk.log(Level.NOTICE, code, peer=peer, detail=detail)
-        self._dialect.fencing_changed()
-
-    def _confirm_off(self, event: Command) -> None:
-        desk, name = self._desk, event.key or ""
-        peer = desk.membership.peers.get(name)
-        if peer is None:
-            text = f"there is no other node {name} in ha.cf"
-        elif peer.status != DEAD:
-            text = f"{name} is {peer.status}: it was heard lately, or is still waited for"
-        else:
-            self._certain(name, "confirmed-off")
-            desk.answer(event.request, True, f"{name} counts as off: what it held is taken")
-            return
-        desk.answer(event.request, False, text)
 
     def _command(self, event: Command) -> None:
         if event.verb is Verb.CONFIRM_OFF:
-            self._confirm_off(event)
-            return
-        self._dialect.commanded(by_key(event, self._desk.configuration.groups))
+            confirm_off(self._desk, event)
+            self._dialect.fencing_changed()
+        elif event.verb in (Verb.PAUSE, Verb.RESUME, Verb.CLEANUP):
+            self._recovery.run_command(event)
+            self._dialect.services_changed()
+        else:
+            self._dialect.commanded(by_key(event, self._desk.configuration.groups))
 
     def _reloaded(self, event: Reloaded) -> None:
         desk, before = self._desk, self._desk.configuration
         ensure(self.name in event.configuration.settings.nodes, "a reload must keep this node")
         desk.configuration = event.configuration
+        desk.services.configure(event.configuration.groups)
         desk.membership.reconfigure(event.configuration.settings, desk.now)
         names = successors(before.groups, event.configuration.groups)
         renamed = desk.table.rename(names)
@@ -378,6 +381,7 @@ class Node:
             for key in desk.table.held():  # a peer may hold it by now
                 desk.silence(key)
         desk.membership.restart_clocks(desk.now)
+        desk.silent_peers.restart_clocks()
         desk.log(Level.WARNING, "woke", gap_ms=str(event.gap_ms))
         self._dialect.woke(event.gap_ms)
 
@@ -385,7 +389,7 @@ class Node:
 
     def _judge(self) -> None:
         desk = self._desk
-        if desk.outsiders.expire(desk.now):
+        if desk.outsiders.expire(desk.now) | desk.silent_peers.probe():
             self._dialect.addresses_seen()
         judged = desk.membership.judge(desk.now)
         for owner, link in judged.links:

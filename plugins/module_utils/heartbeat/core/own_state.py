@@ -29,6 +29,7 @@ class OwnState:
         self.incarnation = incarnation
         self.version = 0
         self.hasty: set[str] = set()
+        self.waiting: dict[str, int] = {}  # service -> the version in which it was first told as waiting
         self._ids: Mapping[str, str] = {}
         self._texts: dict[str, str] = {}  # by key, in file order; empty: idle
         self._claimed: dict[str, int] = {}  # key -> the version in which the present claim was first told
@@ -74,6 +75,15 @@ class OwnState:
     def claims(self) -> Iterable[str]:
         """The groups for which our claim may wait for an echo."""
         return self._claimed.keys()
+
+    def note_waiting(self, labels: Iterable[str]) -> None:
+        """These services wait to be started, and the present version tells so."""
+        self.waiting = {label: self.waiting.get(label, self.version) for label in labels}
+
+    def is_wait_echoed(self, label: str, echo: Stamp | None) -> bool:
+        """Does this echo show that a peer knows that the service waits here?"""
+        version = self.waiting.get(label)
+        return echo is not None and version is not None and echo[0] == self.incarnation and echo[1] >= version
 
     def echoed(self, key: str, echo: Stamp | None) -> bool:
         """Does this echo show that our present claim on the group was taken in?"""

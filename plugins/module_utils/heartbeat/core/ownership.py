@@ -14,8 +14,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Union
 
-from ..protocol.effects import Level, ReleaseGroup, Silence, StopServices, TakeGroup
+from ..protocol.effects import AbandonGroup, Level, ReleaseGroup, Silence, StopServices, TakeGroup
 from ..protocol.events import Stage
+from ..settings.identity import identity
 from ..settings.model import Group
 
 
@@ -39,6 +40,7 @@ class State(enum.Enum):
     HELD = "held"  # all of it runs here
     GIVING = "giving"  # services stop or have stopped, addresses stay until the target has them
     RELEASING = "releasing"  # the host takes everything down
+    FAILING = "failing"  # the same, because a service cannot run here
     FAILED = "failed"  # would not start here; nothing of it is left here
     STUCK = "stuck"  # would not stop here; must not be given away
 
@@ -53,11 +55,12 @@ class Ask(enum.Enum):
     GIVE = "give"
     RELEASE = "release"
     FORGIVE = "forgive"
+    ABANDON = "abandon"
 
 
 Input = Union[Ask, Stage]
 #: What the host is told to do in consequence.
-Order = Union[TakeGroup, Silence, StopServices, ReleaseGroup]
+Order = Union[TakeGroup, Silence, StopServices, ReleaseGroup, AbandonGroup]
 
 
 @dataclass(frozen=True)
@@ -93,7 +96,10 @@ TABLE: dict[tuple[State, Input], Row] = {
     (_S.TAKING, _A.TAKE): Row(_S.TAKING, "its definition changed: start what is new", TakeGroup),
     (_S.TAKING, _A.GIVE): Row(_S.GIVING, "we leave: what has started stops again, addresses stay", StopServices),
     (_S.TAKING, _A.RELEASE): Row(_S.RELEASING, "another node holds it, or we leave", ReleaseGroup),
+    (_S.TAKING, _G.SERVICE_FAILED): Row(_S.HELD, "a service did not start", address=True),
+    (_S.TAKING, _A.ABANDON): Row(_S.FAILING, "a service cannot stop on a peer", AbandonGroup),
     # held
+    (_S.HELD, _A.ABANDON): Row(_S.FAILING, "a service does not run, and another node is able", AbandonGroup),
     (_S.HELD, _A.GIVE): Row(_S.GIVING, "planned move: services stop first, addresses stay", StopServices),
     (_S.HELD, _A.TAKE): Row(_S.TAKING, "its definition changed: start what is new", TakeGroup),
     (_S.HELD, _A.RELEASE): Row(_S.RELEASING, "another node holds it, or we leave", ReleaseGroup),
@@ -109,7 +115,10 @@ TABLE: dict[tuple[State, Input], Row] = {
     (_S.GIVING, _G.START_FAILED): Row(_S.FAILED, "it died while being given", address=False),
     # going down
     (_S.RELEASING, _G.STOPPED): Row(_S.IDLE, "nothing of it is left", address=False),
-    (_S.RELEASING, _G.STOP_FAILED): Row(_S.STUCK, "would not stop", address=True),
+    (_S.RELEASING, _G.STOP_FAILED): Row(_S.STUCK, "would not stop"),
+    (_S.RELEASING, _G.ADDRESSES_DOWN): Row(_S.RELEASING, "another node holds it; services stop", address=False),
+    (_S.FAILING, _G.START_FAILED): Row(_S.FAILED, "its services cannot run here", address=False),
+    (_S.FAILING, _G.STOP_FAILED): Row(_S.STUCK, "would not run, nor stop"),
     # would not start
     (_S.FAILED, _A.TAKE): Row(_S.TAKING, "the operator, or the last resort: try again", TakeGroup),
     (_S.FAILED, _A.FORGIVE): Row(_S.IDLE, "the failure is old, or the operator cleared it"),
@@ -126,6 +135,8 @@ LOGGED: dict[Stage, tuple[Level, str]] = {
     Stage.ADDRESSES_UP: (Level.NOTICE, "group-up"),
     Stage.STARTED: (Level.INFO, "group-started"),
     Stage.START_FAILED: (Level.ERROR, "group-start-failed"),
+    Stage.SERVICE_FAILED: (Level.ERROR, "group-service-failed"),
+    Stage.ADDRESSES_DOWN: (Level.NOTICE, "group-addresses-down"),
     Stage.SERVICES_STOPPED: (Level.INFO, "group-services-stopped"),
     Stage.STOPPED: (Level.NOTICE, "group-stopped"),
     Stage.STOP_FAILED: (Level.CRITICAL, "group-stop-failed"),
@@ -136,7 +147,7 @@ LOGGED: dict[Stage, tuple[Level, str]] = {
 HOLDING = frozenset({State.TAKING, State.HELD, State.GIVING, State.STUCK})
 
 _WITHOUT_ADDRESS = frozenset({State.IDLE, State.CLAIMING, State.FAILED})
-_WITH_ADDRESS = frozenset({State.FOUND, State.HELD, State.GIVING, State.STUCK})
+_WITH_ADDRESS = frozenset({State.FOUND, State.HELD, State.GIVING})
 
 
 @dataclass
@@ -168,7 +179,8 @@ class Ownership:
     def __init__(self, groups: Iterable[Group], now: int) -> None:
         self.groups: dict[str, Group] = {}
         self.holds: dict[str, Hold] = {}
-        self._former: dict[str, str] = {}
+        self._removed: dict[str, frozenset[str]] = {}  # key of a group that a reload removed -> its identity
+        self._awaited: dict[str, set[str]] = {}  # key -> the removed groups that share an address with it
         #: Keys whose row has changed, in that order; whoever acts on it clears it.
         self.changed: dict[str, None] = {}
         self.reconfigure(groups, now)
@@ -198,7 +210,6 @@ class Ownership:
     def rename(self, names: Mapping[str, str]) -> tuple[str, ...]:
         """Old key -> new key of groups whose lines are written differently now. What is held, coming up or offered goes
         on under its new name; returns the new keys of these groups, which have to be taken again."""
-        self._former = {new: old for old, new in names.items()}
         renamed = [old for old in names if old in self.holds and self.holds[old].changeable()]
         for old in renamed:
             hold = self.holds.pop(old)
@@ -208,16 +219,27 @@ class Ownership:
 
     def awaits(self, key: str) -> bool:
         """Is something of this group still here under its former name, and on its way down?"""
-        return self._former.get(key) in self.holds
+        return any(former in self._removed for former in self._awaited.get(key, ()))
+
+    def list_removed(self) -> tuple[str, ...]:
+        """Keys of the groups that are no longer configured, and have not stopped yet."""
+        return tuple(self._removed)
 
     def reconfigure(self, groups: Iterable[Group], now: int) -> tuple[str, ...]:
         """Take in a new list of groups; returns the keys that vanished but still have something here."""
-        self.groups = {group.key: group for group in groups}
+        before, self.groups = self.groups, {group.key: group for group in groups}
         for key in self.groups:
             self.holds.setdefault(key, Hold(key, since_ns=now))
         for key in [key for key in self.holds if key not in self.groups]:
             self._forget(key)
-        return tuple(key for key in self.holds if key not in self.groups)
+        removed = [key for key in self.holds if key not in self.groups]
+        self._removed = {key: self._removed.get(key) or identity(before[key]) for key in removed}
+        owners = {part: key for key, parts in self._removed.items() for part in parts}
+        self._awaited = {
+            key: {owners[part] for part in identity(group) if part in owners}
+            for key, group in (self.groups.items() if owners else ())
+        }
+        return tuple(removed)
 
     def apply(self, key: str, what: Input, now: int, to: str | None = None) -> tuple[Order, ...] | None:
         """Put one input through the table; returns what the host has to do. None: this input means nothing in this
@@ -268,3 +290,5 @@ class Ownership:
         """Drop a vanished group of which nothing is left here."""
         if key not in self.groups and self.holds[key].state in _WITHOUT_ADDRESS:
             del self.holds[key]
+            if self._removed.pop(key, None) is not None:
+                self.changed.update({heir: None for heir, formers in self._awaited.items() if key in formers})

@@ -48,10 +48,12 @@ class Clues:
     it would not stop here lately, so nothing moves it for convenience. ``failback``: groups return to their preferred
     node. ``patience_over``: nobody has held it for so long that any able node may claim it (partial connectivity
     among three or more nodes can make each of them expect another one to). ``code``, ``origin``: why nobody holds the
-    group, and who held it last. ``cut_off``: a silent peer may hold it, because this node may be unable to hear; or
-    something of it is still here under the name that it had before a reload. ``witness``: a node that holds it, by the
+    group, and who held it last. ``cut_off``: a silent peer may hold it, because this node may be unable to hear.
+    ``witness``: a node that holds it, by the
     word of a peer that hears it while we do not. ``suspect``: a silent peer that may hold it, and has to be fenced
-    first. ``stranded``: its interface has had no carrier for a dead time."""
+    first. ``stranded``: its interface has had no carrier for a dead time. ``occupied``: the machine of a silent peer
+    still serves it. ``failure_expired``: a failure is so old that the group may come here to escape a newer one.
+    ``addressless``: it is stuck, and its addresses are not here."""
 
     adopt_due: bool = False
     offer_due: bool = False
@@ -72,6 +74,9 @@ class Clues:
     cut_off: bool = False
     witness: str | None = None
     suspect: str | None = None
+    occupied: bool = False
+    failure_expired: bool = False
+    addressless: bool = False
 
 
 @dataclass(frozen=True)
@@ -177,11 +182,21 @@ def _giving(me: Party, others: Others, clues: Clues) -> Decision:
 
 
 def _stuck(me: Party, others: Others, clues: Clues) -> Decision:
+    rival = _rivals(me, others)
+    if rival and not clues.addressless:
+        return Decision(Act.RELEASE, "stop-again", rival.peer)  # at least the addresses go
+    holder = _holder(others)
+    if (
+        clues.addressless
+        and not me.leaving
+        and rival is None
+        and (holder is None or holder.entry.letter is Letter.STUCK)
+    ):
+        return Decision(Act.KEEP, "stop-failed-kept")  # the other node has yielded, and clients wait
     if not clues.stuck_due:
         return NOTHING
-    rival = _rivals(me, others)
-    if rival or me.leaving:
-        return Decision(Act.RELEASE, "stop-again", rival.peer if rival else None)
+    if rival or me.leaving or (holder and clues.addressless):
+        return Decision(Act.RELEASE, "stop-again", holder.name if holder else None)
     return Decision(Act.KEEP, "stop-failed-kept")
 
 
@@ -209,7 +224,7 @@ def _wanting(me: Party, others: Others, clues: Clues) -> Decision:
         return Decision(Act.WITHDRAW, "claim-withdrawn", first.name if first else me.name)
     if clues.witness:
         return Decision(Act.WITHDRAW, "claim-withdrawn", clues.witness)
-    if clues.cut_off and not me.entry.asked:
+    if clues.occupied or (clues.cut_off and not me.entry.asked):
         return NOTHING
     if _blocked(others) or not all(peer.echoed or peer.deaf for peer in others):
         return NOTHING
@@ -227,7 +242,7 @@ def _idle(me: Party, others: Others, clues: Clues) -> Decision:
     if holder:
         mine = holder.entry.letter is Letter.OFFERED and holder.entry.to == me.name
         return Decision(Act.TAKE, "handed", holder.name) if mine else NOTHING
-    if clues.witness or (clues.cut_off and not me.entry.asked):
+    if clues.witness or clues.occupied or (clues.cut_off and not me.entry.asked):
         return NOTHING
     if any(peer.contends() for peer in others) or _blocked(others):
         return NOTHING
@@ -245,9 +260,13 @@ def _idle(me: Party, others: Others, clues: Clues) -> Decision:
 def _failed(me: Party, others: Others, clues: Clues) -> Decision:
     if clues.interface_back:
         return Decision(Act.FORGIVE, "interface-back")
-    if clues.forgive_due and me.active and not me.leaving and _holder(others) is None and candidate(others) is None:
-        return Decision(Act.FORGIVE, "retry")
-    return NOTHING
+    holder = _holder(others)
+    if holder is None:
+        is_needed = clues.forgive_due and candidate(others) is None
+    else:
+        has_no_carrier = holder.entry.unable and not holder.steady
+        is_needed = (clues.forgive_due and has_no_carrier) or (clues.failure_expired and holder.broken)
+    return Decision(Act.FORGIVE, "retry") if is_needed and me.active and not me.leaving else NOTHING
 
 
 def _holder(others: Others) -> Party | None:

@@ -5,21 +5,29 @@
 from __future__ import annotations
 
 from ..protocol.clock import to_ms
+from ..protocol.events import ServiceState
 from ..protocol.reasons import sentence
 from ..settings.model import Address
 from .desk import Desk
 from .dialect import Dialect
 from .membership import ACTIVE, Peer
 from .ownership import State
+from .problems import Problem
+from .services import SERVING
 from .sightings import Finding
 
 Json = dict[str, object]
 
 #: States that only last for moments, or are failures of two kinds, are reported by the word operators know.
-_WORDS = {State.FOUND: "wanting", State.CLAIMING: "wanting", State.STUCK: "failed"}
+_WORDS = {State.FOUND: "wanting", State.CLAIMING: "wanting", State.STUCK: "failed", State.FAILING: "releasing"}
+_SERVICE_WORDS = {
+    **dict.fromkeys((*SERVING, ServiceState.STUCK), "running"),
+    **dict.fromkeys((ServiceState.STOPPED, ServiceState.WAITING, ServiceState.MISSING, ServiceState.DEAD), "stopped"),
+    ServiceState.CHANGING: "changing",
+}
 
 
-def snapshot(desk: Desk, dialect: Dialect, now: int) -> Json:
+def snapshot(desk: Desk, dialect: Dialect, problems: list[Problem], now: int) -> Json:
     """Everything about this node, its peers and its groups; all times in ms."""
     return {
         "schema_version": 1,
@@ -30,6 +38,8 @@ def snapshot(desk: Desk, dialect: Dialect, now: int) -> Json:
         "peers": [_peer(peer, now) for peer in desk.membership.peers.values()],
         "pings": [{"name": ping.name, "state": ping.status} for ping in desk.membership.pings.values()],
         "groups": [_group(desk, dialect, key, now) for key in desk.table.configured()],
+        "problems": [problem.describe() for problem in problems],
+        "monitoring_paused": desk.services.is_paused(),
         "duplicates": [_finding(finding) for finding in desk.sightings.findings()],
         "rscstatus": dialect.rscstatus(),
         "last_move": _last_move(desk, now),
@@ -72,8 +82,16 @@ def _group(desk: Desk, dialect: Dialect, key: str, now: int) -> Json:
         "addresses": addresses,
         "addresses_here": hold.address,
         "resources": [resource.text or key for resource in group.resources],
+        "services": [_service(desk, service.label()) for service in group.services()],
         "why": hold.why,
         "since_ms": to_ms(now - hold.since_ns),
+    }
+
+
+def _service(desk: Desk, label: str) -> Json:
+    return {
+        "name": label,
+        "state": _SERVICE_WORDS.get(desk.services.here.get(label, ServiceState.UNCHECKED), "unknown"),
     }
 
 
@@ -116,7 +134,7 @@ def _last_move(desk: Desk, now: int) -> Json | None:
     }
 
 
-_UNSETTLED = (State.FOUND, State.CLAIMING, State.TAKING, State.GIVING, State.RELEASING)
+_UNSETTLED = (State.FOUND, State.CLAIMING, State.TAKING, State.GIVING, State.RELEASING, State.FAILING)
 
 
 def rscstatus(desk: Desk, *, alone: bool) -> str:

@@ -8,7 +8,11 @@ where a name is looked for is the settings' rule, so that a check and the daemon
 
 from __future__ import annotations
 
+import enum
+import hashlib
 import os
+import re
+import shutil
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -30,8 +34,30 @@ OCF_ROOT = "/usr/lib/ocf"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 #: Without this, systemd starts no transient unit while the machine shuts down.
 ALSO_AT_SHUTDOWN = "--property=DefaultDependencies=no"
+_NO_JOURNAL = ("--property=LogLevelMax=err",)
 #: how systemd-run and systemctl begin when they have not reached the script or unit
 _NOT_ASKED = ("Failed to start transient", "Failed to connect to bus", "Failed to connect to system scope bus")
+
+
+class Status(enum.Enum):
+    """What a status call says about a service."""
+
+    RUNNING = "running"
+    ASSUMED = "assumed"  # exit code 0 without a word: it runs by LSB, but the script may know no status at all
+    CHANGING = "changing"  # systemd is starting or stopping it
+    FAILED = "failed"  # it does not work, and parts of it may be left
+    STOPPED = "stopped"
+    UNKNOWN = "unknown"
+
+
+#: Exit codes of ``monitor``: success, not installed, not running, promoted, degraded, degraded and promoted.
+_OCF_STATUS = {5: Status.STOPPED, 7: Status.STOPPED, **dict.fromkeys((0, 8, 190, 191), Status.RUNNING)}
+_UNIT_STATUS = {
+    **dict.fromkeys(("activating", "deactivating", "maintenance"), Status.CHANGING),
+    **dict.fromkeys(("inactive", "failed", "unknown"), Status.STOPPED),
+}
+_ACTIVE_LINE = re.compile(r"^\s*Active: (\w+)", re.MULTILINE)
+_STOPPED_WORDS = re.compile(r"stopped|dead|down|inactive|unused", re.IGNORECASE)
 
 
 @dataclass(frozen=True)
@@ -41,6 +67,10 @@ class Agent:
     service: Service
     kind: Kind
     path: str
+
+    def is_unit(self) -> bool:
+        """Does systemd run it?"""
+        return self.kind is Kind.SYSTEMD
 
 
 class AgentNotFoundError(LookupError):
@@ -57,6 +87,8 @@ class Toolbox:
     environment: tuple[tuple[str, str], ...] = ()
     #: ``resource_timeout`` of ha.cf; 0 without that line
     timeout_ms: int = 0
+    #: for the lock files of scripts; empty: no locks
+    lock_directory: str = ""
 
     @classmethod
     def of_this_machine(cls, config_directory: str, environment: Mapping[str, str], timeout_ms: int = 0) -> Toolbox:
@@ -73,8 +105,10 @@ class Toolbox:
             raise AgentNotFoundError(f"'{service.name}' is no service of this machine")
         return Agent(service, found.kind, found.target)
 
-    def task(self, agent: Agent, action: str, number: int) -> Task:
-        """The call for start, stop or status. ``number`` makes the transient unit's name unique."""
+    def task(self, agent: Agent, action: str, number: int, *, monitor: bool = False) -> Task:
+        """The call for start, stop or status. ``number`` makes the transient unit's name unique.
+
+        ``monitor``: the call is repeated at each interval, so it waits for no other call and is not logged."""
         environment = {"PATH": PATH, "LC_ALL": "C", "OCF_ROOT": OCF_ROOT, **dict(self.environment)}
         timeout_s = self._timeout(agent, action)
         if agent.kind is Kind.SYSTEMD:
@@ -87,10 +121,24 @@ class Toolbox:
         else:
             argv = (agent.path, *agent.service.arguments, action)
         env = tuple(sorted(environment.items()))
+        argv = argv if monitor else (*self._build_lock_command(agent), *argv)
         if not self.systemd:
             return Task(argv, env, timeout_s)
         unit = f"heartbeat-agent-{os.getpid()}-{number}.service"
-        return Task(transient(unit, argv, env), env, timeout_s, on_timeout=kill_unit(unit))
+        return Task(transient(unit, argv, env, quiet=monitor), env, timeout_s, on_timeout=kill_unit(unit))
+
+    def _build_lock_command(self, agent: Agent) -> tuple[str, ...]:
+        """A script outlives a daemon that crashes. With this lock, the next daemon's call waits for its end."""
+        flock = shutil.which("flock", path=PATH) if self.lock_directory else None
+        if flock is None:
+            return ()
+        name = hashlib.sha256(os.fsencode(agent.service.label())).hexdigest()[:16]
+        path = os.path.join(self.lock_directory, f"service-{name}.lock")
+        try:
+            os.close(os.open(path, os.O_RDONLY | os.O_CREAT | os.O_CLOEXEC, 0o600))
+        except OSError:
+            return ()  # a missing lock must not keep a service from starting
+        return (flock, "--close", path)
 
     def _timeout(self, agent: Agent, action: str) -> float:
         if self.timeout_ms and action != "status":
@@ -98,22 +146,33 @@ class Toolbox:
         return FSCK_S if (os.path.basename(agent.path), action) == ("Filesystem", "start") else TIMEOUT_S[action]
 
 
-def is_running(agent: Agent, outcome: Outcome) -> bool:
-    """What an answer to status means.
+def read_status(agent: Agent, outcome: Outcome) -> Status:
+    """What the answer to a status call means.
 
-    Scripts are read by their words, as Linux-HA does: "not running" is no; running, Running or OK is yes; else no.
+    Scripts are read by their words, as Linux-HA does: "not running" is no; running, Running or OK is yes.
     """
-    if agent.kind in (Kind.OCF, Kind.SYSTEMD):
-        return outcome.code == 0
+    if outcome.code is None or not was_called(outcome):
+        return Status.UNKNOWN
     text = outcome.output
+    if agent.kind is Kind.OCF:
+        return _OCF_STATUS.get(outcome.code, Status.FAILED)
+    if agent.is_unit():
+        return Status.RUNNING if outcome.ok else _UNIT_STATUS.get(text.strip().rpartition("\n")[2], Status.UNKNOWN)
+    unit_state = _ACTIVE_LINE.search(text)  # an init script that has passed the call on to systemctl
+    if unit_state:
+        return _UNIT_STATUS.get(unit_state[1], Status.RUNNING)
     if "not running" in text.lower():
-        return False
-    return any(word in text for word in ("Running", "running", "OK"))
+        return Status.STOPPED
+    if any(word in text for word in ("Running", "running", "OK")):
+        return Status.RUNNING
+    if "usage" in text.lower():
+        return Status.UNKNOWN
+    return Status.ASSUMED if outcome.ok and not _STOPPED_WORDS.search(text) else Status.STOPPED
 
 
-def has_answered(outcome: Outcome) -> bool:
-    """Did the call reach the script, and did that end in time?"""
-    return not outcome.timed_out and not outcome.output.startswith(_NOT_ASKED)
+def was_called(outcome: Outcome) -> bool:
+    """Did the call reach the script or the unit?"""
+    return not outcome.output.startswith(_NOT_ASKED) and not outcome.error.startswith("cannot run")
 
 
 def script_environment(
@@ -150,10 +209,12 @@ def _ocf_environment(agent: Agent) -> dict[str, str]:
     }
 
 
-def transient(unit: str, argv: Sequence[str], env: Sequence[tuple[str, str]]) -> tuple[str, ...]:
+def transient(
+    unit: str, argv: Sequence[str], env: Sequence[tuple[str, str]], *, quiet: bool = False
+) -> tuple[str, ...]:
     """The command in a unit of its own: outside the daemon's sandbox, and what it leaves running outlives it."""
     options = ("--quiet", "--wait", "--collect", "--pipe", f"--unit={unit}", "--service-type=oneshot")
-    settings = ("--property=KillMode=process", "--property=SendSIGHUP=no", ALSO_AT_SHUTDOWN)
+    settings = ("--property=KillMode=process", "--property=SendSIGHUP=no", ALSO_AT_SHUTDOWN, *_NO_JOURNAL * quiet)
     return ("systemd-run", *options, *settings, *(f"--setenv={name}={value}" for name, value in env), "--", *argv)
 
 

@@ -5,8 +5,10 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Any, Callable
 
+from ..protocol import effects as fx
 from ..protocol.effects import Level
 from ..protocol.events import AddressesSeen, CarrierChanged, Event, GroupReport, Stage, Unmanaged
 from ..settings.this_machine import first_name
@@ -24,10 +26,13 @@ from .netlink import Monitor, Netlink
 from .orders import Orders
 from .ping import Pings
 from .places import Plan, located, plan
+from .probes import Probes
 from .redirect import Redirects
 from .rtnl import ARPHRD_ETHER, Device, KernelAddress, Spot
 from .serial_lines import SerialLines
+from .services import Services
 from .sources import Own
+from .state import load_services
 from .survey import is_own, ours
 
 if TYPE_CHECKING:
@@ -54,7 +59,9 @@ class Host:
         on_ping_reply: Callable[[bytes, str], None],
         ping_payload: Callable[[str], bytes],
         foretell: Foretell,
+        runtime_directory: str,
     ) -> None:
+        self._runtime_directory = runtime_directory
         self._feed, self._log = feed, log
         self._netlink = Netlink()
         self._monitor = Monitor(self._device, self._address, self._overrun)
@@ -92,12 +99,15 @@ class Host:
         self.announcer = Announcer(loop, lambda device, why: self._complain("announce-error", "device", device, why))
         self._duplicates = Duplicates(loop, self._tell)
         self._redirects = Redirects(loop, self.announcer, self._duplicates.ask)
-        self._duplicates.on_answer = self._redirects.answered
+        self._probes = Probes(loop, self._duplicates.ask, feed)
+        self._duplicates.on_answer = self._answered
         self._told: tuple[object, ...] = ()
         self._foreign: dict[Spot, KernelAddress] = {}  # what the daemon did not add
         self._speaking: frozenset[str] = frozenset()  # the interfaces of the heartbeat links
         self._spare: tuple[Medium, ...] = ()
-        self.groups = Groups(loop, worker, self._addresses, self.announcer, report=feed, log=log.emit)
+        save = partial(worker.save_services, runtime_directory)
+        self.services = Services(loop, worker, report=feed, save=save, log=log.emit)
+        self.groups = Groups(loop, worker, self._addresses, self.announcer, self.services, report=feed, log=log.emit)
         self.orders = Orders(loop, self.groups, self.announcer)
         self.clients = Clients(loop, worker, log.emit)
         self.hooks = Hooks(worker, log.emit)
@@ -134,7 +144,10 @@ class Host:
         self._duplicates.prepare(targets, fixed, devices)
         env = self._environment = script_environment(settings.parameters, settings.env, node_name, config_directory)
         tools = Toolbox.of_this_machine(config_directory, env, settings.resource_timeout_ms)
-        self.groups.configure(configuration.groups, tools, self.orders.waiting())
+        services = [service for group in configuration.groups for service in group.services()]
+        self.services.configure(services, replace(tools, lock_directory=self._runtime_directory), settings)
+        self.groups.configure(configuration.groups, self.orders.waiting())
+        self._probes.configure({medium.device: medium.port for medium in (*self._spare, *settings.media)})
         self.hooks.configure(env, configuration, systemd=tools.systemd)
         self._systemd = tools.systemd
         self.fencer.configure(settings.fences_of(node_name), systemd=tools.systemd)
@@ -148,36 +161,50 @@ class Host:
         """Start respawn clients, or bring the running ones in line."""
         self.clients.configure(configuration.settings.respawns, self._environment, systemd=self._systemd)
 
-    def leftovers(self) -> frozenset[str]:
-        """Groups of which addresses are on this machine before we put any there."""
-        return self._addresses.leftovers()
+    def leftovers(self, configuration: Configuration) -> frozenset[str]:
+        """Groups of which an earlier daemon has left addresses or services on this machine."""
+        return self.groups.inherit(configuration.groups, load_services(self._runtime_directory))
 
     def watch(self) -> None:
-        """Begin to look for addresses of groups where they should not be."""
+        """Begin to look for addresses of groups where they should not be, and to monitor services."""
+        self.services.start_monitoring()
         self._duplicates.start()
         self._tell()
 
     def look(self) -> None:
         """The groups have changed: compare again."""
         self._addresses.look()
+        self.services.publish()
         self._tell()
 
     def is_spare(self, link: str) -> bool:
         """Does this interface carry heartbeats only because it has VIPs?"""
         return any(medium.device == link for medium in self._spare)
 
-    def ask_again(self, macs: frozenset[str]) -> None:
-        """Do these machines still answer for addresses of groups?"""
-        self._duplicates.ask_again(macs)
+    def perform(self, effect: fx.Effect) -> None:
+        """Carry out an effect that concerns services, the network or this machine, and needs no place in a queue."""
+        if isinstance(effect, fx.AllowStart):
+            self.services.allow_start(effect.service)
+        elif isinstance(effect, fx.StopService):
+            self.groups.stop_unwanted(effect.service)
+        elif isinstance(effect, fx.ForgetMissingServices):
+            self.services.forget_missing()
+        elif isinstance(effect, fx.ProbeMachines):
+            self._probes.probe(effect.peers, [vip for key in effect.keys for vip in self._list_targets(key)[:1]])
+        elif isinstance(effect, fx.AskAgain):
+            self._duplicates.ask_again(effect.macs)
+        elif isinstance(effect, fx.Redirect):
+            self._redirects.begin(effect.key, self._list_targets(effect.key))
+        elif isinstance(effect, fx.Avoid):
+            self._addresses.avoid(effect.addresses)
+            self._prepare_announcements()
+        elif isinstance(effect, fx.Fence):
+            self.fencer.fence(effect.peer)
+        elif isinstance(effect, fx.ResetMachine):
+            self.clients.reboot(systemd=self._systemd)
 
-    def redirect(self, key: str) -> None:
-        """Send the clients of a group to the other machine that has its addresses."""
-        self._redirects.begin(key, [(place.ip, place.device) for place in self._plan.places.get(key, ())])
-
-    def avoid(self, addresses: frozenset[str]) -> None:
-        """These belong to other machines."""
-        self._addresses.avoid(addresses)
-        self._prepare_announcements()
+    def _list_targets(self, key: str) -> list[tuple[str, str]]:
+        return [(place.ip, place.device) for place in self._plan.places.get(key, ())]
 
     def own_addresses(self, names: Mapping[str, str]) -> set[str]:
         """The addresses that the daemon did not add, and those of ``names`` that stand for one of them."""
@@ -215,6 +242,7 @@ class Host:
     def close(self) -> None:
         """Close every socket. Addresses that are still here stay."""
         for part in (
+            self._probes,
             self._duplicates,
             self.announcer,
             self.links,
@@ -229,7 +257,12 @@ class Host:
         speaker = self._take(data, link, source)
         if speaker is not None:
             self._duplicates.spoke(speaker, source)
+        self._probes.note_datagram(speaker, source, link)
         return speaker
+
+    def _answered(self, ip: str, mac: str, device: str) -> None:
+        self._redirects.answered(ip, mac, device)
+        self._probes.note_answer(ip, mac)
 
     # --- what the kernel reports --------------------------------------------------------------------------
 

@@ -130,9 +130,7 @@ class Clients:
         short = self._loop.now() - client.started_ns < SHORT_LIFE_NS
         if client.definition.vital and not short:
             self._log(Level.CRITICAL, "client-vital", facts)
-            # a reboot that unmounts, but waits for no service: a peer takes over when this node is silent
-            argv = ("systemctl", "reboot", "--force") if self._systemd else ("reboot", "-f")
-            self._runner.run(Task(argv, (("PATH", PATH),)), self._log_failed_reboot)
+            self.reboot(systemd=self._systemd)
             return
         client.short_lives = client.short_lives + 1 if short else 0
         if client.short_lives > SHORT_LIVES:
@@ -143,6 +141,11 @@ class Clients:
             client.timer = self._loop.call_at(self._loop.now() + PAUSE_NS, lambda: self._spawn(client))
         else:
             self._spawn(client)
+
+    def reboot(self, *, systemd: bool) -> None:
+        """Reboot this machine. That unmounts, but waits for no service: a peer takes over when this node is silent."""
+        argv = ("systemctl", "reboot", "--force") if systemd else ("reboot", "-f")
+        self._runner.run(Task(argv, (("PATH", PATH),)), self._log_failed_reboot)
 
     def _log_failed_reboot(self, outcome: Outcome) -> None:
         if not outcome.ok:

@@ -22,7 +22,8 @@ from typing import TYPE_CHECKING, Callable, Optional, Union
 from ..protocol.clock import MS, SECOND
 from ..protocol.effects import Level
 from ..protocol.events import GroupReport, Stage
-from .agents import Agent, AgentNotFoundError, Toolbox, has_answered, is_running
+from .addresses import at_once
+from .services import Operation, Pause, Permission, Services
 from .worker import Outcome, Runner, Task
 
 if TYPE_CHECKING:
@@ -31,20 +32,15 @@ if TYPE_CHECKING:
     from .announce import Announcer
     from .loop import Loop, Timer
 
-STOP_RETRIES = 10
-STOP_RETRY_NS = 1 * SECOND
 READY_LOOK_NS = MS // 5
 READY_PATIENCE_NS = 1 * SECOND
 ANNOUNCED_LOOK_NS = 1 * MS
-
-
-@dataclass(frozen=True)
-class _Pause:
-    ns: int
+#: Stands for the group in log lines about a service that is stopped by itself.
+_NO_GROUP = "(no group)"
 
 
 #: None: go on with the next turn of the loop.
-Step = Union[Task, _Pause, GroupReport, None]
+Step = Union[Task, Pause, Permission, GroupReport, None]
 Procedure = Generator[Step, Optional[Outcome], None]
 
 
@@ -58,6 +54,7 @@ class _Work:
     next: Procedure | None = None
     waiting: Timer | None = None  # addresses are up, but not ready for their packets, or not all announced
     orders: int = 0  # how many were given so far
+    wanted: bool = False  # the last order was to take it
     services_down: bool = False
     started_with: tuple[Service, ...] = ()
 
@@ -71,6 +68,7 @@ class Groups:
         runner: Runner,
         addresses: Addresses,
         announcer: Announcer,
+        services: Services,
         *,
         report: Callable[[GroupReport], None],
         log: Callable[[Level, str, Mapping[str, str]], None],
@@ -78,24 +76,37 @@ class Groups:
         """``report`` may give the next order before it returns; ``log(level, code, facts)``."""
         self._loop, self._runner, self._addresses, self._announcer = loop, runner, addresses, announcer
         self._report, self._log = report, log
-        self._tools: Toolbox | None = None
+        self._services = services
+        self._users: dict[str, list[str]] = {}  # service -> the configured groups that have it
+        self._unwanted: dict[str, _Work] = {}  # by service
         self._groups: dict[str, Group] = {}  # and those that the last reload took out: they may have to be stopped
         self._configured: frozenset[str] = frozenset()
         self._work: dict[str, _Work] = {}
-        self._up: set[Service] = set()  # seen running here, and not stopped since
-        self._number = 0
         self.last_take_us: dict[str, int] = {}
 
-    def configure(self, groups: Sequence[Group], tools: Toolbox, ordered: AbstractSet[str] = frozenset()) -> None:
-        """These groups and scripts from now on. Groups that vanish now can still be stopped, and so can those for which
+    def configure(self, groups: Sequence[Group], ordered: AbstractSet[str] = frozenset()) -> None:
+        """These groups from now on. Groups that vanish now can still be stopped, and so can those for which
         an order waits."""
-        self._tools = tools
+        self._users = {}
+        for group in groups:
+            for service in group.services():
+                self._users.setdefault(service.label(), []).append(group.key)
         former, self._configured = self._configured, frozenset(group.key for group in groups)
         for key in self._groups.keys() - self._configured - former - ordered:
             if key not in self._work or self._work[key].procedure is None:
                 del self._groups[key]
                 self._work.pop(key, None)
         self._groups.update({group.key: group for group in groups})
+
+    def inherit(self, groups: Sequence[Group], services: Sequence[Service]) -> frozenset[str]:
+        """At the start: the keys of the groups of which an earlier daemon has left addresses, or one of these
+        ``services``. All services of such groups count as ours until they are stopped."""
+        users = (self._users.get(service.label(), ()) for service in services)
+        keys = self._addresses.leftovers().union(*(keys for keys in users if len(keys) == 1))
+        self._services.inherit(
+            [*services, *(item for group in groups if group.key in keys for item in group.services())]
+        )
+        return keys
 
     def size(self, key: str) -> int:
         """How many addresses a group has."""
@@ -113,6 +124,7 @@ class Groups:
         if key not in self._configured:
             return  # a reload took it out while this order waited; its release follows
         self._forget_waiting(key)
+        self._work[key].wanted = True
         problem = yield from self._addresses.add(key)
         if problem is None:
             self._announce_when_ready(key, began, time.perf_counter_ns(), self._loop.now() + READY_PATIENCE_NS)
@@ -155,15 +167,32 @@ class Groups:
 
     def stop_services(self, key: str) -> None:
         """StopServices: the addresses stay, but are no longer announced."""
-        self._forget_waiting(key)
-        self._announcer.silence(key)
+        self._give_up(key)
         self._order(key, self._releasing, False)
 
-    def release(self, key: str) -> None:
+    def release(self, key: str, addresses_first: bool = False) -> None:
         """ReleaseGroup."""
+        self._give_up(key)
+        if addresses_first and self._work[key].busy:
+            at_once(self._addresses.remove(key))  # the script that runs now may take minutes
+        self._order(key, self._releasing, True, addresses_first)
+
+    def abandon(self, key: str, reason: str) -> None:
+        """AbandonGroup."""
+        self._give_up(key)
+        self._order(key, self._failing, reason)
+
+    def stop_unwanted(self, label: str) -> None:
+        """StopService; harmless while that stop is under way."""
+        service, work = self._services.lookup(label), self._unwanted.setdefault(label, _Work())
+        if service is not None and work.procedure is None:
+            work.procedure = self._stopping_unwanted(service)
+            self._advance(label, work, None)
+
+    def _give_up(self, key: str) -> None:
         self._forget_waiting(key)
+        self._work[key].wanted = False
         self._announcer.silence(key)
-        self._order(key, self._releasing, True)
 
     def busy(self) -> bool:
         """Is any procedure under way?"""
@@ -176,103 +205,71 @@ class Groups:
         # without its addresses a group that ran here is stopped as a whole
         started = [service for service in work.started_with if problem is not None and service in services]
         gone = [service for service in work.started_with if service not in services]
-        for service in reversed(gone):  # a reload took it out of the group
+        for service in reversed(gone):  # a reload took it out of the group; if it does not stop, recovery tries again
             yield from self._stop_service(key, service)
+        was_running = set(work.started_with)
         work.services_down, work.started_with = False, services
         for service in services if problem is None else ():
             started.append(service)
-            problem = yield from self._start_service(key, service)
+            problem = yield from self._services.start(key, service)
+            if problem is not None and self._services.recovery_enabled:
+                yield GroupReport(key, Stage.SERVICE_FAILED, problem)
+                return
             if problem is not None:
                 break
         if problem is None:
             yield GroupReport(key, Stage.STARTED)
             return
+        running = [service for service in services if service in started or service in was_running]
+        yield from self._failing(group, work, problem, interface, running)
+
+    def _failing(
+        self, group: Group, work: _Work, problem: str, interface: str = "", services: Sequence[Service] | None = None
+    ) -> Procedure:
+        key = group.key
+        work.wanted = False
         self._announcer.silence(key)
-        for service in reversed(started):
-            stuck = yield from self._stop_service(key, service)
-            if stuck is not None:
-                yield GroupReport(key, Stage.STOP_FAILED, stuck)
-                return
-        stuck = yield from self._addresses.remove(key)
+        stuck = yield from self._stop_services(key, group.services() if services is None else services)
+        if stuck is None:
+            stuck = yield from self._addresses.remove(key)
         if stuck is not None:
             yield GroupReport(key, Stage.STOP_FAILED, stuck)
             return
         work.services_down, work.started_with = True, ()
         yield GroupReport(key, Stage.START_FAILED, problem, interface)
 
-    def _releasing(self, group: Group, work: _Work, addresses: bool) -> Procedure:
+    def _releasing(self, group: Group, work: _Work, addresses: bool, addresses_first: bool = False) -> Procedure:
         key = group.key
-        if not work.services_down:
-            services = list(dict.fromkeys((*work.started_with, *group.services())))
-            for service in reversed(services):
-                stuck = yield from self._stop_service(key, service)
-                if stuck is not None:
-                    yield GroupReport(key, Stage.STOP_FAILED, stuck)
-                    return
-            work.services_down, work.started_with = True, ()
+        services = () if work.services_down else tuple(dict.fromkeys((*work.started_with, *group.services())))
+        if services and addresses_first and (yield from self._addresses.remove(key)) is None:
+            yield GroupReport(key, Stage.ADDRESSES_DOWN)
+        stuck = yield from self._stop_services(key, services)
+        if stuck is not None:
+            yield GroupReport(key, Stage.STOP_FAILED, stuck)
+            return
+        work.services_down, work.started_with = True, ()
         if not addresses:
             yield GroupReport(key, Stage.SERVICES_STOPPED)
             return
         stuck = yield from self._addresses.remove(key)
         yield GroupReport(key, Stage.STOPPED if stuck is None else Stage.STOP_FAILED, stuck or "")
 
-    def _start_service(self, key: str, service: Service) -> Generator[Step, Outcome | None, str | None]:
-        try:
-            agent = self._toolbox().find(service)
-        except AgentNotFoundError as error:
-            return str(error)
-        if is_running(agent, (yield from self._call(agent, "status"))):
-            self._up.add(service)
-            self._log(Level.INFO, "service-runs", {"group": key, "service": service.text or service.name})
-            return None
-        outcome = yield from self._call(agent, "start")
-        if outcome.ok:
-            self._up.add(service)
-            self._log(Level.INFO, "service-started", {"group": key, "service": service.text or service.name})
-            return None
-        return f"{service.text or service.name} start: {outcome.describe()}"
+    def _stopping_unwanted(self, service: Service) -> Procedure:
+        yield from self._stop_service(_NO_GROUP, service)
 
-    def _stop_service(self, key: str, service: Service) -> Generator[Step, Outcome | None, str | None]:
-        name = service.text or service.name
-        try:
-            agent = self._toolbox().find(service)
-        except AgentNotFoundError as error:
-            self._log(Level.WARNING, "service-missing", {"group": key, "service": name, "detail": str(error)})
-            return None  # what does not exist does not run
-        outcome: Outcome | None = None
-        for attempt in range(STOP_RETRIES):
-            outcome = yield from self._call(agent, "stop")
-            if outcome.ok:
-                self._up.discard(service)
-                self._log(Level.INFO, "service-stopped", {"group": key, "service": name})
-                return None
-            if not (yield from self._may_run(agent)):
-                self._up.discard(service)
-                detail = outcome.describe()
-                self._log(Level.WARNING, "service-not-lsb", {"group": key, "service": name, "detail": detail})
-                return None
-            facts = {"group": key, "service": name, "attempt": str(attempt + 1), "detail": outcome.describe()}
-            self._log(Level.WARNING, "service-stop-retry", facts)
-            yield _Pause(STOP_RETRY_NS)
-        return f"{name} stop: {outcome.describe() if outcome else ''}"
+    def _stop_services(self, key: str, services: Sequence[Service]) -> Operation:
+        for service in reversed(services):
+            stuck = yield from self._stop_service(key, service)
+            if stuck is not None:
+                return stuck
+        return None
 
-    def _may_run(self, agent: Agent) -> Generator[Step, Outcome | None, bool]:
-        """A service that ran here still runs, until its script says otherwise."""
-        outcome = yield from self._call(agent, "status")
-        return is_running(agent, outcome) or (agent.service in self._up and not has_answered(outcome))
+    def _stop_service(self, key: str, service: Service) -> Operation:
+        def is_needed() -> bool:
+            others = (other for other in self._users.get(service.label(), ()) if other != key)
+            return any(other in self._work and self._work[other].wanted for other in others)
 
-    def _call(self, agent: Agent, action: str) -> Generator[Step, Outcome | None, Outcome]:
-        outcome = yield self._task(agent, action)
-        return outcome or Outcome(None, error="no outcome")
-
-    def _task(self, agent: Agent, action: str) -> Task:
-        self._number += 1
-        return self._toolbox().task(agent, action, self._number)
-
-    def _toolbox(self) -> Toolbox:
-        if self._tools is None:
-            raise RuntimeError("configure() comes first")
-        return self._tools
+        return self._services.stop(key, service, is_needed)
 
     # --- running them -------------------------------------------------------------------------------------
 
@@ -303,6 +300,13 @@ class Groups:
                 step = procedure.send(outcome)
             except StopIteration:
                 work.procedure = None
+                self._services.publish()
+                return
+            self._services.publish()  # peers learn that a service has stopped before they learn it of the group
+            if work.procedure is not procedure:
+                return
+            if isinstance(step, Permission):
+                self._services.wait_for_permission(step.service, lambda: self._resume(key, work))
                 return
             if isinstance(step, GroupReport):
                 outcome = None

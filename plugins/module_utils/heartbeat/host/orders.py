@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Union
 
 from ..protocol.clock import MS
-from ..protocol.effects import Announce, ReleaseGroup, Silence, StopServices, TakeGroup
+from ..protocol.effects import AbandonGroup, Announce, ReleaseGroup, Silence, StopServices, TakeGroup
 from .addresses import PORTION
 
 if TYPE_CHECKING:
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 SLICE_NS = 5 * MS
 #: But so many are begun in any case: on a busy machine other programs get most of a slice, and each turn has its price.
 AT_LEAST = 5
-Order = Union[TakeGroup, StopServices, ReleaseGroup, Announce, Silence]
+Order = Union[TakeGroup, StopServices, ReleaseGroup, AbandonGroup, Announce, Silence]
 
 
 class Orders:
@@ -35,7 +35,6 @@ class Orders:
         self._loop, self._groups = loop, groups
         self._ways = {
             StopServices: groups.stop_services,
-            ReleaseGroup: groups.release,
             Announce: announcer.announce,
             Silence: announcer.silence,
         }
@@ -78,13 +77,21 @@ class Orders:
     def _carry_out(self, order: Order) -> bool:
         """Begin an order, or go on with it. False: there is more to do."""
         if not isinstance(order, TakeGroup):
-            self._ways[type(order)](order.key)
+            self._begin(order)
             return True
         taking, self._taking = self._taking or self._groups.take(order.key, order.formerly), None
         for _portion in taking:
             self._taking = taking
             return False
         return True
+
+    def _begin(self, order: Order) -> None:
+        if isinstance(order, ReleaseGroup):
+            self._groups.release(order.key, order.addresses_first)
+        elif isinstance(order, AbandonGroup):
+            self._groups.abandon(order.key, order.reason)
+        else:
+            self._ways[type(order)](order.key)
 
     def _later(self) -> None:
         self._loop.call_at(self._loop.now(), self._work)

@@ -17,13 +17,17 @@ import os
 import socket
 from typing import TYPE_CHECKING
 
+from ..settings.model import Service
+
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
 #: A file with a larger number is damaged: on the wire there is place for 16 hexadecimal digits.
 _LARGEST = 1 << 62
 #: Has the hardware addresses of the peers.
 MACHINES = "machines.json"
+#: In the runtime directory, which a reboot empties: the services that the daemon has started and not stopped.
+SERVICES = "services.json"
 
 
 class AlreadyRunning(RuntimeError):
@@ -96,6 +100,25 @@ def keep_machines(directory: str, machines: Mapping[str, frozenset[str]]) -> Non
     text = json.dumps({peer: sorted(macs) for peer, macs in sorted(machines.items())})
     with contextlib.suppress(OSError):
         _replace(os.path.join(directory, MACHINES), f"{text}\n".encode())
+
+
+def load_services(directory: str) -> tuple[Service, ...]:
+    """The services that an earlier daemon has left running since the last boot; empty if that is not known."""
+    try:
+        with open(os.path.join(directory, SERVICES), encoding="utf-8") as stream:
+            rows = json.load(stream)
+        return tuple(Service(str(name), tuple(map(str, arguments)), str(text)) for name, arguments, text in rows)
+    except (OSError, ValueError, TypeError):
+        return ()
+
+
+def save_services(directory: str, services: Iterable[Service]) -> None:
+    """Write them. Without the file, the next daemon knows only the services of groups whose addresses are here."""
+    path = os.path.join(directory, SERVICES)
+    with contextlib.suppress(OSError):
+        with open(f"{path}.new", "w", encoding="utf-8") as stream:
+            json.dump([(service.name, service.arguments, service.text) for service in services], stream)
+        os.replace(f"{path}.new", path)
 
 
 def _replace(path: str, data: bytes) -> None:

@@ -23,7 +23,7 @@ import time
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Callable, Protocol
 
-from .state import keep_machines
+from .state import keep_machines, save_services
 
 if TYPE_CHECKING:
     import socket
@@ -151,6 +151,8 @@ class Worker:
                 self._kill(number, arguments)
             elif kind == "keep":
                 keep_machines(*arguments)
+            elif kind == "save-services":
+                save_services(*arguments)
             elif kind == "load":
                 threading.Thread(target=self._load_apart, args=(number, arguments), name="load", daemon=True).start()
 

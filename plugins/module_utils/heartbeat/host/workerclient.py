@@ -21,6 +21,7 @@ from .worker import Outcome, Task, Worker, frame, unframe
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from ..settings.model import Service
     from .loop import Loop
 
 _LOG_BUFFER = 1 << 20
@@ -74,6 +75,10 @@ class WorkerClient:
     def keep(self, directory: str, machines: Mapping[str, frozenset[str]]) -> None:
         """Save the hardware addresses of the peers for the next start."""
         self._write(frame(("keep", 0, (directory, dict(machines)))))
+
+    def save_services(self, directory: str, services: tuple[Service, ...]) -> None:
+        """Save which services the daemon has started, before any task that is asked for later runs."""
+        self._write(frame(("save-services", 0, (directory, services))))
 
     def close(self, patience_s: float = 1.0) -> None:
         """Let the worker write the last log lines, then end; bounded, so that a blocked log cannot hold up an exit."""

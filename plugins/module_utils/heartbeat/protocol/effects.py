@@ -38,9 +38,51 @@ class StopServices:
 
 @dataclass(frozen=True)
 class ReleaseGroup:
-    """Stop everything of a group right to left. Reports STOPPED or STOP_FAILED."""
+    """Stop everything of a group right to left. Reports STOPPED or STOP_FAILED. ``addresses_first``: another node
+    serves the group, so the addresses go before the services (ADDRESSES_DOWN is reported between)."""
 
     key: str
+    addresses_first: bool = field(default=False, compare=False)
+
+
+@dataclass(frozen=True)
+class AbandonGroup:
+    """Stop everything of a group that cannot run here. Reports START_FAILED with ``reason``, or STOP_FAILED."""
+
+    key: str
+    reason: str = ""
+
+
+@dataclass(frozen=True)
+class AllowStart:
+    """The service with this label, which is WAITING, may start: no other node runs it."""
+
+    service: str
+
+
+@dataclass(frozen=True)
+class StopService:
+    """Stop the service with this label, which no group needs here. Only its state is reported."""
+
+    service: str
+
+
+@dataclass(frozen=True)
+class ForgetMissingServices:
+    """Count every service as stopped whose script or unit no longer exists."""
+
+
+@dataclass(frozen=True)
+class ProbeMachines:
+    """Look for signs of life of these peers' machines, and ask who has the first address of these groups."""
+
+    peers: tuple[str, ...]
+    keys: tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class ResetMachine:
+    """Reboot this machine at once, without waiting for any service."""
 
 
 @dataclass(frozen=True)
@@ -130,7 +172,9 @@ class PeerStatusChanged:
 
 @dataclass(frozen=True)
 class Exit:
-    """Everything is released: the daemon ends."""
+    """The daemon ends. ``clean``: everything is released; else something would not stop, and stays."""
+
+    clean: bool = True
 
 
 Effect = Union[
@@ -138,6 +182,12 @@ Effect = Union[
     TakeGroup,
     StopServices,
     ReleaseGroup,
+    AbandonGroup,
+    AllowStart,
+    StopService,
+    ForgetMissingServices,
+    ProbeMachines,
+    ResetMachine,
     Announce,
     Silence,
     Redirect,

@@ -8,6 +8,7 @@
 from __future__ import annotations
 
 import enum
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Union
 
@@ -61,6 +62,8 @@ class Stage(enum.Enum):
     ADDRESSES_UP = "addresses-up"  # every address is configured and announced
     STARTED = "started"  # everything of the group runs
     START_FAILED = "start-failed"  # given up and stopped again
+    SERVICE_FAILED = "service-failed"  # a service did not start; the rest stays up, and recovery decides
+    ADDRESSES_DOWN = "addresses-down"  # the addresses were removed before the services, which still stop
     SERVICES_STOPPED = "services-stopped"  # addresses still configured (first half of a hand-over)
     STOPPED = "stopped"  # nothing of the group is left here
     STOP_FAILED = "stop-failed"  # something would not stop: the group must not be given away
@@ -75,6 +78,44 @@ class GroupReport:
     stage: Stage
     detail: str = ""
     interface: str = ""
+
+
+class ServiceState(enum.Enum):
+    """What one service is doing on one machine. The value is its letter on the wire."""
+
+    STOPPED = "-"  # it does not run, and need not
+    UNCHECKED = "p"  # its status was not asked for yet
+    STRAY = "s"  # it runs, but the daemon did not start it
+    WAITING = "w"  # it is to be started, as soon as the core allows that
+    CHANGING = "c"  # it is being started or stopped, by the daemon or by systemd
+    RUNNING = "r"
+    MISSING = "m"  # it should run, and did not at the last status call
+    DEAD = "d"  # the same twice in a row, or its start failed
+    UNKNOWN = "u"  # it should run, and its status call gives no answer
+    STUCK = "x"  # its stop has failed
+    KEPT = "k"  # its stop has failed, and its group was brought up here again
+
+
+@dataclass(frozen=True)
+class ServicesSeen:
+    """The state of every service on this machine, by its label. Complete each time."""
+
+    states: Mapping[str, ServiceState]
+
+
+@dataclass(frozen=True)
+class MachineAnswered:
+    """The machine with this hardware address has answered a probe for the address ``ip``."""
+
+    mac: str
+    ip: str
+
+
+@dataclass(frozen=True)
+class HeartbeatsDropped:
+    """Heartbeats from this hardware address arrive at an interface, but not at the daemon: a firewall drops them."""
+
+    mac: str
 
 
 @dataclass(frozen=True)
@@ -92,6 +133,9 @@ class Verb(enum.Enum):
     STANDBY = "standby"  # give away all/local/foreign groups, or one
     TAKEOVER = "takeover"  # get all/local/foreign groups, or one
     SHUTDOWN = "shutdown"  # hand over, then exit
+    PAUSE = "pause"  # restart, move and stop no service because of its status
+    RESUME = "resume"
+    CLEANUP = "cleanup"  # forget the failures of services on this node
     CONFIRM_OFF = "confirm-off"  # a silent peer is off for certain: somebody has looked
 
 
@@ -151,7 +195,20 @@ class Outsider(enum.Enum):
 
 
 Event = Union[
-    Outsider, Heard, LinkAlive, PingAnswered, CarrierChanged, GroupReport, AddressesSeen, Fenced, Command, Tick, Woke
+    Outsider,
+    Heard,
+    LinkAlive,
+    PingAnswered,
+    CarrierChanged,
+    GroupReport,
+    AddressesSeen,
+    Fenced,
+    Command,
+    Tick,
+    Woke,
+    ServicesSeen,
+    MachineAnswered,
+    HeartbeatsDropped,
 ]
 
 Keys = tuple[str, ...]

@@ -32,7 +32,8 @@ _CODES_BY_KIND = {
     "up": "group-started",
     "down": "group-stopped",
     "failed": "group-start-failed group-stop-failed stop-failed-kept group-address-lost classic-kept client-too-fast"
-    " client-vital",
+    " client-vital group-service-failed service-down service-stray service-unknown service-restart service-gave-up"
+    " service-stuck-at-peer stop-failed-reset left-unclean machine-alive heartbeats-dropped",
     # who is there, and by which way
     "peer": "peer-status peer-dead peer-never-heard peer-left peer-gone peer-restarted peer-returned",
     "link": "link-up link-dead ping-up ping-dead carrier-up carrier-down",

@@ -92,6 +92,51 @@ CATALOGUE: dict[str, str] = {
     "group-stop-failed": "{group}: would not stop: {detail}; it will not be given away",
     "group-address-lost": "{group}: an address is gone: {detail}",
     "report-ignored": "{group}: the host reported {stage} while {state}; nothing to do",
+    "group-service-failed": "{group}: a service did not start: {detail}",
+    "group-addresses-down": "{group}: addresses are removed, services still stop",
+    # services
+    "service-down": "{service} does not run on {node}, which holds its group. See the log of the service there",
+    "service-changing": "{service} is starting or stopping on {node}",
+    "service-unknown": "it is not known whether {service} runs on {node}: its status call hangs or gives no answer."
+    " Run that call by hand there",
+    "service-stray": "{service} runs on {node}, which does not hold its group. Stop it there, and make sure that it"
+    " does not start at boot",
+    "service-stuck": "{service} does not stop on {node}, so no other node starts it. Stop it by hand there",
+    "service-twice": "{service} runs on two nodes: {nodes}. Stop it on the node that does not hold {group}",
+    "service-waits": "{service} is not started on {node}, because it may still run on {peer}. See hbctl status there",
+    "service-restart": "{group}: {service} does not run: restart number {count}",
+    "service-gave-up": "{group}: {detail}. The group is stopped here, so that another node takes it",
+    "service-stuck-at-peer": "{group}: {service} does not stop on {peer}, so the group is left to {peer}",
+    "service-unwanted": "{service} is stopped: no group on this node needs it",
+    "stop-failed-reset": "{service} does not stop: this machine reboots, as on_stop_failure in ha.cf asks for",
+    "cleaned-up": "{group}: its failure here is forgotten, as the operator asked",
+    # why the status is not 0
+    "two-holders": "{group} is on two nodes: {nodes}. If this lasts, see the logs of both",
+    "group-failed": "{group} has failed on {node}, and cannot move there. Find the cause in the log of {node}, then"
+    " run there: hbctl cleanup",
+    "group-stuck": "{group} does not stop on {node}, and cannot move. Stop its services by hand there",
+    "group-removed": "{group} is no longer configured, but has not stopped yet",
+    "node-not-active": "{node} is {state}, so no group can move there",
+    "firewall-drops": "heartbeats of {peer} arrive at this node, but its firewall drops them. Open the UDP port of"
+    " the heartbeat here",
+    "peer-deaf": "{peer} does not hear this node. Check the firewall of {peer}, and the network to it",
+    "peer-unable": "{peer} cannot serve {group}: its interface has no carrier or no link, or loses its addresses",
+    "vip-link-dead": "nothing from {peer} on {link} any more, so clients may not reach the holder. Check cables and"
+    " switches. With ping nodes in ha.cf, the cluster can tell which node is cut off, and moves the groups",
+    "link-silent": "no peer was ever heard on {link}. Check its cable, the firewalls, and ha.cf on all nodes",
+    "machine-alive": "{group} is not taken: heartbeat on {peer} is silent, but that machine answers, so its services"
+    " may still run. Start heartbeat on {peer}. Or stop the services there, then run here: hbctl confirm-off {peer}",
+    "heartbeats-dropped": "{group} is not taken: {peer} serves it, and only the firewall of this node drops its"
+    " heartbeats",
+    "no-holder": "{group} has no holder yet: the nodes are starting, or are agreeing on one",
+    "no-holder-stopping": "{group} has no holder: it is still stopping on {peer}",
+    "no-holder-able": "{group} has no holder: it has failed on every active node. It is tried again by itself;"
+    " to try at once: hbctl cleanup",
+    "no-holder-carrier": "{group} is not taken here: {device} has no carrier, so a silent peer may still hold it."
+    " Check the cable. To take it all the same: hbctl takeover",
+    "no-holder-cut-off": "{group} is not taken here: this node may be cut off from a peer that still holds it."
+    " Check its network. To take it all the same: hbctl takeover",
+    "no-holder-unfenced": "{group} is not taken until {peer} is fenced",
     # addresses that are where they should not be
     "address-by-hand": "{group}: {address} is on this node, but another node holds it. Heartbeat did not add it here."
     " Remove it: ip address del {place}",
@@ -133,6 +178,8 @@ CATALOGUE: dict[str, str] = {
     "command": "the operator asks: {verb} {scope}",
     "leaving": "shutting down",
     "left": "everything is released, goodbye",
+    "left-unclean": "heartbeat ends, but this would not stop and stays here: {what}. Stop it by hand, or start"
+    " heartbeat again",
     # what the daemon and its machine observe
     "started": "heartbeat {version} runs as {node}",
     "stopping": "asked to stop by {by}: groups are handed over first",

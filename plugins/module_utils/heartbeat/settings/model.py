@@ -248,6 +248,10 @@ class Service:
     arguments: tuple[str, ...] = ()
     text: str = ""
 
+    def label(self) -> str:
+        """The service as haresources spells it, with its arguments."""
+        return self.text or self.name
+
 
 Resource = Union[Address, Service]
 

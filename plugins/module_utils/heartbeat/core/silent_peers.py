@@ -1,0 +1,137 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Signs of life of machines whose daemon is silent, and the groups that must not be taken because of them.
+
+A silent daemon is not a dead node. Probes begin after half of the dead time, so the answers are there when it is over:
+they cost the failover after a power loss nothing.
+
+* The machine answers, and a service may still run there (its daemon crashed, hangs, or ended after a failed stop):
+  the group stays there. With fence devices the machine is reset instead.
+* Its heartbeats arrive, but the firewall of this node drops them: this node is the broken one, and takes nothing
+  that the peer serves.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from ..protocol.clock import MS, earliest
+from ..protocol.effects import ProbeMachines
+from ..protocol.events import HeartbeatsDropped, MachineAnswered, ServiceState
+from .services import OWNED
+
+if TYPE_CHECKING:
+    from ..settings.model import Group
+    from .desk import Desk
+    from .membership import Peer
+
+PROBES_PER_DEADTIME = 8
+#: The VIPs of so many groups are asked for in a probe; groups with services come first.
+PROBED_GROUPS = 20
+
+
+@dataclass(frozen=True)
+class Obstacle:
+    """Why a group must not be taken from ``peer``. ``code``: a key of the reason catalogue."""
+
+    code: str
+    peer: str
+
+
+class SilentPeers:
+    """One per run of the daemon. A sign of life counts for one dead time."""
+
+    def __init__(self, desk: Desk) -> None:
+        self._desk = desk
+        self._answers: dict[tuple[str, str], int] = {}  # (peer, address) -> when its machine answered for it
+        self._dropped: dict[str, int] = {}  # peer -> when the firewall dropped a heartbeat of it
+        self._next_probe = 0
+        self._probed: tuple[str, ...] = ()
+
+    def note_sign(self, event: MachineAnswered | HeartbeatsDropped) -> bool:
+        """Take in a sign of life. True: it is new."""
+        desk = self._desk
+        peer = next((name for name in self._list_silent() if event.mac in desk.sightings.machines.get(name, ())), None)
+        if peer is None:
+            return False
+        if isinstance(event, MachineAnswered):
+            is_new = (peer, event.ip) not in self._answers
+            self._answers[peer, event.ip] = desk.now
+            return is_new
+        is_new = peer not in self._dropped
+        self._dropped[peer] = desk.now
+        return is_new
+
+    def note_heard(self, peer: str) -> None:
+        """The daemon of a peer speaks again."""
+        if self._answers or self._dropped:
+            self._answers = {sign: at for sign, at in self._answers.items() if sign[0] != peer}
+            self._dropped.pop(peer, None)
+
+    def restart_clocks(self) -> None:
+        """This process was not run, so it could not ask: every sign counts from now."""
+        self._answers = dict.fromkeys(self._answers, self._desk.now)
+        self._dropped = dict.fromkeys(self._dropped, self._desk.now)
+
+    def next_deadline(self) -> int | None:
+        """When the next probe is due (ns)."""
+        late = earliest(self._find_late_moment(peer) for peer in self._desk.membership.peers.values())
+        return None if late is None else max(late, self._next_probe)
+
+    def probe(self) -> bool:
+        """Send a probe if one is due. True: a sign of life has become too old."""
+        desk = self._desk
+        deadline = self.next_deadline()
+        if deadline is None or desk.now < deadline:
+            return False
+        deadtime_ns = desk.membership.deadtime_ns()
+        self._next_probe = desk.now + max(deadtime_ns // PROBES_PER_DEADTIME, 10 * MS)
+        groups = sorted(desk.table.groups.values(), key=lambda group: not group.services())
+        self._probed = tuple(group.key for group in groups[:PROBED_GROUPS] if group.addresses())
+        desk.effect(ProbeMachines(self._list_silent(), self._probed))
+        count = len(self._answers) + len(self._dropped)
+        self._answers = {sign: at for sign, at in self._answers.items() if at > desk.now - deadtime_ns}
+        self._dropped = {peer: at for peer, at in self._dropped.items() if at > desk.now - deadtime_ns}
+        return count != len(self._answers) + len(self._dropped)
+
+    def list_filtered(self) -> list[str]:
+        """The dead peers whose heartbeats the firewall of this node drops."""
+        return [peer.name for peer in self._desk.membership.dead() if peer.name in self._dropped]
+
+    def find_obstacle(self, group: Group) -> Obstacle | None:
+        """Why this node must not take a group that no live node holds; None if it may."""
+        if not self._answers and not self._dropped:
+            return None
+        for peer in self.list_filtered():
+            is_held = group.key not in self._probed or self._has_address(peer, group)
+            if is_held and not self._desk.fencing.is_confirmed(peer):
+                return Obstacle("heartbeats-dropped", peer)
+        runner = None if self._desk.configuration.settings.fences else self.find_runner(group)
+        return None if runner is None else Obstacle("machine-alive", runner)
+
+    def find_runner(self, group: Group) -> str | None:
+        """A dead peer whose machine is alive, and may still run a service of the group."""
+        services = self._desk.services
+        labels = services.list_exclusive(group)
+        alive = {peer for peer, _ip in self._answers}.union(self._dropped)
+        for peer in self._desk.membership.dead() if labels else ():
+            if peer.name not in alive or self._desk.fencing.is_confirmed(peer.name):
+                continue
+            states = {services.get_peer_state(peer.name, label) for label in labels}
+            if states & (OWNED | {ServiceState.WAITING}) or self._has_address(peer.name, group):
+                return peer.name
+        return None
+
+    def _has_address(self, peer: str, group: Group) -> bool:
+        return any((peer, address.ip) in self._answers for address in group.addresses())
+
+    def _list_silent(self) -> tuple[str, ...]:
+        moments = ((peer.name, self._find_late_moment(peer)) for peer in self._desk.membership.peers.values())
+        return tuple(name for name, moment in moments if moment is not None and moment <= self._desk.now)
+
+    def _find_late_moment(self, peer: Peer) -> int | None:
+        """From when a peer is probed (ns); None for one that has released everything and left."""
+        if peer.goodbye:
+            return None
+        return peer.base_ns + peer.dt_ns // 2 if peer.alive() else 0
