@@ -103,6 +103,8 @@ def test_lost_messages_and_the_days_after(pair: Pair, tmp_path: Path) -> None:
     variables = {
         "heartbeat_replace_config": True,
         "heartbeat_key_method": "sha1",
+        "heartbeat_monitor_interval": "",
+        "heartbeat_service_recovery_enabled": False,
         "heartbeat_logfile": "/var/log/ha-log",
         **LINKS,
         "heartbeat_haresources_template": str(tmp_path / "haresources"),

@@ -20,6 +20,12 @@ heartbeat_vip_groups: []
 heartbeat_service_units: []
 heartbeat_auto_failback: true
 
+# Monitoring of services
+heartbeat_monitor_interval: "2"
+heartbeat_service_recovery_enabled: true
+heartbeat_service_restarts: 2
+heartbeat_on_stop_failure: keep
+
 # Timers
 heartbeat_keepalive: 500ms
 heartbeat_deadtime: "5"

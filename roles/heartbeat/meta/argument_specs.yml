@@ -142,6 +142,27 @@ argument_specs:
         type: bool
         default: true
         description: Does a group return to its preferred node when that is back? C(legacy), the old protocol, is reached through O(heartbeat_directives).
+      heartbeat_monitor_interval:
+        type: str
+        default: '2'
+        description:
+          - How often each service is asked for its status, on the holder and on standbys. A number is seconds, C(500ms) milliseconds.
+          - Left out of ha.cf when empty. The daemon then asks every 10 seconds.
+      heartbeat_service_recovery_enabled:
+        type: bool
+        default: true
+        description: Restart a service that has died, and stop one that runs on a standby. If false, C(hbctl status) only reports them.
+      heartbeat_service_restarts:
+        type: int
+        default: 2
+        description: How often a service that has died is restarted before its group moves to another node, 0 to 100.
+      heartbeat_on_stop_failure:
+        type: str
+        default: keep
+        choices: [keep, reset]
+        description:
+          - What a node does when a service does not stop. With V(keep) it keeps the group, and no other node starts the service.
+          - With V(reset) it reboots at once, and another node takes over.
       heartbeat_keepalive:
         type: str
         default: 500ms

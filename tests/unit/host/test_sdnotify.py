@@ -65,3 +65,14 @@ def test_the_watchdog_is_petted_at_half_time_and_only_when_it_is_ours(
     assert other.watchdog_ns == 0
     for one in (notifier, other):
         one.close()
+
+
+def test_a_daemon_that_is_alive_extends_its_stop_timeout(
+    systemd: socket.socket, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("WATCHDOG_USEC", "10000000")
+    notifier = Notifier()
+    notifier.stopping("handing over")
+    notifier.alive()
+    notifier.close()
+    assert [systemd.recv(999) for _message in range(3)][1:] == [b"WATCHDOG=1", b"EXTEND_TIMEOUT_USEC=20000000"]

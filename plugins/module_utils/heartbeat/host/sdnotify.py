@@ -26,6 +26,7 @@ class Notifier:
         #: ns between two watchdog messages: half of what systemd allows; 0: no watchdog
         self.watchdog_ns = int(watchdog) * 500 if watchdog.isdigit() and meant_for_us and self._socket else 0
         self._last_watchdog = 0
+        self._is_stopping = False
 
     @property
     def wanted(self) -> bool:
@@ -57,6 +58,7 @@ class Notifier:
 
     def stopping(self, status: str) -> None:
         """The shutdown begins."""
+        self._is_stopping = True
         self.send("STOPPING=1", f"STATUS={status}")
 
     def close(self) -> None:
@@ -66,9 +68,15 @@ class Notifier:
             self._socket = None
 
     def alive(self) -> None:
-        """Pet the watchdog when it is time. To be called from the decision loop only."""
+        """Pet the watchdog when it is time. To be called from the decision loop only.
+
+        During the shutdown this also extends systemd's stop timeout. A daemon that waits for a slow service must not
+        be killed, because the peer would then start the service. A daemon that hangs is still killed.
+        """
         if self.watchdog_ns:
             now = now_ns()
             if now - self._last_watchdog >= self.watchdog_ns:
                 self._last_watchdog = now
                 self.send("WATCHDOG=1")
+                if self._is_stopping:
+                    self.send(f"EXTEND_TIMEOUT_USEC={4 * self.watchdog_ns // 1000}")

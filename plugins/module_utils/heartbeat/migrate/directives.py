@@ -85,6 +85,9 @@ RULES: dict[str, Rule] = {
     "apiauth": _dropped("who may use the cluster is said by pacemaker_acl_users"),
     "autojoin": _dropped("members are declared"),
     "resource_timeout": _dropped("in Pacemaker each operation of a resource has its own timeout"),
+    "monitor_interval": _dropped("in Pacemaker each resource has its own monitor operation"),
+    "service_restarts": _dropped("in Pacemaker that is the migration-threshold of a resource"),
+    "on_stop_failure": _dropped("Pacemaker fences a node after a failed stop; on_fail of the operation changes that"),
     "address_in_use": _dropped("IPaddr2 takes an address without asking who else has it"),
     **dict.fromkeys(
         (

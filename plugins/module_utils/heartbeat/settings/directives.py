@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every directive of ha.cf as one table: the parser, the reference page and the role's variables follow it.
 
-Names, kinds, defaults and ranges are those of Linux-HA heartbeat 3.0.6, as measured; ``dialect`` and
-``address_in_use`` are our own, and so is ``resource_timeout``.
+Names, kinds, defaults and ranges are those of Linux-HA heartbeat 3.0.6, as measured. Those in
+``OWN_DIRECTIVES`` are our own.
 """
 
 from __future__ import annotations
@@ -150,6 +150,27 @@ _TABLE: tuple[Directive, ...] = (
         "How long the start or stop of one resource may take. After that it is killed and has failed. Without this "
         "line: 60 s, and one hour for the start of `Filesystem`, which may run fsck.",
         "Our own; the C daemon waits for ever.",
+        effect=Effect.ADAPTED,
+    ),
+    _option(
+        "monitor_interval", "time", "10000ms", values.positive_time_ms,
+        "How often each service is asked for its status, on the holder and on standbys. `hbctl status` reports a "
+        "service that has died, or that runs on a standby.",
+        "Our own; the C daemon does not monitor services.",
+        effect=Effect.ADAPTED,
+    ),
+    _option(
+        "service_restarts", "integer", None, values.integer(0, 100),
+        "How often a service that has died is restarted before its group moves (0 to 100). A service that runs on a "
+        "standby is stopped. Without this line, both are only reported.",
+        "Our own; the C daemon does not monitor services.",
+        effect=Effect.ADAPTED,
+    ),
+    _option(
+        "on_stop_failure", "keep or reset", "keep", values.choice("keep", "reset"),
+        "What a node does when a service does not stop. `keep`: it keeps the group, and no peer starts it. `reset`: it "
+        "reboots at once, and a peer takes over.",
+        "Our own; the C daemon does not know it.",
         effect=Effect.ADAPTED,
     ),
     _option(
@@ -325,3 +346,7 @@ _TABLE: tuple[Directive, ...] = (
 
 #: All directives by name, in the order of the reference page.
 DIRECTIVES: dict[str, Directive] = {directive.name: directive for directive in _TABLE}
+#: The directives that Linux-HA refuses as unknown.
+OWN_DIRECTIVES = (
+    "dialect", "address_in_use", "resource_timeout", "monitor_interval", "service_restarts", "on_stop_failure",
+)  # fmt: skip

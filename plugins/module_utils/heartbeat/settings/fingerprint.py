@@ -15,14 +15,17 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from .model import Configuration
+from .model import Configuration, Settings
 
 #: raise when the normalised form changes its meaning
 FORM = 1
 #: what may rightly differ between the nodes of one cluster
 _PER_NODE = ("media", "logging", "env", "respawns", "realtime", "rtprio", "watchdog", "fences", "serials")
-#: newer than version 0.1.0: left out while they are not used, so that its digests stay comparable
-_NEWER = ("take_used_addresses", "resource_timeout_ms", "watchdog", "fences", "serials")
+#: newer than version 0.1.0: left out while they have their default, so that its digests stay comparable
+_NEWER = (
+    "take_used_addresses", "resource_timeout_ms", "watchdog", "fences", "serials", "monitor_interval_ms",
+    "service_restarts", "reset_on_stop_failure",
+)  # fmt: skip
 
 
 def configuration_hash(configuration: Configuration) -> str:
@@ -62,7 +65,7 @@ def _plain(configuration: Configuration) -> dict[str, Any]:
     settings = _values(configuration.settings)
     del settings["parameters"]  # the same values again, as they were spelt
     for name in _NEWER:
-        if not settings[name]:
+        if getattr(configuration.settings, name) == getattr(Settings, name):
             del settings[name]
     for client in settings["respawns"]:
         if not client["vital"]:

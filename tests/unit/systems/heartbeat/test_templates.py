@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 import yaml
 from heartbeat_pair import Pair
+from module_utils.heartbeat.settings.directives import OWN_DIRECTIVES
 from module_utils.heartbeat.settings.ha_cf import parse_ha_cf
 from module_utils.heartbeat.settings.load import LoadResult, load_directory
 from module_utils.systems.heartbeat.system import HEARTBEAT
@@ -98,12 +99,29 @@ def test_the_files_of_a_pair(tmp_path: Path) -> None:
             assert text == (GOLDEN / host / name).read_text()
 
 
+@pytest.mark.parametrize(
+    ("variables", "lines"),
+    [
+        ({}, ["monitor_interval 2", "service_restarts 2"]),
+        ({"heartbeat_monitor_interval": "", "heartbeat_service_recovery_enabled": False}, []),
+        (
+            {"heartbeat_service_restarts": 0, "heartbeat_on_stop_failure": "reset"},
+            ["monitor_interval 2", "service_restarts 0", "on_stop_failure reset"],
+        ),
+    ],
+)
+def test_the_lines_that_linux_ha_does_not_know(tmp_path: Path, variables: dict[str, object], lines: list[str]) -> None:
+    write_files(tmp_path, {"debian1": {**FULL, **variables}, "debian2": {**FULL, **variables}})
+    ha_cf = (tmp_path / "debian1" / "ha.cf").read_text().splitlines()
+    assert [line for line in ha_cf if line.startswith(OWN_DIRECTIVES)] == lines
+
+
 def test_the_tutorial_with_unicast(tmp_path: Path) -> None:
     write_tutorial(tmp_path, "ucast")
     common = (
         "debugfile /var/log/ha-debug|logfile /var/log/ha-log|logfacility local0|keepalive 2|deadtime 30|warntime 10|"
         "initdead 60|udpport 694|auto_failback on|node master|node slave|ping 192.168.0.250|"
-        "respawn hacluster /usr/lib/heartbeat/ipfail"
+        "respawn hacluster /usr/lib/heartbeat/ipfail|monitor_interval 2|service_restarts 2"
     )
     for host, peer in (("master", "192.168.0.22"), ("slave", "192.168.0.21")):
         lines = [line for line in (tmp_path / host / "ha.cf").read_text().splitlines() if line and line[0] != "#"]
@@ -124,7 +142,8 @@ def test_the_tutorial_with_multicast_and_full_names(tmp_path: Path) -> None:
 @pytest.mark.parametrize(("name", "host", "typed"), [("ucast", "master", "master"), ("mcast", "node1.hoo.com", "fqdn")])
 def test_an_inventory_has_every_setting_of_its_tutorial(tmp_path: Path, name: str, host: str, typed: str) -> None:
     write_tutorial(tmp_path, name)
-    expected = parse_ha_cf((ROOT / "tests/unit/settings/fixtures" / typed / "ha.cf").read_text()).settings
+    tutorial = (ROOT / "tests/unit/settings/fixtures" / typed / "ha.cf").read_text()
+    expected = parse_ha_cf(f"{tutorial}\nmonitor_interval 2\nservice_restarts 2\n").settings
     assert expected is not None
     assert load(tmp_path, host).settings == expected
 

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ....heartbeat.settings.directives import DIRECTIVES, Effect
+from ....heartbeat.settings.directives import DIRECTIVES, OWN_DIRECTIVES, Effect
 from ....heartbeat.settings.load import LoadResult
 from ....heartbeat.settings.machine import Machine
 from ....heartbeat.settings.model import Address, Configuration, Method, Resource
@@ -14,8 +14,6 @@ from ....heartbeat.settings.values import crm
 from ..types import ConversionRow
 
 _SAME = "works as before"
-#: directives that Linux-HA does not know
-_OUR_OWN = ("dialect", "address_in_use", "resource_timeout")
 #: directive -> number of its words that are shown; the others may be passwords
 _SHOWN = {"stonith_host": 3, "respawn": 3, "failfast": 3, "env": 1}
 
@@ -70,7 +68,7 @@ def check_way_back(ha_cf: str, configuration: Configuration, machine: Machine, c
         errors.append(f"{config_dir}: Linux-HA reads /etc/ha.d only. Move the files there")
     for number, words in _list_directives(ha_cf):
         where = f"{config_dir}/ha.cf:{number}: Linux-HA"
-        if words[0] in _OUR_OWN:
+        if words[0] in OWN_DIRECTIVES:
             errors.append(f"{where} does not know '{words[0]}'. Remove the line")
         elif words[0] in ("crm", "pacemaker") and crm(configuration.settings.parameters[words[0]]):
             errors.append(f"{where} ignores haresources with this line. Remove the line")
