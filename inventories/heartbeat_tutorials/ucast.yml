@@ -44,4 +44,3 @@ all:
             addresses:
               - ip: 192.168.0.30
             services: [nginx]
-        heartbeat_service_units: [nginx.service]

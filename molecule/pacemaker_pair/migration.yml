@@ -52,7 +52,6 @@
       - node: node1
         addresses: [{ip: "{{ lab_networks.service.vips[0] }}", prefix: "{{ lab_networks.service.prefix }}", device: eth0}]
         services: [nginx]
-    heartbeat_service_units: [nginx.service]
   roles:
     - role: steadfast.ha.node
       vars:

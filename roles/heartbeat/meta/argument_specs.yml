@@ -137,7 +137,8 @@ argument_specs:
         type: list
         default: []
         elements: str
-        description: systemd units that the cluster starts and stops; they are kept from starting at boot by themselves.
+        description: More systemd units that must not start at boot by themselves, for example one that a script in C(resource.d) starts. The units
+          of the services in haresources need not be listed.
       heartbeat_auto_failback:
         type: bool
         default: true

@@ -32,7 +32,7 @@
       ansible.builtin.systemd_service:
         name: "{{ item }}"
         enabled: false
-      loop: "{{ heartbeat_service_units }}"
+      loop: "{{ __heartbeat_node.boot_units }}"
 
     - name: Install or remove cl_status and the other tools of Linux-HA
       steadfast.ha.heartbeat_tools:

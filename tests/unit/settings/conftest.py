@@ -29,6 +29,9 @@ class RecordedMachine(Machine):
     executables: tuple[str, ...] = ()
     paths: tuple[str, ...] = ()
     units: tuple[str, ...] = ()
+    unit_directory: str = "/lib/systemd/system"
+    systemd: bool = True
+    started_scripts: tuple[str, ...] = ()
     names: tuple[str, ...] = ()
     daemon: bool = False
     other_names: dict[str, str] = field(default_factory=dict)
@@ -59,9 +62,15 @@ class RecordedMachine(Machine):
     def exists(self, path: str) -> bool:
         return path in self.paths
 
-    def has_unit(self, unit: str) -> bool:
+    def find_unit_file(self, unit: str) -> str:
         self.asked.append(unit)
-        return unit in self.units
+        return f"{self.unit_directory}/{unit}" if unit in self.units else ""
+
+    def runs_systemd(self) -> bool:
+        return self.systemd
+
+    def runs_outside_unit(self, script: str) -> bool:
+        return script in self.started_scripts
 
     def service_names(self) -> tuple[str, ...]:
         return self.names

@@ -95,7 +95,9 @@ def test_findings_in_one_line_are_in_order(directory: Write, machine: Any) -> No
     [
         ({"executables": ("/cfg/resource.d/httpd", "/etc/init.d/httpd"), "units": ("httpd.service",)},
          Kind.RESOURCE_D, "/cfg/resource.d/httpd"),
-        ({"executables": ("/etc/init.d/httpd",), "units": ("httpd.service",)}, Kind.INIT_D, "/etc/init.d/httpd"),
+        ({"executables": ("/etc/init.d/httpd",), "units": ("httpd.service",)}, Kind.SYSTEMD, "httpd.service"),
+        ({"executables": ("/etc/init.d/httpd",), "units": ("httpd.service",), "systemd": False},
+         Kind.INIT_D, "/etc/init.d/httpd"),
         ({"units": ("httpd.service",)}, Kind.SYSTEMD, "httpd.service"),
     ],
 )  # fmt: skip

@@ -28,7 +28,6 @@ heartbeat_vip_groups:
     addresses:
       - {ip: "{{ lab_networks.service.vips[1] }}", prefix: "{{ lab_networks.service.prefix }}", device: "{{ lab_interfaces.service }}"}
     services: [steadfast-page]
-heartbeat_service_units: [steadfast-page.service]
 # who cannot reach the router hands over to who can
 heartbeat_pings: ["{{ lab_networks.service.router }}"]
 heartbeat_ipfail_enabled: true

@@ -41,6 +41,7 @@ class Agent:
     service: Service
     kind: Kind
     path: str
+    launcher: tuple[str, ...] = ()
 
 
 class AgentNotFoundError(LookupError):
@@ -68,10 +69,10 @@ class Toolbox:
 
     def find(self, service: Service) -> Agent:
         """The agent of a service; raises AgentNotFoundError. A few stat calls, only when a service is to be run."""
-        found = resolve_service(service.name, self.machine, self.config_directory)
+        found = resolve_service(service.name, self.machine, self.config_directory, service.arguments)
         if found is None:
             raise AgentNotFoundError(f"'{service.name}' is no service of this machine")
-        return Agent(service, found.kind, found.target)
+        return Agent(service, found.kind, found.target, found.launcher)
 
     def task(self, agent: Agent, action: str, number: int) -> Task:
         """The call for start, stop or status. ``number`` makes the transient unit's name unique."""
@@ -85,7 +86,7 @@ class Toolbox:
             environment.update(_ocf_environment(agent))
             argv = (agent.path, "monitor" if action == "status" else action)
         else:
-            argv = (agent.path, *agent.service.arguments, action)
+            argv = (*(() if action == "status" else agent.launcher), agent.path, *agent.service.arguments, action)
         env = tuple(sorted(environment.items()))
         if not self.systemd:
             return Task(argv, env, timeout_s)

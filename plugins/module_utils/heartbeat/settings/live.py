@@ -103,7 +103,7 @@ def _check_services(loaded: LoadResult, machine: Machine, config_directory: str)
     for group in loaded.groups:
         for service in group.services():
             place = loaded.places["resource", group.key, service.text]
-            resolved = resolve_service(service.name, machine, config_directory)
+            resolved = resolve_service(service.name, machine, config_directory, service.arguments)
             if resolved is not None:
                 is_mapped = resolved.kind is Kind.OCF and service.name in SCRIPTS
                 usage = wrong_usage(service.name, service.arguments) if is_mapped else ""

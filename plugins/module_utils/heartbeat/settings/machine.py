@@ -80,8 +80,20 @@ class Machine(abc.ABC):
         """Whether there is anything under this path."""
 
     @abc.abstractmethod
+    def find_unit_file(self, unit: str) -> str:
+        """Return the file of a unit such as ``nginx.service``; empty if there is none, or if the unit is masked."""
+
     def has_unit(self, unit: str) -> bool:
-        """Whether systemd has this unit, e.g. ``nginx.service``."""
+        """Whether systemd has this unit."""
+        return bool(self.find_unit_file(unit))
+
+    @abc.abstractmethod
+    def runs_systemd(self) -> bool:
+        """Whether the machine was booted with systemd."""
+
+    @abc.abstractmethod
+    def runs_outside_unit(self, script: str) -> bool:
+        """Whether processes are left from a ``start`` of this init script by a heartbeat daemon."""
 
     @abc.abstractmethod
     def service_names(self) -> tuple[str, ...]:

@@ -2,23 +2,30 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Which script or unit a resource of haresources stands for on a machine.
 
-As Linux-HA: ``resource.d``, then ``init.d`` (regular and executable). Our additions: a systemd unit when neither has
-it, and the spelled-out forms ``ocf:PROVIDER:TYPE``, ``systemd:UNIT`` and ``lsb:SCRIPT``. Last, the name of a script
-of the C package stands for its OCF agent.
+The order is ``resource.d``, the systemd unit, ``init.d``. Linux-HA knows no units, but the init scripts that it calls
+pass the call on to systemd. The forms ``ocf:PROVIDER:TYPE``, ``systemd:UNIT`` and ``lsb:SCRIPT`` are our own. Last, the
+name of a script of the C package stands for its OCF agent.
 """
 
 from __future__ import annotations
 
 import enum
+import os
+import re
 from dataclasses import dataclass
 
 from .classic_scripts import REMEDIES, SCRIPTS
 from .diagnostics import nearest
 from .machine import Machine
+from .model import Service
 
 RESOURCE_D = "resource.d"
 INIT_D = "/etc/init.d"
 OCF_ROOT = "/usr/lib/ocf/resource.d"
+#: An init script passes a call on to systemd only if systemd is not its parent process. This gives it another parent.
+_AS_CHILD = ("setsid", "--fork", "--wait")
+#: A unit that only groups others, such as Debian's postgresql.service. Its stop ends before theirs.
+_EMPTY_UNIT = re.compile(rb"^ExecStart=(/usr)?/bin/true\s*$", re.MULTILINE)
 
 #: Services that distributions name differently; each row is one service, with the names of Red Hat and Debian first.
 ALIASES = (
@@ -54,10 +61,12 @@ class Kind(enum.Enum):
 
 @dataclass(frozen=True)
 class Resolution:
-    """``target``: the script's path, or the unit's name."""
+    """``target``: the script's path, or the unit's name. ``launcher``: the command that goes before a script's
+    ``start`` and ``stop``, but not before ``status``."""
 
     kind: Kind
     target: str
+    launcher: tuple[str, ...] = ()
 
 
 def unit_name(name: str) -> str:
@@ -65,8 +74,11 @@ def unit_name(name: str) -> str:
     return name if name.endswith(".service") else name + ".service"
 
 
-def resolve_service(name: str, machine: Machine, config_directory: str = "/etc/ha.d") -> Resolution | None:
-    """What ``name`` stands for, or None when this machine has nothing by that name."""
+def resolve_service(
+    name: str, machine: Machine, config_directory: str = "/etc/ha.d", arguments: tuple[str, ...] = ()
+) -> Resolution | None:
+    """What ``name`` stands for, or None when this machine has nothing by that name. The answer can change when the
+    service stops, so ask again for each call."""
     form, _colon, rest = name.partition(":")
     if form == "ocf":
         provider, _colon, agent = rest.partition(":")
@@ -77,7 +89,7 @@ def resolve_service(name: str, machine: Machine, config_directory: str = "/etc/h
         return _script(Kind.INIT_D, f"{INIT_D}/{rest}", machine)
     return (
         _script(Kind.RESOURCE_D, f"{config_directory}/{RESOURCE_D}/{name}", machine)
-        or _script(Kind.INIT_D, f"{INIT_D}/{name}", machine)
+        or _resolve_init_script(name, arguments, machine)
         or _unit(name, machine)
         or (_script(Kind.OCF, f"{OCF_ROOT}/heartbeat/{name}", machine) if name in SCRIPTS else None)
     )
@@ -102,6 +114,33 @@ def suggest(name: str, machine: Machine, config_directory: str = "/etc/ha.d") ->
         return None, REMEDIES[name]
     close = nearest(name, machine.service_names())
     return close, "" if close else "is its package installed?"
+
+
+def find_boot_unit(service: Service, machine: Machine, config_directory: str) -> str | None:
+    """Return the unit through which systemd could start this service at boot; None if it has none."""
+    resolution = resolve_service(service.name, machine, config_directory, service.arguments)
+    if resolution is None or resolution.kind not in (Kind.SYSTEMD, Kind.INIT_D):
+        return None
+    if resolution.kind is Kind.SYSTEMD:
+        return resolution.target
+    # With arguments, the script runs one instance. The unit may be needed for others.
+    unit = unit_name(os.path.basename(resolution.target))
+    return unit if not service.arguments and machine.has_unit(unit) else None
+
+
+def _resolve_init_script(name: str, arguments: tuple[str, ...], machine: Machine) -> Resolution | None:
+    """Choose between an init script and the unit of the same name. None if there is no such script."""
+    path = f"{INIT_D}/{name}"
+    if not machine.is_executable(path):
+        return None
+    unit_file = machine.find_unit_file(unit_name(name)) if machine.runs_systemd() else ""
+    # A unit takes no arguments. And it can neither see nor stop what an earlier daemon started through the script.
+    if not unit_file or arguments or machine.runs_outside_unit(path) or _EMPTY_UNIT.search(machine.head(unit_file)):
+        return Resolution(Kind.INIT_D, path)
+    # A unit that systemd has generated from the script stays active when the service dies. Only the script can tell.
+    if unit_file.startswith("/run/systemd/generator.late/"):
+        return Resolution(Kind.INIT_D, path, _AS_CHILD)
+    return Resolution(Kind.SYSTEMD, unit_name(name))
 
 
 def _script(kind: Kind, path: str, machine: Machine) -> Resolution | None:

@@ -10,6 +10,7 @@ import glob
 import ipaddress
 import os
 import pwd
+import re
 import socket
 import stat
 import struct
@@ -23,11 +24,12 @@ _UNIT_DIRECTORIES = (
     "/etc/systemd/system",
     "/run/systemd/system",
     "/run/systemd/generator",
-    "/run/systemd/generator.late",
     "/usr/local/lib/systemd/system",
     "/usr/lib/systemd/system",
     "/lib/systemd/system",
+    "/run/systemd/generator.late",
 )
+_AGENT_UNITS = "/run/systemd/transient/heartbeat-agent-*.service"
 _CONTROL_SOCKET = "/run/heartbeat/control.sock"
 _SIOCGIFCONF = 0x8912  # linux/sockios.h
 _IFREQ = struct.Struct("16s16s8x") if struct.calcsize("P") == 8 else struct.Struct("16s16s")  # struct ifreq, net/if.h
@@ -123,16 +125,21 @@ class ThisMachine(Machine):
         """Devices are not opened: that alone would set a watchdog going."""
         return os.path.exists(path)
 
-    def has_unit(self, unit: str) -> bool:
-        """By systemd's directories; an instance (``a@b.service``) needs its template."""
-        names = {unit}
-        if "@" in unit:
-            names.add(unit.partition("@")[0] + "@.service")
-        return any(
-            os.path.exists(os.path.join(directory, name)) and not _masked(os.path.join(directory, name))
-            for directory in _UNIT_DIRECTORIES
-            for name in names
-        )
+    def find_unit_file(self, unit: str) -> str:
+        """The first file in systemd's directories counts; an instance (``a@b.service``) may use its template."""
+        names = [unit, unit.partition("@")[0] + "@.service"] if "@" in unit else [unit]
+        paths = (os.path.join(directory, name) for name in names for directory in _UNIT_DIRECTORIES)
+        path = next(filter(os.path.exists, paths), "")
+        return "" if not path or _masked(path) else path
+
+    def runs_systemd(self) -> bool:
+        """See sd_booted(3)."""
+        return os.path.isdir("/run/systemd/system")
+
+    def runs_outside_unit(self, script: str) -> bool:
+        """The daemon calls a script in a transient unit. systemd keeps its file while it has processes."""
+        call = re.compile(rb'^ExecStart="?%s"? "?start"?$' % re.escape(os.fsencode(script)), re.MULTILINE)
+        return any(call.search(self.head(path)) for path in glob.glob(_AGENT_UNITS))
 
     def service_names(self) -> tuple[str, ...]:
         """Everything that a word of haresources could name here."""

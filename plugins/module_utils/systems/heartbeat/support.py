@@ -8,7 +8,11 @@ import grp
 import os
 import pwd
 import re
+from collections.abc import Sequence
 
+from ...heartbeat.settings.model import Group
+from ...heartbeat.settings.resolve import find_boot_unit
+from ...heartbeat.settings.this_machine import ThisMachine
 from ...host import systemd
 from ...host.files import find_differing, read_text
 from ...host.process import Run
@@ -19,8 +23,8 @@ from .types import Config
 UNIT_PROPERTIES = ("ActiveState", "DropInPaths", "FragmentPath", "LoadState", "MainPID", "UnitFileState")
 
 
-def find_missing(run: Run, config: Config) -> list[str]:
-    """Return what install.yml has to create or change."""
+def find_missing(run: Run, config: Config, boot_units: Sequence[str]) -> list[str]:
+    """Return what install.yml has to create or change. ``boot_units``: see ``find_boot_units``."""
     missing = []
     if config["group"] not in {entry.gr_name for entry in grp.getgrall()}:
         missing.append(f"group {config['group']}")
@@ -29,8 +33,14 @@ def find_missing(run: Run, config: Config) -> list[str]:
     missing += [f"file {path}" for path in find_differing([*config["support_files"], *config["hook_files"]])]
     if Tools(run, config["tools"]).list_pending():
         missing.append("cl_status and the other tools of Linux-HA")
-    names = [name for name in config["service_units"] if _starts_at_boot(run, name)]
-    return missing + [f"{name} must not start at boot by itself" for name in names]
+    return missing + [f"{name} must not start at boot by itself" for name in boot_units]
+
+
+def find_boot_units(run: Run, config: Config, groups: Sequence[Group]) -> list[str]:
+    """Return the units that the cluster manages, and that still start at boot by themselves."""
+    machine = ThisMachine(config["config_dir"])
+    units = [find_boot_unit(service, machine, config["config_dir"]) for group in groups for service in group.services()]
+    return [name for name in dict.fromkeys([*config["service_units"], *units]) if name and _starts_at_boot(run, name)]
 
 
 def find_unknown_units(run: Run, config: Config) -> list[Unmet]:

@@ -243,6 +243,8 @@ class Validation(CommonValidation):
     configuration_hash: str
     #: what has to be installed beside the daemon
     missing: list[str]
+    #: units that the cluster manages, and that still start at boot by themselves
+    boot_units: list[str]
     #: why the service that writes metrics has to change
     metrics_reasons: list[str]
     #: files with metrics that are no longer written

@@ -119,7 +119,8 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         unmet.append({"prerequisites": ["packages"], "message": message})
     old = load_directory(config["config_dir"], config["node_name"]).configuration
     changes = (old, new) if old and new and daemon.is_running else None
-    missing, metrics_reasons = support.find_missing(run, config), support.find_metrics_reasons(run, config)
+    boot_units = support.find_boot_units(run, config, new.groups if new else ())
+    missing, metrics_reasons = support.find_missing(run, config, boot_units), support.find_metrics_reasons(run, config)
     shown_files = [entry for entry in config["daemon_files"] if not entry["path"][0].endswith("/authkeys")]
     validation: Validation = {
         "errors": errors,
@@ -132,6 +133,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         "is_running": daemon.is_running,
         "configuration_hash": new_hash,
         "missing": missing,
+        "boot_units": boot_units,
         "metrics_reasons": metrics_reasons,
         "stale_metrics": support.find_stale_metrics(config),
         "split_brain_risks": find_split_brain_risks(*changes, status) if changes else [],

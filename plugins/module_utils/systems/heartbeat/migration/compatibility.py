@@ -7,8 +7,8 @@ from __future__ import annotations
 from ....heartbeat.settings.directives import DIRECTIVES, OWN_DIRECTIVES, Effect
 from ....heartbeat.settings.load import LoadResult
 from ....heartbeat.settings.machine import Machine
-from ....heartbeat.settings.model import Address, Configuration, Method, Resource
-from ....heartbeat.settings.resolve import INIT_D, RESOURCE_D
+from ....heartbeat.settings.model import Address, Configuration, Method, Resource, Service
+from ....heartbeat.settings.resolve import INIT_D, RESOURCE_D, Kind, find_boot_unit, resolve_service
 from ....heartbeat.settings.text import lines
 from ....heartbeat.settings.values import crm
 from ..types import ConversionRow
@@ -22,7 +22,7 @@ def _list_directives(ha_cf: str) -> list[tuple[int, list[str]]]:
     return [(line.number, [word.text for word in line.words()]) for line in lines(ha_cf)]
 
 
-def describe_conversion(ha_cf: str, loaded: LoadResult) -> list[ConversionRow]:
+def describe_conversion(ha_cf: str, loaded: LoadResult, machine: Machine, config_dir: str) -> list[ConversionRow]:
     """Return what becomes of each directive, key and resource of files that have no errors. Shows no secrets."""
     rows, is_crm_on = [], ("crm",) in loaded.places
     for number, words in _list_directives(ha_cf):
@@ -39,8 +39,24 @@ def describe_conversion(ha_cf: str, loaded: LoadResult) -> list[ConversionRow]:
                 reason = f"the daemon adds the address itself; the script {resource.agent} is not run"
                 rows.append(_make_row(*place, resource.text, "mapped", reason))
             else:
-                rows.append(_make_row(*place, resource.name, "kept", f"{_SAME}, with a time limit (resource_timeout)"))
+                rows.append(_make_row(*place, resource.name, *_convert_service(resource, machine, config_dir)))
     return rows
+
+
+def _convert_service(service: Service, machine: Machine, config_dir: str) -> tuple[str, str]:
+    """Return the result (kept or mapped) and its reason."""
+    resolution = resolve_service(service.name, machine, config_dir, service.arguments)
+    if resolution is None:
+        return "dropped", "this node has no such script or unit"
+    unit = find_boot_unit(service, machine, config_dir)
+    remarks = "with a time limit (resource_timeout)" + (f"; {unit} will not start at boot by itself" if unit else "")
+    if resolution.kind is Kind.SYSTEMD:
+        return "mapped", f"systemctl starts and stops {resolution.target}, {remarks}"
+    if resolution.kind is Kind.OCF:
+        return "mapped", f"the daemon calls {resolution.target}, {remarks}"
+    if unit and not resolution.launcher:
+        return "mapped", f"{resolution.target} runs outside of {unit} and its drop-ins, {remarks}"
+    return "kept", f"the daemon calls {resolution.target} as before, {remarks}"
 
 
 def _make_row(file: str, line: int, text: str, result: str, reason: str) -> ConversionRow:

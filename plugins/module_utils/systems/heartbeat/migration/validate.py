@@ -27,6 +27,7 @@ def add_migration(validation: Validation, run: Run, ask: Ask, config: Config, un
     configuration = loaded.configuration
     if configuration is None:
         return validation
+    machine = ThisMachine(config_dir)
     view = Node(run, ask, configuration, config["node_name"]).read_view()
     units = [path for path in (config["metrics_unit"]["path"][0], config["unit_path"]) if os.path.exists(path)]
     node: MigrationNode = {
@@ -52,13 +53,13 @@ def add_migration(validation: Validation, run: Run, ask: Ask, config: Config, un
         "units": [os.path.basename(path) for path in units],
         "unit_files": [*sorted(parse_metrics_files(read_text(config["metrics_unit"]["path"][0]))), *units],
         "leftovers": _list_leftovers(config),
-        "conversion": [] if is_back else compatibility.describe_conversion(ha_cf, loaded),
+        "conversion": [] if is_back else compatibility.describe_conversion(ha_cf, loaded, machine, config_dir),
     }
     errors = _check_node(config, unit, view, configuration)
     if not is_back:
         return {**validation, "errors": validation["errors"] + errors, "migration": node}
     if linux_ha.is_installed():
-        errors += compatibility.check_way_back(ha_cf, configuration, ThisMachine(config_dir), config_dir)
+        errors += compatibility.check_way_back(ha_cf, configuration, machine, config_dir)
     else:
         errors.append("the package heartbeat is not installed. Install it first, on one node at a time")
     # On the way back nothing is installed, and what only our daemon refuses must not be in the way.
