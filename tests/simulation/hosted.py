@@ -13,6 +13,7 @@ from collections import deque
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from heartbeat.core.node import Node
 from heartbeat.host.addresses import Addresses
 from heartbeat.host.agents import Toolbox
 from heartbeat.host.announce import Announcer
@@ -21,9 +22,20 @@ from heartbeat.host.loop import Timer
 from heartbeat.host.orders import SLICE_NS, Orders
 from heartbeat.host.places import Place
 from heartbeat.host.rtnl import Device
+from heartbeat.host.services import Services
 from heartbeat.host.worker import Outcome, Task
 from heartbeat.protocol.clock import MS
-from heartbeat.protocol.effects import Announce, Avoid, ReleaseGroup, Silence, StopServices, TakeGroup
+from heartbeat.protocol.effects import (
+    AbandonGroup,
+    AllowStart,
+    Announce,
+    Avoid,
+    ReleaseGroup,
+    Silence,
+    StopService,
+    StopServices,
+    TakeGroup,
+)
 from heartbeat.protocol.events import GroupReport, Stage
 from heartbeat.simulator.world import World
 
@@ -36,11 +48,11 @@ if TYPE_CHECKING:
 
     from heartbeat.protocol.effects import Effect
     from heartbeat.protocol.events import Event
-    from heartbeat.settings.model import Configuration
+    from heartbeat.settings.model import Configuration, Service
     from heartbeat.simulator.machine import Machine
 
-DEVICES = {"eth0": Device(2, "eth0", bytes(6), 1, True)}
-ORDERS = (TakeGroup, StopServices, ReleaseGroup, Announce, Silence)
+DEVICES = {"eth0": Device(2, "eth0", bytes(6), 1, True), "eth1": Device(3, "eth1", bytes(6), 1, True)}
+ORDERS = (TakeGroup, StopServices, ReleaseGroup, AbandonGroup, Announce, Silence)
 
 
 class NoSocket:
@@ -61,24 +73,32 @@ class Host:
         netlink: Any = kernel
         self.addresses = Addresses(netlink, self._lost, lambda _address: None)
         self.announcer = Announcer(loop, lambda *_: None, lambda _device: NoSocket())  # type: ignore[arg-type, return-value]
-        self.groups = Groups(loop, loop, self.addresses, self.announcer, report=self._report, log=lambda *_: None)
+        self.services = Services(loop, loop, report=self._report, save=self._save, log=lambda *_: None)
+        self.groups = Groups(
+            loop, loop, self.addresses, self.announcer, self.services, report=self._report, log=lambda *_: None
+        )
         self.orders = Orders(loop, self.groups, self.announcer)
 
-    def _report(self, report: GroupReport) -> None:
+    def _report(self, report: Event) -> None:
         self.world.deliver(self.machine, report)
+
+    def _save(self, services: tuple[Service, ...]) -> None:
+        self.world.saved[self.machine.name] = services
 
     def _lost(self, key: str, text: str, interface: str) -> None:
         self._report(GroupReport(key, Stage.ADDRESS_LOST, text, interface))
 
     def configure(self, configuration: Configuration) -> None:
         places = {
-            group.key: tuple(Place(address.ip, 24, "eth0", None) for address in group.addresses())
+            group.key: tuple(Place(address.ip, 24, address.device or "eth0", None) for address in group.addresses())
             for group in configuration.groups
         }
         self.addresses.prepare(places, DEVICES)
         self.announcer.prepare({key: [(p.ip, p.device) for p in found] for key, found in places.items()}, DEVICES)
         machine: Any = AnyMachine()
-        self.groups.configure(configuration.groups, Toolbox(machine), self.orders.waiting())
+        services = [service for group in configuration.groups for service in group.services()]
+        self.services.configure(services, Toolbox(machine), configuration.settings)
+        self.groups.configure(configuration.groups, self.orders.waiting())
 
     # --- its loop, and what runs its scripts --------------------------------------------------------------
 
@@ -95,8 +115,12 @@ class Host:
         timer = Timer(due_ns, call)
 
         def fire() -> None:
-            if timer.call is not None and self.machine.run == self.run_number:
+            if timer.call is None or self.machine.run != self.run_number:
+                return
+            if self.machine.frozen_since is None:
                 timer.call()
+            else:
+                self.world.at(self.world.now + 100 * MS, fire)
 
         self.world.at(max(due_ns, self.world.now + self.world.rng.randrange(2 * MS)), fire)
         return timer
@@ -118,13 +142,16 @@ class AnyMachine:
 
 
 class HostedWorld(World):
-    """``kernels``: what each machine really has."""
+    """``kernels``: what each machine really has. ``saved``: the services that its daemon has noted as its own."""
+
+    host_type = Host
 
     def __init__(self, *arguments: Any, **options: Any) -> None:
         super().__init__(*arguments, **options)
         self.kernels = {name: Kernel() for name in self.machines}
         self.running: dict[str, set[str]] = {name: set() for name in self.machines}
         self.hosts: dict[str, Host] = {}
+        self.saved: dict[str, tuple[Service, ...]] = {}
         self._queues: dict[str, deque[Event]] = {}
         self._ticked = (0, 0)
 
@@ -133,18 +160,28 @@ class HostedWorld(World):
         if machine.node is not None:
             return
         machine.run += 1  # as the base class does next
-        self.hosts[name] = host = Host(self, machine, self.kernels[name], self.running[name])
+        self.hosts[name] = host = self.host_type(self, machine, self.kernels[name], self.running[name])
         machine.run -= 1
         host.configure(machine.configuration)
         super().boot(name)
+        host.services.start_monitoring()
+
+    def _create_node(self, machine: Machine, found: frozenset[str]) -> Node:
+        services = self.hosts[machine.name].services.list_states()
+        known = self.list_known_machines(machine.name)
+        return Node(machine.name, machine.configuration, found=found, machines=known, services=services, now=self.now)
+
+    def list_known_machines(self, _name: str) -> dict[str, frozenset[str]]:
+        return {}
 
     def _leftovers(self, machine: Machine) -> frozenset[str]:
-        return self.hosts[machine.name].addresses.leftovers()
+        return self.hosts[machine.name].groups.inherit(machine.configuration.groups, self.saved.get(machine.name, ()))
 
     def power_off(self, name: str) -> None:
         super().power_off(name)
         self.kernels[name].there.clear()
         self.running[name].clear()
+        self.saved.pop(name, None)
 
     def reload(self, name: str, configuration: Configuration) -> None:
         if self.machines[name].running():
@@ -152,6 +189,7 @@ class HostedWorld(World):
         super().reload(name, configuration)
         if self.machines[name].running():
             self.hosts[name].addresses.look()
+            self.hosts[name].services.publish()
 
     def holding(self, ip: str) -> list[str]:
         """The machines that have an address."""
@@ -178,6 +216,10 @@ class HostedWorld(World):
     def _carry_out(self, machine: Machine, effect: Effect) -> None:
         if isinstance(effect, ORDERS):
             self.hosts[machine.name].orders.add(effect)
+        elif isinstance(effect, AllowStart):
+            self.hosts[machine.name].services.allow_start(effect.service)
+        elif isinstance(effect, StopService):
+            self.hosts[machine.name].groups.stop_unwanted(effect.service)
         elif isinstance(effect, Avoid):
             self.hosts[machine.name].addresses.avoid(effect.addresses)
         else:

@@ -11,7 +11,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from heartbeat.core.ownership import TABLE, Ask, BrokenInvariant, Hold, Input, Ownership, State
-from heartbeat.protocol.effects import ReleaseGroup, Silence, StopServices, TakeGroup
+from heartbeat.protocol.effects import AbandonGroup, ReleaseGroup, Silence, StopServices, TakeGroup
 from heartbeat.protocol.events import Stage
 from heartbeat.simulator.samples import VIP, WEB, sample_groups
 
@@ -24,6 +24,7 @@ PATHS: dict[State, tuple[Input, ...]] = {
     State.HELD: (Ask.TAKE, Stage.ADDRESSES_UP, Stage.STARTED),
     State.GIVING: (Ask.TAKE, Stage.STARTED, Ask.GIVE),
     State.RELEASING: (Ask.TAKE, Stage.STARTED, Ask.RELEASE),
+    State.FAILING: (Ask.TAKE, Stage.STARTED, Ask.ABANDON),
     State.FAILED: (Ask.TAKE, Stage.START_FAILED),
     State.STUCK: (Ask.TAKE, Stage.STARTED, Ask.RELEASE, Stage.STOP_FAILED),
 }
@@ -52,6 +53,9 @@ taking     address-lost      taking      take
 taking     take              taking      take
 taking     give              giving      stop-services
 taking     release           releasing   release
+taking     service-failed    held
+taking     abandon           failing     abandon
+held       abandon           failing     abandon
 held       give              giving      stop-services
 held       take              taking      take
 held       release           releasing   release
@@ -65,6 +69,9 @@ giving     stopped           idle
 giving     start-failed      failed
 releasing  stopped           idle
 releasing  stop-failed       stuck
+releasing  addresses-down    releasing
+failing    start-failed      failed
+failing    stop-failed       stuck
 failed     take              taking      take
 failed     forgive           idle
 failed     addresses-up      releasing   release
@@ -75,7 +82,7 @@ stuck      stopped           idle
 ROWS: dict[tuple[str, str], list[str]] = {
     (row[0], row[1]): row[2:] for row in map(str.split, EXPECTED.split("\n")[1:-1])
 }
-ORDERS = {"take": TakeGroup, "release": ReleaseGroup, "stop-services": StopServices}
+ORDERS = {"take": TakeGroup, "release": ReleaseGroup, "stop-services": StopServices, "abandon": AbandonGroup}
 #: The one row that waits for another: services that stop must have stopped before they start again.
 RECLAIMED = (State.GIVING, Ask.TAKE)
 
@@ -106,7 +113,9 @@ def test_every_input_does_what_is_expected_of_it_or_nothing(state: State, path: 
         assert found.since_ns == (before.since_ns if found.state is state else 7), what
         # the invariants say it for every other state
         if found.state in (State.TAKING, State.RELEASING):
-            assert found.address is (before.address or what is Stage.ADDRESSES_UP), what
+            assert found.address is (
+                what is Stage.ADDRESSES_UP or (before.address and what is not Stage.ADDRESSES_DOWN)
+            ), what
 
 
 def test_every_row_is_expected_and_has_a_reason_of_its_own() -> None:

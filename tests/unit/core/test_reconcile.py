@@ -254,7 +254,9 @@ def test_leftovers_go_before_claims() -> None:
             (Act.RELEASE, "shutdown-unanswered", "n2"),
         ),
         # would not stop, would not start, on the way out
-        (party("n1", N.STUCK, 1), (party("n2", N.HELD, 2),), {}, (Act.NOTHING, "", None)),
+        (party("n1", N.STUCK, 1), (party("n2", N.HELD, 2),), {}, (Act.RELEASE, "stop-again", "n2")),
+        (party("n1", N.STUCK, 1), (party("n2", N.HELD, 2),), {"addressless": True}, (Act.NOTHING, "", None)),
+        (party("n1", N.STUCK, 1), (party("n2"),), {"addressless": True}, (Act.KEEP, "stop-failed-kept", None)),
         (
             party("n1", N.STUCK, 1),
             (party("n2", N.HELD, 2),),

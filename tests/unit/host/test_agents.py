@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from heartbeat.host.agents import Agent, AgentNotFoundError, Toolbox, is_running, script_environment
+from heartbeat.host.agents import Agent, AgentNotFoundError, Status, Toolbox, read_status, script_environment
 from heartbeat.host.worker import Outcome
 from heartbeat.settings.classic_scripts import SCRIPTS, wrong_usage
 from heartbeat.settings.model import Service
@@ -44,16 +44,16 @@ def tools(*, systemd: bool = False) -> Toolbox:
 )
 def test_a_script_s_status_is_read_by_its_words(output: str, running: bool) -> None:
     agent = Agent(WEB, Kind.RESOURCE_D, "/x")
-    assert is_running(agent, Outcome(0, output)) is running
-    assert is_running(agent, Outcome(3, output)) is running  # the exit code says nothing
+    assert _is_running(agent, Outcome(0, output)) is running
+    assert _is_running(agent, Outcome(3, output)) is running  # the exit code says nothing
 
 
 @pytest.mark.parametrize("kind", [Kind.OCF, Kind.SYSTEMD])
 def test_agents_and_units_are_read_by_their_exit_code(kind: Kind) -> None:
     agent = Agent(WEB, kind, "/x")
-    assert is_running(agent, Outcome(0, ""))
-    assert not is_running(agent, Outcome(7, "running"))
-    assert not is_running(agent, Outcome(None, "running", timed_out=True))
+    assert _is_running(agent, Outcome(0, ""))
+    assert not _is_running(agent, Outcome(7, "running"))
+    assert not _is_running(agent, Outcome(None, "running", timed_out=True))
 
 
 def test_scripts_get_their_arguments_before_the_action() -> None:
@@ -131,3 +131,26 @@ def test_fsck_and_slow_services_get_their_time() -> None:
     assert limits("nginx") == [60, 60, 20]
     assert limits("Filesystem") == [3600, 60, 20]
     assert limits("nginx", 300_000) == limits("Filesystem", 300_000) == [300, 300, 20]
+
+
+def _is_running(agent: Agent, outcome: Outcome) -> bool:
+    return read_status(agent, outcome) is Status.RUNNING
+
+
+@pytest.mark.parametrize(
+    ("kind", "outcome", "status"),
+    [
+        (Kind.SYSTEMD, Outcome(3, "deactivating\n"), Status.CHANGING),
+        (Kind.SYSTEMD, Outcome(3, "activating\n"), Status.CHANGING),
+        (Kind.SYSTEMD, Outcome(3, "failed\n"), Status.STOPPED),
+        (Kind.SYSTEMD, Outcome(1, "Failed to retrieve unit state: Connection timed out\n"), Status.UNKNOWN),
+        (Kind.INIT_D, Outcome(3, "db.service\n  Active: deactivating (stop)\nlog: shut down OK"), Status.CHANGING),
+        (Kind.INIT_D, Outcome(3, "db.service\n  Active: inactive (dead)\nlog: running"), Status.STOPPED),
+        (Kind.RESOURCE_D, Outcome(1, "Usage: db start|stop"), Status.UNKNOWN),
+        (Kind.RESOURCE_D, Outcome(0, ""), Status.ASSUMED),
+        (Kind.RESOURCE_D, Outcome(0, "stopped"), Status.STOPPED),
+        (Kind.OCF, Outcome(1), Status.FAILED),
+    ],
+)
+def test_not_active_is_not_always_stopped(kind: Kind, outcome: Outcome, status: Status) -> None:
+    assert read_status(Agent(Service("db"), kind, "db"), outcome) is status

@@ -131,7 +131,8 @@ class Toolbox:
     def _build_lock_command(self, agent: Agent) -> tuple[str, ...]:
         """A script outlives a daemon that crashes. With this lock, the next daemon's call waits for its end."""
         flock = shutil.which("flock", path=PATH) if self.lock_directory else None
-        if flock is None:
+        # An init script looks at its parent process to decide whether it passes the call on to systemd.
+        if flock is None or (self.systemd and agent.kind is Kind.INIT_D):
             return ()
         name = hashlib.sha256(os.fsencode(agent.service.label())).hexdigest()[:16]
         path = os.path.join(self.lock_directory, f"service-{name}.lock")

@@ -155,7 +155,7 @@ class World:
         make: type[WireCourier] | type[PlainCourier] = WireCourier if self._wire else PlainCourier
         machine.courier = make(name, machine.generation, machine.configuration, self.rng)
         found = self._leftovers(machine)
-        machine.node = Node(name, machine.configuration, found=found, now=self.now)
+        machine.node = self._create_node(machine, found)
         self.note(name, "the daemon starts" + (" and finds leftover addresses" if found else ""))
         self._watcher.interrupted(self, name)
         self._apply(machine, machine.node.start(self.now))
@@ -244,6 +244,9 @@ class World:
         if not there:
             self.network.mute[name] = hears
         self._tell_network(self.machines[name])
+
+    def _create_node(self, machine: Machine, found: frozenset[str]) -> Node:
+        return Node(machine.name, machine.configuration, found=found, now=self.now)
 
     def _leftovers(self, machine: Machine) -> frozenset[str]:
         return frozenset(machine.local(key) for key in machine.addresses)

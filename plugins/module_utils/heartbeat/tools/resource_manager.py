@@ -9,7 +9,7 @@ import re
 import subprocess
 from collections.abc import Sequence
 
-from ..host.agents import AgentNotFoundError, Toolbox, is_running
+from ..host.agents import AgentNotFoundError, Status, Toolbox, read_status
 from ..host.worker import Outcome
 from ..settings.load import load_directory
 from ..settings.model import Address, Group, Resource
@@ -75,4 +75,4 @@ def _runs(resource: Resource, tools: Toolbox) -> bool:
         done = subprocess.run(task.argv, env=dict(task.env), timeout=task.timeout_s, capture_output=True, check=False)
     except (AgentNotFoundError, subprocess.TimeoutExpired):
         return False
-    return is_running(agent, Outcome(done.returncode, done.stdout.decode(errors="replace")))
+    return read_status(agent, Outcome(done.returncode, done.stdout.decode(errors="replace"))) is Status.RUNNING

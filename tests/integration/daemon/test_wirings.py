@@ -1,0 +1,73 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Faults of the network that concern one node or one link: clients stay served, or the status says why not."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import pytest
+from netns import VIP, Cluster, wait_for
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+BOTH_LINKS = "ucast eth0 10.77.0.1\nucast eth0 10.77.0.2\nucast eth1 10.78.0.1\nucast eth1 10.78.0.2"
+ONLY_SSH = (
+    "chain i { type filter hook input priority 0; policy drop;"
+    " ct state established,related accept; iif lo accept; tcp dport 22 accept; }"
+)
+
+
+@pytest.mark.fault(
+    "A firewall on a standby drops all input", "The VIP stays with its holder. `hbctl status` names the firewall"
+)
+@pytest.mark.parametrize("size", [2, 3])
+def test_a_firewall_on_a_standby_costs_clients_nothing(tmp_path: Path, size: int) -> None:
+    cluster = Cluster(tmp_path, size=size)
+    try:
+        media = "\n".join(f"ucast eth0 10.77.0.{number + 1}" for number in range(size))
+        cluster.configure(media=media, extra="node n3" * (size == 3))
+        cluster.boot()
+        wait_for(lambda: all(node.hbctl("status").returncode == 0 for node in cluster.nodes), "all is well")
+        holders = cluster.holders()
+        standby = next(node for node in reversed(cluster.nodes) if not node.has(VIP))
+        standby.nft(ONLY_SSH)
+        wait_for(lambda: standby.events("heartbeats-dropped"), "the standby leaves the VIP alone", logs=cluster.logs)
+        assert "its firewall drops them" in standby.hbctl("status").stdout
+        assert [node.hbctl("status").returncode for node in cluster.nodes] == [1] * size
+        assert cluster.holders() == holders
+    finally:
+        cluster.close()
+
+
+@pytest.mark.fault(
+    "The switch forwards nothing on the network of the VIP, a second link works, and there is no ping node",
+    "Two nodes cannot tell which is cut off. `hbctl status` exits 1 on both, and advises ping nodes",
+)
+def test_a_dead_link_on_the_network_of_the_vip_is_not_healthy(cluster: Cluster) -> None:
+    cluster.second_network()
+    cluster.configure(media=BOTH_LINKS)
+    cluster.start()
+    cluster.cable(cluster.n1, "nomaster")
+    wait_for(lambda: all("ping nodes" in node.hbctl("status").stdout for node in cluster.nodes), "both report it")
+    assert [node.hbctl("status").returncode for node in cluster.nodes] == [1, 1]
+
+
+@pytest.mark.fault(
+    "The holder loses its power, and the group has an address on the direct cable between the nodes",
+    "The peer takes the group, although that cable has no carrier",
+)
+def test_an_address_on_the_direct_cable_does_not_prevent_the_takeover(cluster: Cluster) -> None:
+    cluster.n1.ip("link", "add", "eth1", "type", "veth", "peer", "name", "eth1", "netns", cluster.n2.name)
+    for number, node in enumerate(cluster.nodes, start=1):
+        node.ip("address", "add", f"10.78.0.{number}/24", "dev", "eth1")
+        node.ip("link", "set", "eth1", "up")
+    cluster.configure(
+        f"n1 IPaddr::{VIP}/24/eth0 IPaddr::10.78.0.100/24/eth1\n", media=BOTH_LINKS, deadtime="2", initdead="4"
+    )
+    cluster.start()
+    cluster.n1.kill()
+    for device in ("eth0", "eth1"):
+        cluster.n1.ip("link", "set", device, "down")
+    wait_for(lambda: cluster.n2.has(VIP), "n2 takes the VIP", logs=cluster.logs)

@@ -1,0 +1,261 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A service runs exactly once, and the status tells the truth: random schedules, and the rules of recovery."""
+
+from __future__ import annotations
+
+from random import Random
+from typing import TYPE_CHECKING, Any
+
+import pytest
+from service_oracle import SERVED_BOUND_NS, Excuse, ServiceOracle, can_serve, is_served, list_problems
+from service_world import FIRST, Script, ServiceWorld, Wiring, build_configuration, list_devices
+
+from heartbeat.protocol.clock import MS, SECOND
+from heartbeat.protocol.events import Command, Verb
+from heartbeat.settings.model import Failback
+from heartbeat.simulator.campaign import timeline
+from heartbeat.simulator.oracle import Violation
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable
+
+LAYOUTS = ((2, Wiring.ONE_NETWORK), (2, Wiring.TWO_NETWORKS), (2, Wiring.DIRECT_CABLE), (3, Wiring.TWO_NETWORKS))
+FAULTS = (
+    *("script", "script", "script", "die", "die", "stray", "crash", "crash", "restart", "reboot", "reload", "reload"),
+    *("standby", "standby", "takeover", "hang", "pause", "unplug", "block", "firewall", "heal", "heal"),
+)
+
+
+class Run:
+    """One world with its oracle."""
+
+    def __init__(self, seed: int, nodes: int = 2, wiring: Wiring = Wiring.TWO_NETWORKS, **settings: Any) -> None:
+        self.rng, self.oracle = Random(seed), ServiceOracle()
+        self.build = lambda layout: build_configuration(nodes, wiring, layout, **settings)
+        self.world = ServiceWorld(self.build(0), Random(seed), wiring=wiring, watcher=self.oracle)
+        for name in self.world.machines:
+            self.world.boot(name)
+        self.wait(10_000)
+
+    def wait(self, ms: int) -> None:
+        self.world.run_until(self.world.now + ms * MS)
+
+    def wait_until(self, condition: Callable[[], object], what: str) -> None:
+        end = self.world.now + SERVED_BOUND_NS + 5 * SECOND
+        while not condition():
+            if self.world.now > end:
+                raise Violation(f"never: {what}; problems: {list_problems(self.world)}")
+            self.wait(1000)
+
+    def strike(self, fault: str, name: str) -> None:
+        world, rng = self.world, self.rng
+        device, delay = rng.choice(list_devices(world.wiring)), rng.choice([100, 1500, 6000, 20_000]) * MS
+        script, layout = rng.choice(list(Script)), rng.randrange(3)
+        world.note("*", f"{fault} {name} ({device}, {delay // MS} ms, {script.value}, layout {layout})")
+        self.oracle.note_fault()
+        actions: dict[str, Callable[[], object]] = {
+            "script": lambda: world.scripts.update({name: script}),
+            "die": lambda: world.stop_service(name),
+            "stray": lambda: world.start_service(name, by_daemon=False),
+            "crash": lambda: world.kill(name),
+            "restart": lambda: world.ask(name, Command(Verb.SHUTDOWN)),
+            "reboot": lambda: world.power_off(name),
+            "reload": lambda: self._reload(layout),
+            "standby": lambda: world.ask(name, Command(Verb.STANDBY)),
+            "takeover": lambda: world.ask(name, Command(Verb.TAKEOVER)),
+            "hang": lambda: self._freeze(name, delay, whole_machine=False),
+            "pause": lambda: self._freeze(name, delay, whole_machine=True),
+            "unplug": lambda: world.unplugged.add((name, device)),
+            "block": lambda: world.blocked.add((name, device)),
+            "firewall": lambda: world.firewalls.add(name),
+            "heal": self.heal_network,
+        }
+        if name not in world.paused:
+            actions[fault]()
+        world.tell_carriers()
+        if fault in ("crash", "restart", "reboot"):
+            self._boot_later(name, world.machines[name].run if fault == "restart" else -1, delay)
+
+    def heal_network(self) -> None:
+        for faults in (self.world.unplugged, self.world.blocked, self.world.firewalls):
+            faults.clear()
+        self.world.tell_carriers()
+
+    def _boot_later(self, name: str, run: int, delay: int) -> None:
+        def boot() -> None:
+            machine = self.world.machines[name]
+            if name in self.world.paused or (machine.node is not None and machine.run == run):
+                self._boot_later(name, run, SECOND)
+            else:
+                self.world.boot(name)
+
+        self.world.at(self.world.now + delay, boot)
+
+    def _reload(self, layout: int) -> None:
+        self.layout = layout
+        for name in self.world.machines:
+            delay = self.rng.choice([0, 100, 3000]) * MS
+            self.world.at(self.world.now + delay, lambda name=name: self.world.reload(name, self.build(self.layout)))
+
+    def _freeze(self, name: str, delay: int, *, whole_machine: bool) -> None:
+        def thaw() -> None:
+            self.world.paused.discard(name)
+            self.world.thaw(name)
+
+        if self.world.machines[name].running():
+            self.world.freeze(name)
+            self.world.paused.update([name] * whole_machine)
+            self.world.at(self.world.now + delay, thaw)
+
+    def play(self) -> None:
+        """Bursts of faults. After each the service has to come back, with the faults still there. Then all is healed."""
+        world = self.world
+        for _burst in range(3):
+            for _fault in range(self.rng.randint(1, 4)):
+                self.strike(self.rng.choice(FAULTS), self.rng.choice(list(world.machines)))
+                self.wait(self.rng.choice([1, 100, 1000, 5000]))
+            self.wait(25_000)
+            self.wait_until(self._is_served_or_excused, "served")
+        self.heal_network()
+        world.scripts = dict.fromkeys(world.machines, Script.WORKS)
+        self.wait_until(self._is_clean, "status 0")
+
+    def _is_served_or_excused(self) -> bool:
+        if is_served(self.world) or not can_serve(self.world):
+            return True
+        excuse = self.oracle.find_excuse_for_outage(self.world)
+        self.oracle.excused.update([excuse] if excuse else [])
+        return excuse is not None
+
+    def _is_clean(self) -> bool:
+        problems = list_problems(self.world)
+        for name in (name for name, codes in problems.items() if "group-failed" in codes):
+            self.world.ask(name, Command(Verb.CLEANUP))
+        is_served_once = is_served(self.world) and len(self.world.runners) == 1
+        return is_served_once and self.world.calm() and not any(problems.values())
+
+
+def play_seed(seed: int) -> Run:
+    run = Run(seed, *LAYOUTS[seed % len(LAYOUTS)], auto_failback=Failback.ON if seed % 3 else Failback.OFF)
+    try:
+        run.play()
+    except Violation as error:
+        pytest.fail(f"seed {seed}: {error}\n{timeline(run.world.lines[-80:])}")
+    return run
+
+
+@pytest.mark.fault(
+    "Random faults of a service, its script, the daemon and the cables, with reloads and moves at any moment",
+    "The service runs once. It is served if a node can serve it. `hbctl status` exits 0 only then",
+)
+@pytest.mark.parametrize("seeds", [range(48), pytest.param(range(48, 1000), marks=pytest.mark.slow)], ids=str)
+def test_a_service_runs_once_and_the_status_tells(seeds: Iterable[int]) -> None:
+    excused = {excuse for seed in seeds for excuse in play_seed(seed).oracle.excused}
+    assert excused == set(Excuse), "the faults of the three exceptions have to stay in the schedules"
+
+
+@pytest.mark.fault("A service dies again and again", "It is restarted `service_restarts` times, then the group moves")
+@pytest.mark.parametrize("restarts", [0, 2])
+def test_a_dead_service_is_restarted_and_then_moved(restarts: int) -> None:
+    run = Run(1, service_restarts=restarts)
+    run.world.scripts["n1"] = Script.CRASHES
+    run.world.stop_service("n1")
+    run.wait(60_000)
+    assert [name for name, _at in run.world.starts] == ["n1"] * (1 + restarts) + ["n2"]
+    assert run.world.holding(FIRST) == ["n2"]
+    assert list_problems(run.world) == {"n1": ["group-failed"], "n2": ["group-failed"]}
+
+
+@pytest.mark.fault("A service fails on every node", "The group moves once. It stays there, and the restarts go on")
+@pytest.mark.parametrize("script", [Script.CRASHES, Script.START_FAILS])
+def test_a_service_that_fails_everywhere_does_not_make_the_group_bounce(script: Script) -> None:
+    run = Run(1)
+    run.world.scripts = dict.fromkeys(run.world.machines, script)
+    run.world.stop_service("n1")
+    run.wait_until(lambda: run.world.holding(FIRST) == ["n2"], "the group moves")
+    for _second in range(500):
+        run.wait(1000)
+        assert run.world.holding(FIRST) == ["n2"]
+    run.world.scripts["n2"] = Script.WORKS
+    run.wait(70_000)
+    assert list(run.world.runners) == ["n2"]
+
+
+@pytest.mark.fault("An operator restarts a service by hand", "That is no failure: nothing is restarted or moved")
+def test_a_restart_by_the_operator_is_no_failure() -> None:
+    run = Run(1, service_restarts=0)
+    for _restart in range(10):
+        run.world.stop_service("n1")
+        run.wait(1700)
+        run.world.start_service("n1", by_daemon=False)
+        run.wait(2500)
+    assert len(run.world.starts) == 1
+
+
+@pytest.mark.fault("`hbctl pause` on any node, then a service is stopped", "Nothing is done until `hbctl resume`")
+def test_a_pause_holds_for_all_nodes_and_outlives_a_restart() -> None:
+    run = Run(1)
+    run.world.ask("n2", Command(Verb.PAUSE))
+    run.wait(100)
+    run.world.kill("n2")
+    run.world.boot("n2")
+    run.world.stop_service("n1")
+    run.wait(60_000)
+    assert not run.world.runners
+    assert list_problems(run.world) == {"n1": ["service-down"], "n2": ["service-down"]}
+    run.world.ask("n2", Command(Verb.RESUME))
+    run.wait(2000)
+    assert list(run.world.runners) == ["n1"]
+
+
+def test_files_of_linux_ha_keep_their_behaviour_and_the_status_tells() -> None:
+    run = Run(1, service_restarts=None)
+    run.world.start_service("n2", by_daemon=False)
+    run.wait(30_000)
+    assert sorted(run.world.runners) == ["n1", "n2"]
+    assert list_problems(run.world)["n1"] == ["service-twice", "service-stray"]
+    run.world.stop_service("n1")
+    run.wait(30_000)
+    assert len(run.world.starts) == 1
+    assert "service-down" in list_problems(run.world)["n2"]
+
+
+@pytest.mark.fault(
+    "The holder's daemon is killed, and its machine lives on with a service",
+    "The peer does not start the service, and says why. It takes the group when the machine is off",
+)
+def test_a_silent_daemon_is_not_a_dead_node() -> None:
+    run = Run(1)
+    run.world.kill("n1")
+    run.wait(60_000)
+    assert run.world.holding(FIRST) == ["n1"]
+    assert "machine-alive" in list_problems(run.world)["n2"]
+    run.world.power_off("n1")
+    run.wait(3000)
+    assert list(run.world.runners) == ["n2"]
+
+
+@pytest.mark.fault(
+    "A start has failed on the standby, and later the holder is stopped", "The standby tries again at once"
+)
+def test_a_failed_node_is_tried_at_once_when_the_holder_leaves() -> None:
+    run = Run(1)
+    run.world.scripts["n2"] = Script.START_FAILS
+    run.world.ask("n1", Command(Verb.STANDBY))
+    run.wait(3000)
+    run.world.scripts["n2"] = Script.WORKS
+    run.world.ask("n1", Command(Verb.STANDBY, "group", FIRST))
+    assert [answer.ok for asked in run.world.asked for answer in asked.answers] == [False, False]
+    assert "hbctl cleanup" in run.world.asked[-1].answers[0].text
+    run.world.ask("n1", Command(Verb.SHUTDOWN))
+    run.wait(1500)
+    assert list(run.world.runners) == ["n2"]
+
+
+@pytest.mark.fault("Of three nodes, the holder's switch port for the VIP forwards nothing", "The group moves")
+def test_three_nodes_locate_a_cut() -> None:
+    run = Run(1, nodes=3)
+    run.world.blocked.add(("n1", "eth0"))
+    run.wait(5000)
+    assert is_served(run.world)
