@@ -45,7 +45,7 @@ class Machine:
             call()
 
     def __getattr__(self, name: str) -> Any:
-        def step(key: str) -> None:
+        def step(key: str, *_options: object) -> None:
             self.time += self.pace
             self.done.append((self.turns, name, key))
 

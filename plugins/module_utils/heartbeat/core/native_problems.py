@@ -70,7 +70,7 @@ class NativeProblems:
         """What the peers tell about themselves."""
         name, problems = self._desk.name, []
         for peer, view in self._views.company():
-            if self._clues.deaf(peer, name in view.echoes):
+            if name not in view.echoes:
                 problems.append(Problem("peer-deaf", {"peer": peer.name}))
             if view.leaving:
                 problems.append(Problem("node-not-active", {"node": peer.name, "state": "leaving"}))
