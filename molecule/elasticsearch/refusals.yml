@@ -31,11 +31,11 @@
         - {words: "heap is 4194304 MiB, but 50 %", heap: 4096g}
         - {words: "port 9205 is used by another program", http_port: 9205}
         - {words: has the checksum, source: {checksum: "sha256:{{ 'another file' | hash('sha256') }}"}}
-        - {words: from version 7 on the cluster itself keeps account, config: {discovery.zen.minimum_master_nodes: 2}}
+        - {words: from version 7 on the cluster manages its voting nodes, config: {discovery.zen.minimum_master_nodes: 2}}
         - {words: "never again", config: {cluster.initial_master_nodes: [node1]}}
         - {words: "did you mean 'indices'", config: {indicies.recovery.max_bytes_per_sec: 60mb}}
         - {words: "unknown role 'mastre'; did you mean 'master'", roles: [mastre, data]}
-        - {words: a node can't go back, version: 7.17.1}
+        - {words: a node cannot go back, version: 7.17.1}
         - {words: "has no member 'hots3'", wipe: "lose the data of hots3, L3sifBCNTGqskMuYma9cGw"}
         - {words: "changes from imooc-es-cluster to search-prod.*elasticsearch_allow_unsafe_change", name: search-prod}
         - {words: "No node was stopped.*unknown setting .indices.recovery.max_byte", config: {indices.recovery.max_byte: 60mb}}

@@ -18,6 +18,10 @@ options:
   password:
     description: Its password.
     type: str
+  service_name:
+    description: Name of the systemd unit of the node, without C(.service).
+    type: str
+    default: elasticsearch
 notes:
   - Runs as root on a node of the cluster. It finds address, port and TLS settings in the files of that node.
 """

@@ -15,6 +15,10 @@ description:
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.elasticsearch]
 options:
+  work_dir:
+    description: The directory in which the role notes that the node has been in a cluster.
+    type: str
+    default: /var/lib/steadfast-elasticsearch
   expect:
     description:
       - Rules for RV(problems). V(healthy) are those of verify, V(joined) asks for a master, V(outside) for none.
@@ -52,6 +56,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 problems: {description: What is wrong., type: list, elements: str, returned: always}
+service_name: {description: The unit that was read., type: str, returned: always}
 running: {description: Whether the service runs., type: bool, returned: always}
 version: {description: The installed version., type: str, returned: always}
 name: {description: Name of the running node., type: str, returned: always}
@@ -82,7 +87,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors impor
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import Arguments
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import health
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.arguments import LOGIN, run_on_node
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import Node, Service
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.state import read_state
 
 
@@ -99,6 +104,7 @@ def main() -> None:
     module: AnsibleModule = AnsibleModule(
         argument_spec={
             **LOGIN,
+            "work_dir": {"type": "str", "default": Service.work_dir},
             "expect": {"type": "str", "choices": list(rules), "default": "healthy"},
             "wait": {"type": "float", "default": 0},
             "fail_on_problems": {"type": "bool", "default": False},

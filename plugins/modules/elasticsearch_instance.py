@@ -11,7 +11,7 @@ module: elasticsearch_instance
 short_description: Give an Elasticsearch node its new files, or its former ones
 version_added: 0.1.0
 description:
-  - The steps of the role C(elasticsearch) on one node. They work in C(/var/lib/steadfast-elasticsearch).
+  - The steps of the role C(elasticsearch) on one node. They work in C(elasticsearch_work_dir).
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.elasticsearch.config
 options:

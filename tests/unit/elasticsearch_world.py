@@ -12,7 +12,7 @@ import yaml
 from module_utils.pipeline.errors import raise_errors
 from module_utils.pipeline.plan import Plan
 from module_utils.systems.elasticsearch import health
-from module_utils.systems.elasticsearch.settings import parse_simple_yaml
+from module_utils.systems.elasticsearch.parser import parse_settings
 from module_utils.systems.elasticsearch.state import NO_VIEW
 from module_utils.systems.elasticsearch.system import ELASTICSEARCH
 from pipeline_run import NODE_OPTIONS, AnyCluster, PipelineRun
@@ -99,7 +99,7 @@ class World:
         return str(next(text for path, text in self.check().configs["es1"]["files"].items() if path.endswith(name)))
 
     def settings(self) -> Data:
-        assert parse_simple_yaml(self.file("elasticsearch.yml")) == self.check().configs["es1"]["settings"]
+        assert parse_settings(self.file("elasticsearch.yml")) == self.check().configs["es1"]["settings"]
         return dict(yaml.safe_load(self.file("elasticsearch.yml")))
 
     def plan(self) -> Plan:

@@ -80,6 +80,12 @@ elasticsearch_unit_extra: ""
 elasticsearch_config_dir: /etc/elasticsearch
 elasticsearch_data_dir: /var/lib/elasticsearch
 elasticsearch_log_dir: /var/log/elasticsearch
+elasticsearch_work_dir: /var/lib/steadfast-elasticsearch
+elasticsearch_runtime_dir: /run
+elasticsearch_unit_dir: /etc/systemd/system
+elasticsearch_service_name: elasticsearch
+elasticsearch_service_user: elasticsearch
+elasticsearch_service_group: elasticsearch
 
 # Templates
 elasticsearch_config_template: elasticsearch.yml.j2

@@ -334,6 +334,30 @@ argument_specs:
         type: path
         default: /var/log/elasticsearch
         description: Directory of logs.
+      elasticsearch_work_dir:
+        type: path
+        default: /var/lib/steadfast-elasticsearch
+        description: The role's own directory, for downloads and for the new and previous files of a change. After you change it, remove the old one.
+      elasticsearch_runtime_dir:
+        type: path
+        default: /run
+        description: Directory of the file with the arguments for the first start. It has to be C(/run) or below it.
+      elasticsearch_unit_dir:
+        type: path
+        default: /etc/systemd/system
+        description: Directory of the unit. A change is refused while the old unit exists.
+      elasticsearch_service_name:
+        type: str
+        default: elasticsearch
+        description: Name of the unit, without C(.service). A change is refused while the old unit exists.
+      elasticsearch_service_user:
+        type: str
+        default: elasticsearch
+        description: System user of the server. Another one needs an archive. A change is refused until the node is stopped and its data belongs to this user.
+      elasticsearch_service_group:
+        type: str
+        default: elasticsearch
+        description: System group of the server. Another one needs an archive. A change is refused while the node runs.
       elasticsearch_allow_unsafe_change:
         type: bool
         default: false

@@ -8,6 +8,7 @@
   steadfast.ha.elasticsearch_info:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
+    service_name: "{{ elasticsearch_service_name }}"
     expect: outside
     fail_on_problems: true
 

@@ -6,5 +6,6 @@
   steadfast.ha.elasticsearch_node:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
+    service_name: "{{ elasticsearch_service_name }}"
     state: open
   when: inventory_hostname == __elasticsearch_plan.details.first

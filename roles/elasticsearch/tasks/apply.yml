@@ -24,7 +24,7 @@
 
     - name: Start the node
       ansible.builtin.systemd_service:
-        name: elasticsearch.service
+        name: "{{ elasticsearch_service_name }}.service"
         state: started
         enabled: "{{ elasticsearch_enabled }}"
       # the next task has the reason
@@ -34,6 +34,7 @@
       steadfast.ha.elasticsearch_info:
         user: "{{ elasticsearch_user }}"
         password: "{{ elasticsearch_password }}"
+        service_name: "{{ elasticsearch_service_name }}"
         expect: joined
         wait: "{{ elasticsearch_settle_timeout }}"
         fail_on_problems: true
@@ -49,6 +50,7 @@
       steadfast.ha.elasticsearch_node:
         user: "{{ elasticsearch_user }}"
         password: "{{ elasticsearch_password }}"
+        service_name: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_state.service_name }}"
         state: open
       delegate_to: "{{ __elasticsearch_plan.details.via[inventory_hostname] }}"
       failed_when: false

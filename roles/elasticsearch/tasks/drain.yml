@@ -7,6 +7,7 @@
   steadfast.ha.elasticsearch_info:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
+    service_name: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_state.service_name }}"
     expect: stoppable
     gate: "{{ cluster_turn.gate }}"
     wait: "{{ elasticsearch_settle_timeout }}"
@@ -18,5 +19,6 @@
   steadfast.ha.elasticsearch_node:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
+    service_name: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_state.service_name }}"
     state: limited
   delegate_to: "{{ __elasticsearch_plan.details.via[inventory_hostname] }}"

@@ -7,7 +7,7 @@
   block:
     - name: Set whether the node starts at boot
       ansible.builtin.systemd_service:
-        name: elasticsearch.service
+        name: "{{ elasticsearch_service_name }}.service"
         enabled: "{{ elasticsearch_enabled }}"
       when: inventory_hostname not in __elasticsearch_plan.details.changing
 
@@ -20,5 +20,6 @@
   steadfast.ha.elasticsearch_objects:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
+    service_name: "{{ elasticsearch_service_name }}"
     objects: "{{ __elasticsearch_config.objects }}"
   when: inventory_hostname == __elasticsearch_plan.details.first and __elasticsearch_config.objects | length > 0

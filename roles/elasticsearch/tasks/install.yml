@@ -7,13 +7,13 @@
   block:
     - name: Create the group
       ansible.builtin.group:
-        name: elasticsearch
+        name: "{{ elasticsearch_service_group }}"
         system: true
 
     - name: Create the user
       ansible.builtin.user:
-        name: elasticsearch
-        group: elasticsearch
+        name: "{{ elasticsearch_service_user }}"
+        group: "{{ elasticsearch_service_group }}"
         system: true
         create_home: false
         home: /nonexistent
@@ -23,7 +23,11 @@
       steadfast.ha.node_files:
         files:
           - {path: "{{ __elasticsearch_config.download | dirname }}", state: directory}
-          - {path: "{{ __elasticsearch_config.directories }}", state: directory, owner: elasticsearch, group: elasticsearch, mode: "0750"}
+          - path: "{{ __elasticsearch_config.directories }}"
+            state: directory
+            owner: "{{ elasticsearch_service_user }}"
+            group: "{{ elasticsearch_service_group }}"
+            mode: "0750"
           - {path: "{{ __elasticsearch_config.certificates[:1] | map(attribute='dest') | map('dirname') | list }}", state: directory}
 
     - name: Install Java
@@ -77,7 +81,7 @@
         src: "{{ item.file }}"
         dest: "{{ item.dest }}"
         owner: root
-        group: elasticsearch
+        group: "{{ elasticsearch_service_group }}"
         mode: "0640"
       diff: false
       loop: "{{ __elasticsearch_config.certificates }}"

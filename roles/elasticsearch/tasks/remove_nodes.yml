@@ -6,6 +6,7 @@
   steadfast.ha.elasticsearch_node:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
+    service_name: "{{ elasticsearch_service_name }}"
     state: drained
     names: "{{ __elasticsearch_plan.details.leaving }}"
     voters: "{{ __elasticsearch_plan.details.leaving_voters }}"
@@ -14,7 +15,7 @@
 
 - name: Stop the nodes that leave, and keep their directories
   ansible.builtin.systemd_service:
-    name: elasticsearch.service
+    name: "{{ elasticsearch_service_name }}.service"
     state: stopped
     enabled: false
   when: __elasticsearch_config.is_leaving and __elasticsearch_state.version | length > 0
@@ -23,6 +24,7 @@
   steadfast.ha.elasticsearch_node:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
+    service_name: "{{ elasticsearch_service_name }}"
     state: gone
     names: "{{ __elasticsearch_plan.details.leaving }}"
     voters: "{{ __elasticsearch_plan.details.leaving_voters }}"

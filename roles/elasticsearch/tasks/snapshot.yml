@@ -20,9 +20,12 @@
         name: "{{ elasticsearch_snapshot_name }}"
         indices: "{{ elasticsearch_snapshot_indices }}"
         wait: "{{ elasticsearch_snapshot_timeout }}"
-      delegate_to: >-
-        {{ ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, '__elasticsearch_asked'))
-           | selectattr('1.master', 'defined') | selectattr('1.master') | map('first') | first | default(inventory_hostname) }}
+        service_name: "{{ hostvars[__elasticsearch_member].__elasticsearch_asked.service_name | default(elasticsearch_service_name) }}"
+      delegate_to: "{{ __elasticsearch_member }}"
+      vars:
+        __elasticsearch_member: >-
+          {{ ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, '__elasticsearch_asked'))
+             | selectattr('1.master', 'defined') | selectattr('1.master') | map('first') | first | default(inventory_hostname) }}
       register: __elasticsearch_snapshot
       run_once: true
 

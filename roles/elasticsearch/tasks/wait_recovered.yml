@@ -6,12 +6,14 @@
   steadfast.ha.elasticsearch_node:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
+    service_name: "{{ elasticsearch_service_name }}"
     state: open
 
 - name: Wait until the shards have their copies again
   steadfast.ha.elasticsearch_info:
     user: "{{ elasticsearch_user }}"
     password: "{{ elasticsearch_password }}"
+    service_name: "{{ elasticsearch_service_name }}"
     expect: no_worse
     gate:
       known: "{{ __elasticsearch_before.unassigned | map(attribute='shard') | list }}"

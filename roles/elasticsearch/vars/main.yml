@@ -9,4 +9,5 @@ __elasticsearch_needs:
 __elasticsearch_login:
   user: "{{ elasticsearch_user }}"
   password: "{{ elasticsearch_password }}"
+  service_name: "{{ elasticsearch_service_name }}"
 __elasticsearch_config: "{{ __elasticsearch_render.config }}"

@@ -17,11 +17,9 @@ from ...host import systemd
 from ...host.files import read_text, write_atomically
 from ...pipeline.errors import ValidationError
 from . import disk, health, install, keystore, settings, state
-from .local import ARGUMENTS, JOINED, PACKAGE_HOME, UNIT, UNIT_FILE, USER, WORK, Node, read_version
+from .local import PACKAGE_HOME, ROLE_MARK, Node, Service, read_version
 from .types import Config
 
-NEXT, PREVIOUS = f"{WORK}/next", f"{WORK}/former"
-_TEST_UNIT = "elasticsearch-trial.service"
 _TEST_HEAP_MIB = 512
 _VENDOR = ("jvm.options", "log4j2.properties")
 
@@ -44,21 +42,21 @@ def list_wanted_files(config: Config) -> dict[str, str]:
     }
 
 
-def _write(path: str, data: bytes) -> None:
+def _write(service: Service, path: str, data: bytes) -> None:
     """Replace a file. The node has to own its keystore, which it rewrites after an upgrade."""
     if path.endswith(keystore.FILE):
-        write_atomically(path, data, 0o660, USER, USER)
-    elif path == UNIT_FILE:
+        write_atomically(path, data, 0o660, service.service_user, service.service_group)
+    elif path == service.unit_file:
         write_atomically(path, data, 0o644, "root", "root")
     else:
-        write_atomically(path, data, 0o640, "root", USER)
+        write_atomically(path, data, 0o640, "root", service.service_group)
 
 
-def _set_permissions(config_dir: str) -> None:
+def _set_permissions(service: Service, config_dir: str) -> None:
     """Sticky: the node can put its keystore there, and cannot replace what root has written."""
     for directory in (config_dir, f"{config_dir}/jvm.options.d"):
         os.makedirs(directory, exist_ok=True)
-        shutil.chown(directory, "root", USER)
+        shutil.chown(directory, "root", service.service_group)
         os.chmod(directory, 0o3770)
     store = Path(config_dir, keystore.FILE)
     if store.is_symlink():
@@ -67,7 +65,7 @@ def _set_permissions(config_dir: str) -> None:
             f"{keystore.FILE} is a symbolic link. Put the file itself into the directory of the configuration"
         )
     if store.exists():
-        _write(str(store), store.read_bytes())
+        _write(service, str(store), store.read_bytes())
 
 
 def _describe_problems(node: Node, wait_s: float = 0) -> str:
@@ -76,29 +74,30 @@ def _describe_problems(node: Node, wait_s: float = 0) -> str:
 
 def stage(node: Node, config: Config) -> None:
     """Make program, configuration, keystore and plugins ready beside the running node. Raises ValidationError."""
+    staging = node.service.staging_dir
     if not _describe_problems(node):
-        # its present files work, so they are the way back
-        shutil.rmtree(PREVIOUS, ignore_errors=True)
+        # Its present files work, so a rollback has to restore these.
+        shutil.rmtree(node.service.backup_dir, ignore_errors=True)
     for path, source in config["sources"].items():
         if os.path.exists(path) and (
-            wrong := install.check_checksum(path, source["checksum"], source.get("file", path))
+            errors := install.check_checksum(path, source["checksum"], source.get("file", path))
         ):
             os.unlink(path)
-            raise ValidationError(*wrong)
-    staged = disk.make_empty_dir(f"{disk.make_empty_dir(NEXT)}/config")
-    home = install.unpack(node, config, f"{NEXT}/package")
+            raise ValidationError(*errors)
+    staged = disk.make_empty_dir(f"{disk.make_empty_dir(staging)}/config")
+    home = install.unpack(node, config, f"{staging}/package")
     for directory in dict.fromkeys(filter(os.path.isdir, (node.config_dir, config["config_dir"]))):
         node.run_checked("cp", "-a", f"{directory}/.", staged)
-    _set_permissions(staged)
+    _set_permissions(node.service, staged)
     for name in _VENDOR:
-        if text := read_text(f"{NEXT}/package/etc/elasticsearch/{name}"):
-            _write(f"{staged}/{name}", text.encode())
+        if text := read_text(f"{staging}/package/etc/elasticsearch/{name}"):
+            _write(node.service, f"{staged}/{name}", text.encode())
     for path, text in list_wanted_files(config).items():
-        if path != UNIT_FILE:
-            _write(staged + path.removeprefix(config["config_dir"]), text.encode())
-    install.stage_plugins(node, config, home, NEXT)
+        if path != node.service.unit_file:
+            _write(node.service, staged + path.removeprefix(config["config_dir"]), text.encode())
+    install.stage_plugins(node, config, home, staging)
     changed = {name: config["keystore"][name] for name in keystore.find_differing(node, config["keystore"])}
-    keystore.write(node, keystore.build_command(NEXT, staged, config["java_home"], "keystore"), changed)
+    keystore.write(node, keystore.build_command(staging, staged, config["java_home"], "keystore"), changed)
 
 
 def run_test_node(node: Node, config: Config) -> None:
@@ -106,68 +105,73 @@ def run_test_node(node: Node, config: Config) -> None:
 
     Elasticsearch has no other test of a configuration. This node has other ports, and joins no cluster.
     """
-    work, home, began = disk.make_empty_dir(f"{NEXT}/test"), config["home"], time.time()
-    node.run_checked("cp", "-a", f"{NEXT}/config", work)
-    shutil.chown(disk.make_empty_dir(f"{work}/logs"), USER, USER)
+    staging = node.service.staging_dir
+    work, home, started = disk.make_empty_dir(f"{staging}/test"), config["home"], time.time()
+    node.run_checked("cp", "-a", f"{staging}/config", work)
+    shutil.chown(disk.make_empty_dir(f"{work}/logs"), node.service.service_user, node.service.service_group)
     isolated = settings.isolate_settings(config["settings"])
-    _write(f"{work}/config/elasticsearch.yml", settings.format_settings(isolated).encode())
+    _write(node.service, f"{work}/config/elasticsearch.yml", settings.format_settings(isolated).encode())
     binds = [
         f"{work}/config:{config['config_dir']}",
         f"{work}/logs:{config['log_dir']}",
-        f"{NEXT}/plugins:{home}/plugins",
+        f"{staging}/plugins:{home}/plugins",
     ]
-    if os.path.isdir(f"{NEXT}/package"):
+    if os.path.isdir(f"{staging}/package"):
         os.makedirs(home, exist_ok=True)
-        binds.append(f"{NEXT}/package{home}:{home}")
+        binds.append(f"{staging}/package{home}:{home}")
     heap = min(config["heap"] // 2**20, _TEST_HEAP_MIB)
-    unit = Path("/run/systemd/system", _TEST_UNIT)
+    test_node = replace(node, service=replace(node.service, service_name=f"{node.service.service_name}-trial"))
+    test_unit = test_node.service.unit_name
+    unit = Path("/run/systemd/system", test_unit)
     unit.write_text(
-        f"{config['files'][UNIT_FILE]}\n[Service]\nRestart=no\nEnvironmentFile=\nOOMScoreAdjust=1000\n"
+        f"{config['files'][node.service.unit_file]}\n[Service]\nRestart=no\nEnvironmentFile=\nOOMScoreAdjust=1000\n"
         f"KillSignal=SIGKILL\nRuntimeMaxSec={config['settle_timeout']:.0f}\nBindPaths={' '.join(binds)}\n"
         f'Environment="ES_JAVA_OPTS=-Xms{heap}m -Xmx{heap}m"\n',
         encoding="utf-8",
     )
-    second = replace(node, unit_name=_TEST_UNIT)
     try:
         node.run_checked("systemctl", "daemon-reload")
-        node.run(["systemctl", "restart", _TEST_UNIT])
+        node.run(["systemctl", "restart", test_unit])
         while not os.path.exists(f"{work}/logs/http.ports"):
-            is_over = not systemd.is_running(replace(second).unit)
+            is_over = not systemd.is_running(replace(test_node).unit)
             # the journal needs this time, too
             time.sleep(0.5)
             if is_over:
                 raise ValidationError(
                     "No node was stopped, and no configuration was changed. A test node does not start with the new "
-                    f"configuration: {second.log(began)}. See 'journalctl -u {_TEST_UNIT}'"
+                    f"configuration: {test_node.read_log(started)}. See 'journalctl -u {test_unit}'"
                 )
     finally:
-        node.run(["systemctl", "stop", _TEST_UNIT])
-        node.run(["systemctl", "reset-failed", _TEST_UNIT])
+        node.run(["systemctl", "stop", test_unit])
+        node.run(["systemctl", "reset-failed", test_unit])
         unit.unlink()
 
 
-def _list_paths(config_dir: str) -> list[str]:
+def _list_paths(service: Service, config_dir: str) -> list[str]:
     names = (*_VENDOR, keystore.FILE, "jvm.options.d/steadfast.options", "elasticsearch.yml")
-    return [*(f"{config_dir}/{name}" for name in names), UNIT_FILE]
+    return [*(f"{config_dir}/{name}" for name in names), service.unit_file]
 
 
 def stop(node: Node) -> None:
-    """Keep the files of the node for the way back, and stop it."""
-    if node.settings and read_version(node.home) and not os.path.exists(f"{PREVIOUS}/node.json"):
-        os.chmod(disk.make_empty_dir(PREVIOUS), 0o700)
-        present = list(filter(os.path.exists, _list_paths(node.config_dir)))
-        node.run_checked("cp", "-aH", *present, f"{node.home}/plugins", PREVIOUS)
+    """Keep the files of the node for a rollback, and stop it."""
+    backup = node.service.backup_dir
+    if node.settings and read_version(node.home) and not os.path.exists(f"{backup}/node.json"):
+        os.chmod(disk.make_empty_dir(backup), 0o700)
+        present = list(filter(os.path.exists, _list_paths(node.service, node.config_dir)))
+        node.run_checked("cp", "-aH", *present, f"{node.home}/plugins", backup)
         locations = {"home": node.home, "config_dir": node.config_dir, "data_dir": node.data_dirs}
-        _write(f"{PREVIOUS}/node.json", json.dumps({**locations, "version": read_version(node.home)}).encode())
-        for path in present if "role steadfast.ha" not in read_text(UNIT_FILE) else ():
+        _write(
+            node.service, f"{backup}/node.json", json.dumps({**locations, "version": read_version(node.home)}).encode()
+        )
+        for path in present if ROLE_MARK not in node.unit_text else ():
             node.run_checked("cp", "-aH", path, path + time.strftime(".%Y-%m-%d@%H:%M:%S~"))
     if node.unit["ActiveState"] != "inactive":
-        node.run_checked("systemctl", "stop", UNIT)
+        node.run_checked("systemctl", "stop", node.service.unit_name)
 
 
 def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) -> None:
     """Give the stopped node its staged files, and move its data. Raises ValidationError."""
-    config_dir, data_dirs = config["config_dir"], node.data_dirs
+    config_dir, data_dirs, staging = config["config_dir"], node.data_dirs, node.service.staging_dir
     # only the data that the node would start with: its id was confirmed
     for directory in (
         disk.read_identities([*disk.plan_moves(data_dirs, config["data_dir"])[0], *config["data_dir"]])
@@ -176,18 +180,20 @@ def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) ->
     ):
         disk.wipe(directory)
     files = {path: text.encode() for path, text in list_wanted_files(config).items()}
-    if config["keystore"] and os.path.exists(f"{NEXT}/config/{keystore.FILE}"):
-        files[f"{config_dir}/{keystore.FILE}"] = Path(NEXT, "config", keystore.FILE).read_bytes()
+    if config["keystore"] and os.path.exists(f"{staging}/config/{keystore.FILE}"):
+        files[f"{config_dir}/{keystore.FILE}"] = Path(staging, "config", keystore.FILE).read_bytes()
     # what plugins have brought, and what a previous directory of the configuration had
     copy = 'tar -C "$0" -c . | tar -C "$1" -x --skip-old-files'
     os.makedirs(config_dir, exist_ok=True)
-    node.run_checked("sh", "-c", copy, f"{NEXT}/config", config_dir)
-    Path(ARGUMENTS).write_text(f"ELASTICSEARCH_FORMING={arguments}\n", encoding="utf-8")
-    _switch(node, config, files, NEXT, data_dirs)
+    node.run_checked("sh", "-c", copy, f"{staging}/config", config_dir)
+    os.makedirs(node.service.runtime_dir, exist_ok=True)
+    Path(node.service.arguments_file).write_text(f"ELASTICSEARCH_FORMING={arguments}\n", encoding="utf-8")
+    _switch(node, config, files, staging, data_dirs)
 
 
 def _switch(node: Node, target: _Locations, files: Mapping[str, bytes], kept: str, data_dirs: list[str]) -> None:
-    _set_permissions(target["config_dir"])
+    _set_permissions(node.service, target["config_dir"])
+    os.makedirs(node.service.unit_dir, exist_ok=True)
     node.run_checked("find", f"{target['home']}/plugins/", "-mindepth", "1", "-delete")
     node.run_checked("cp", "-a", f"{kept}/plugins/.", f"{target['home']}/plugins")
     moves = disk.plan_moves(data_dirs, target["data_dir"])[0]
@@ -195,14 +201,15 @@ def _switch(node: Node, target: _Locations, files: Mapping[str, bytes], kept: st
         raise ValidationError(*errors)
     with disk.move_data(moves, node.run_checked):
         for path, data in files.items():
-            _write(path, data)
+            _write(node.service, path, data)
         node.run_checked("systemctl", "daemon-reload")
     install.label(node, target["config_dir"], f"{target['home']}/plugins")
 
 
 def restore(node: Node, wait_s: float) -> str:
     """Start the node with its previous files. Returns a sentence for the operator."""
-    previous = json.loads(read_text(f"{PREVIOUS}/node.json") or "{}")
+    backup = node.service.backup_dir
+    previous = json.loads(read_text(f"{backup}/node.json") or "{}")
     if not previous:
         return "It has no previous files"
     versions = {identity["version"] for identity in disk.read_identities(node.data_dirs).values()} - {
@@ -212,23 +219,23 @@ def restore(node: Node, wait_s: float) -> str:
     is_replaced = previous["home"] == PACKAGE_HOME and read_version(PACKAGE_HOME) != previous["version"]
     if is_replaced or (versions and read_version(node.home) != previous["version"]):
         return f"It keeps the new files: it is upgraded already, and cannot go back to {previous['version']}"
-    node.run_checked("systemctl", "stop", UNIT)
-    kept = {path: Path(PREVIOUS, os.path.basename(path)) for path in _list_paths(previous["config_dir"])}
+    node.run_checked("systemctl", "stop", node.service.unit_name)
+    kept = {path: Path(backup, os.path.basename(path)) for path in _list_paths(node.service, previous["config_dir"])}
     for path in (path for path, copy in kept.items() if not copy.exists()):
         Path(path).unlink(missing_ok=True)
     files = {path: copy.read_bytes() for path, copy in kept.items() if copy.exists()}
-    _switch(node, previous, files, PREVIOUS, node.data_dirs)
-    Path(ARGUMENTS).touch()
-    node.run(["systemctl", "start", UNIT])
-    still = _describe_problems(node, wait_s)
-    return "It has its previous files back, " + (f"but: {still}" if still else "and is in the cluster again")
+    _switch(node, previous, files, backup, node.data_dirs)
+    Path(node.service.arguments_file).touch()
+    node.run(["systemctl", "start", node.service.unit_name])
+    problems = _describe_problems(node, wait_s)
+    return "It has its previous files back, " + (f"but: {problems}" if problems else "and is in the cluster again")
 
 
 def finish(node: Node) -> None:
     """Remove what was needed during the change only."""
-    for directory in (NEXT, PREVIOUS, f"{WORK}/downloads"):
+    for directory in (node.service.staging_dir, node.service.backup_dir, node.service.download_dir):
         shutil.rmtree(directory, ignore_errors=True)
-    Path(ARGUMENTS).unlink(missing_ok=True)
+    Path(node.service.arguments_file).unlink(missing_ok=True)
     if not _describe_problems(node):
-        os.makedirs(WORK, exist_ok=True)
-        Path(JOINED).touch()
+        os.makedirs(node.service.work_dir, exist_ok=True)
+        Path(node.service.joined_file).touch()

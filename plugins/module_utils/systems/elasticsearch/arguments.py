@@ -11,12 +11,16 @@ from typing import TYPE_CHECKING
 from ...pipeline.errors import NEEDS_ROOT, ValidationError
 from ...pipeline.types import Arguments
 from .api import ApiError
-from .local import Node
+from .local import Node, Service
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
 
-LOGIN = {"user": {"type": "str", "default": "elastic"}, "password": {"type": "str", "no_log": True}}
+LOGIN = {
+    "user": {"type": "str", "default": "elastic"},
+    "password": {"type": "str", "no_log": True},
+    "service_name": {"type": "str", "default": Service.service_name},
+}
 #: meta/runtime.yml routes the modules that take this to the action hide_arguments.
 CONFIG = {"config": {"type": "dict", "required": True}}
 
@@ -25,9 +29,11 @@ def run_on_node(module: AnsibleModule, work: Callable[[Node], Arguments]) -> Non
     """End a module with what ``work`` returns for the node of this machine. That must contain no secret."""
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
-    login = module.params.get("config", module.params)
+    options = module.params.get("config", module.params)
     try:
-        result = work(Node(module.run_command, login["user"], login["password"] or ""))
+        result = work(
+            Node(module.run_command, options["user"], options["password"] or "", Service.from_options(options))
+        )
     except (ValidationError, ApiError, OSError) as error:
         result = {"failed": True, "msg": str(error)}
     # With the password "elastic", Ansible would turn every path into /var/lib/********search.

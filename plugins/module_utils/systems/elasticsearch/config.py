@@ -12,8 +12,8 @@ from ...host.systemd import add_revision
 from ...pipeline.errors import ValidationError, raise_errors
 from ...pipeline.templates import Render, RenderedFile, Template, format_location
 from . import heap
-from .local import PACKAGE_HOME, UNIT_FILE, WORK
-from .parser import parse_config
+from .local import PACKAGE_HOME, Service
+from .parser import parse_config, parse_jvm_options
 from .rules import check_required_settings
 from .schema import parse_version, to_list
 from .settings import get_http_port, get_transport_port
@@ -32,7 +32,7 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
 
     Raises ValidationError.
     """
-    params, values = host.params, host.values
+    params, values, service = host.params, host.values, Service.from_options(host.params)
     version, config_dir = params["version"], params["config_dir"]
     yml = render(CONFIG, values["config"], f"{config_dir}/elasticsearch.yml")
     settings, lines = parse_config(yml)
@@ -47,20 +47,29 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
     is_archive = params["install"] == "archive"
     unit_values: UnitValues = {
         "home": f"{params['prefix']}/elasticsearch-{version}" if is_archive else PACKAGE_HOME,
+        "arguments_file": service.arguments_file,
         "data_dirs": data_dirs,
         "writable_dirs": [*data_dirs, *log_dirs, *repository_dirs],
         "memory_lock": settings.get("bootstrap.memory_lock") == "true",
         "java_options": "" if reads_options_dir else _quote_options(options),
     }
-    unit = render(UNIT, unit_values, UNIT_FILE)
-    files[UNIT_FILE] = add_revision(unit["content"], json.dumps([files, version, params["java_packages"]]))
+    unit = render(UNIT, unit_values, service.unit_file)
+    files[service.unit_file] = add_revision(unit["content"], json.dumps([files, version, params["java_packages"]]))
     suffix = "tar.gz" if is_archive else "deb" if host.state["os_family"] == "Debian" else "rpm"
-    download = f"{WORK}/downloads/elasticsearch-{version}.{suffix}"
-    sources = {f"{WORK}/downloads/{plugin['name']}.zip": plugin for plugin in params["plugins"] if "checksum" in plugin}
+    download = f"{service.download_dir}/elasticsearch-{version}.{suffix}"
+    sources = {
+        f"{service.download_dir}/{plugin['name']}.zip": plugin for plugin in params["plugins"] if "checksum" in plugin
+    }
     if params["install"] != "repository":
         sources[download] = params["source"]
     return {
         "yml": yml,
+        "service_name": service.service_name,
+        "service_user": service.service_user,
+        "service_group": service.service_group,
+        "unit_dir": service.unit_dir,
+        "work_dir": service.work_dir,
+        "runtime_dir": service.runtime_dir,
         "unit": unit,
         "settings": settings,
         "lines": lines,
@@ -97,20 +106,18 @@ def list_secrets(host: ElasticsearchHost) -> list[str]:
     return [host.params["password"], *host.params["keystore"].values(), *(user.get("password", "") for user in users)]
 
 
-def _list_options(file: RenderedFile) -> dict[int, str]:
-    """Return line number -> option."""
-    lines = enumerate((line.strip() for line in file["text"].splitlines()), 1)
-    return {number: line for number, line in lines if line and not line.startswith("#")}
-
-
 def _parse_heap(file: RenderedFile, host: ElasticsearchHost) -> int:
     """Return the heap in bytes. Raises ValidationError unless the file sets one size that fits the machine."""
     size, memory, heap_bytes = "", host.state["memory"], 0
-    for number, option in _list_options(file).items():
-        if not heap.OPTION.match(option):
+    for number, option in parse_jvm_options(file).items():
+        # The start script splits a line at its blanks.
+        words = [word for word in option.split() if heap.OPTION.match(word)]
+        if not words:
             continue
         try:
-            size = heap.split_heap(size, [option])[0]
+            size = heap.split_heap(size, words)[0]
+            if any(word.lower().endswith("b") for word in words):
+                raise ValidationError("Java does not accept a 'b' after a size. Write, for example, 512m or 4g")
             # The computed heap may be the smallest one, although the machine has less than twice that.
             is_computed = size == f"{host.values['jvm']['heap_mib']}m"
             heap_bytes = (
@@ -120,14 +127,14 @@ def _parse_heap(file: RenderedFile, host: ElasticsearchHost) -> int:
             )
         except ValidationError as error:
             raise ValidationError(f"{format_location(file, number)}: {error}") from None
-    if not re.search(r"(?m)^\s*(-Xmx|-XX:MaxHeapSize=)", file["text"]):
+    if not re.search(r"(?m)^(-.*\s)?(-Xmx|-XX:MaxHeapSize=)", file["text"]):
         raise ValidationError(f"{format_location(file)}: the heap is not set. Add -Xms and -Xmx with the same size")
     return heap_bytes
 
 
 def _quote_options(file: RenderedFile) -> str:
     """Return the options as the value of ES_JAVA_OPTS in a unit. Raises ValidationError if one does not fit there."""
-    options = _list_options(file)
+    options = parse_jvm_options(file)
     raise_errors(
         f"{format_location(file, number)}: before version 7.7, options are given in ES_JAVA_OPTS. Remove the blanks "
         "and the Java version from this option"

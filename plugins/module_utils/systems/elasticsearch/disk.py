@@ -30,13 +30,16 @@ UNKNOWN = "unknown"
 def read_commit(data: bytes) -> Identity:
     """Return ``node_id``, ``accepted`` (0: never in a cluster, -1: unknown) and ``version`` of a file segments_N."""
 
-    def text(key: str) -> str:
+    def read_text(key: str) -> str:
         rest = data.partition(bytes([len(key)]) + key.encode())[2]
         return rest[1 : 1 + rest[0]].decode("ascii", "replace") if rest else ""
 
-    accepted, version = text("last_accepted_version"), re.fullmatch(r"(\d)(\d\d)(\d\d)99", text("node_version"))
+    accepted, version = (
+        read_text("last_accepted_version"),
+        re.fullmatch(r"(\d)(\d\d)(\d\d)99", read_text("node_version")),
+    )
     return {
-        "node_id": text("node_id") or UNKNOWN,
+        "node_id": read_text("node_id") or UNKNOWN,
         "accepted": int(accepted) if accepted.isdigit() else -1,
         "version": ".".join(str(int(part)) for part in version.groups()) if version else "",
     }
@@ -75,11 +78,11 @@ def plan_moves(present: Sequence[str], wanted: Sequence[str]) -> tuple[dict[str,
 
     Data is left behind only if the new directories have data of their own.
     """
-    have = read_identities(present)
-    gone = [directory for directory in have if not _is_same_dir(directory, wanted)]
+    old_data = read_identities(present)
+    gone = [directory for directory in old_data if not _is_same_dir(directory, wanted)]
     new = [directory for directory in wanted if not _is_same_dir(directory, present)]
-    there = read_identities(new)
-    for (directory, theirs), (used, ours) in ((item, other) for item in there.items() for other in have.items()):
+    new_data = read_identities(new)
+    for (directory, theirs), (used, ours) in ((item, other) for item in new_data.items() for other in old_data.items()):
         is_ours = theirs["node_id"] == ours["node_id"]
         # nothing tells whether a copy is complete and current
         if is_ours == (used in gone):
@@ -87,7 +90,7 @@ def plan_moves(present: Sequence[str], wanted: Sequence[str]) -> tuple[dict[str,
             raise ValidationError(
                 f"elasticsearch_data_dir: {directory} has {what}. Empty it: the role moves the data itself"
             )
-    if there:
+    if new_data:
         return {}, gone
     targets = new or wanted
     return {directory: targets[place % len(targets)] for place, directory in enumerate(gone)}, []
@@ -99,18 +102,18 @@ def check_moves(planned: Mapping[str, str], run: Callable[..., tuple[int, str, s
     for target in sorted(set(planned.values())):
         sources = [directory for directory in planned if planned[directory] == target]
         parent = next(path for path in (Path(target), *Path(target).parents) if path.exists())
-        far = [
+        to_copy = [
             entry for item in sources if os.stat(item).st_dev != parent.stat().st_dev for entry in _list_entries(item)
         ]
-        needed = int(run(["du", "-scm", *far])[1].split()[-2]) if far else 0
+        needed = int(run(["du", "-scm", *to_copy])[1].split()[-2]) if to_copy else 0
         free = shutil.disk_usage(parent).free // 2**20
         if needed > free:
             errors.append(f"elasticsearch_data_dir: {target} has {free} MiB free, but the data needs {needed} MiB")
         held = [path[len(item) :] for item in (target, *sources) for path in _find_below(item, "indices/*/[0-9]*")]
-        if doubles := sorted(path for path, count in Counter(held).items() if count > 1):
+        if duplicates := sorted(path for path, count in Counter(held).items() if count > 1):
             errors.append(
                 f"elasticsearch_data_dir: two of {', '.join(sources)} and {target} have the same shard: "
-                f"{', '.join(doubles)}. If a move was interrupted, remove these from {target}"
+                f"{', '.join(duplicates)}. If a move was interrupted, remove these from {target}"
             )
     return errors
 

@@ -34,7 +34,7 @@ def describe_unassigned(unassigned: Iterable[UnassignedShard]) -> list[str]:
 def check_joined(state: NodeView) -> list[str]:
     """Return why the node is in no cluster. This is the gate after a start."""
     if not state["running"]:
-        return ["elasticsearch.service does not run"]
+        return ["the service does not run"]
     if state["error"]:
         return [state["error"] + (". Check elasticsearch_password" if ": 401 " in state["error"] else "")]
     return [] if state["master"] else ["it has no master"]
@@ -130,10 +130,10 @@ def describe_cluster(states: Mapping[str, State]) -> str:
     joined = [state for state in states.values() if state["master"]]
     if not joined:
         return "No node has a master."
-    item, versions = joined[0], sorted({state["version"] for state in joined})
+    view, versions = joined[0], sorted({state["version"] for state in joined})
     return (
-        f"Cluster {item['cluster_name']} is {item['status']}. Master: {item['master']}. "
-        f"Nodes: {', '.join(item['members'])}. Votes: {', '.join(item['voting'] or item['eligible'])}. "
+        f"Cluster {view['cluster_name']} is {view['status']}. Master: {view['master']}. "
+        f"Nodes: {', '.join(view['members'])}. Votes: {', '.join(view['voting'] or view['eligible'])}. "
         f"Version: {', '.join(versions)}."
-        + "".join(f"\n- {sentence}." for sentence in describe_unassigned(item["unassigned"]))
+        + "".join(f"\n- {sentence}." for sentence in describe_unassigned(view["unassigned"]))
     )

@@ -14,7 +14,7 @@ from ...host.files import read_text
 from ...pipeline.errors import ValidationError
 from .disk import make_empty_dir
 from .keystore import build_command
-from .local import PACKAGE_HOME, WORK, Node, read_version
+from .local import PACKAGE_HOME, Node, read_version
 from .types import Config
 
 #: in the directory of a plugin that the role has installed: the version of the server, and the plugin's checksum
@@ -103,7 +103,7 @@ def stage_plugins(node: Node, config: Config, program: str, stage: str) -> None:
         "sed", "-Ei", r"s,^\s*source /etc/(default|sysconfig)/elasticsearch,:,", f"{stage}/bin/elasticsearch-env"
     )
     for name in missing:
-        source = f"file://{WORK}/downloads/{name}.zip" if config["plugins"][name] else name
+        source = f"file://{node.service.download_dir}/{name}.zip" if config["plugins"][name] else name
         node.run_checked(
             *build_command(stage, f"{stage}/config", config["java_home"], "plugin"), "install", "--batch", source
         )

@@ -7,7 +7,7 @@ from __future__ import annotations
 import os
 from collections.abc import Mapping
 
-from .local import USER, Node
+from .local import Node
 
 FILE = "elasticsearch.keystore"
 
@@ -21,7 +21,7 @@ def build_command(home: str, config_dir: str, java_home: str, name: str) -> list
 
 def find_differing(node: Node, wanted: Mapping[str, str]) -> list[str]:
     """Return the names to write or remove. Before version 7.16 the tool shows no secret: then only names count."""
-    command = build_command(node.home, node.config_dir, node.variable("ES_JAVA_HOME"), "keystore")
+    command = build_command(node.home, node.config_dir, node.get_variable("ES_JAVA_HOME"), "keystore")
     is_there = wanted and os.path.exists(f"{node.config_dir}/{FILE}")
     present = node.run([*command, "list"])[1].splitlines() if is_there else []
 
@@ -34,6 +34,7 @@ def find_differing(node: Node, wanted: Mapping[str, str]) -> list[str]:
 
 def write(node: Node, command: list[str], wanted: Mapping[str, str]) -> None:
     """Write these settings; an empty one is removed. The tool creates a missing keystore. Raises ValidationError."""
+    user, group = node.service.service_user, node.service.service_group
     for name, secret in wanted.items():
         words = ["add", "--stdin", "--force", name] if secret else ["remove", name]
-        node.run_checked("runuser", "-u", USER, "--", *command, *words, data=secret or None, cwd="/")
+        node.run_checked("runuser", "-u", user, "-g", group, "--", *command, *words, data=secret or None, cwd="/")

@@ -8,31 +8,83 @@ import glob
 import os
 import re
 import shlex
-from collections.abc import Callable
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, fields
 from functools import cached_property
 
 from ...host import systemd
 from ...host.files import read_text
 from ...pipeline.errors import ValidationError
 from .api import Client, Credentials, Unreachable, Untrusted
+from .parser import parse_settings
 from .schema import to_list
-from .settings import HTTP_CA, HTTP_HOSTS, HTTP_TLS, get_first, get_http_port, parse_simple_yaml
+from .settings import HTTP_CA, HTTP_HOSTS, HTTP_TLS, get_first, get_http_port
 from .types import Settings
 
-USER = "elasticsearch"
-UNIT = "elasticsearch.service"
-UNIT_FILE = f"/etc/systemd/system/{UNIT}"
 #: where the vendor's packages have the program and the data
 PACKAGE_HOME, PACKAGE_DATA = "/usr/share/elasticsearch", "/var/lib/elasticsearch"
-#: the role's own directory: downloads, the next files of the node, its former ones
-WORK = "/var/lib/steadfast-elasticsearch"
-#: exists once the node has been in a cluster. It only ever prevents that another one is formed
-JOINED = f"{WORK}/joined"
-#: arguments for the starts of one run
-ARGUMENTS = "/run/elasticsearch-forming.env"
+#: in the header of each file that the role writes
+ROLE_MARK = "role steadfast.ha"
+#: what a node says about itself, also without a master
+LOCAL_NODE = "/_nodes/_local/os"
+_PROPERTIES = (
+    "ActiveState MainPID UID User Group NRestarts UnitFileState FragmentPath Environment ExecMainStartTimestamp"
+)
 _CAUSE = re.compile(r"Exception|Error|ERROR|check failure|Unrecognized|Failed (at|to)|not discovered")
 _NOISE = re.compile(r"\s|uncaught exception|Error: (A fatal|Could not create)|.*(JVM arguments|did not exit normally)")
+
+
+@dataclass(frozen=True)
+class Service:
+    """How a node is set up on its machine. The fields are variables of the role, with their defaults."""
+
+    service_name: str = "elasticsearch"
+    service_user: str = "elasticsearch"
+    service_group: str = "elasticsearch"
+    unit_dir: str = "/etc/systemd/system"
+    #: the role's own directory: downloads, the next files of the node, its previous ones
+    work_dir: str = "/var/lib/steadfast-elasticsearch"
+    runtime_dir: str = "/run"
+
+    @classmethod
+    def from_options(cls, options: Mapping[str, object]) -> Service:
+        """Return the service that module arguments or checked variables describe. Other keys are ignored."""
+        return cls(**{field.name: str(options[field.name]) for field in fields(cls) if field.name in options})
+
+    @property
+    def unit_name(self) -> str:
+        """The name of the unit, with its suffix."""
+        return f"{self.service_name}.service"
+
+    @property
+    def unit_file(self) -> str:
+        """Where the role writes the unit."""
+        return f"{self.unit_dir}/{self.unit_name}"
+
+    @property
+    def arguments_file(self) -> str:
+        """Has the arguments of the server for the starts of one run."""
+        return f"{self.runtime_dir}/{self.service_name}-forming.env"
+
+    @property
+    def joined_file(self) -> str:
+        """Exists once the node has been in a cluster. Its only effect is that no other cluster is formed."""
+        return f"{self.work_dir}/joined"
+
+    @property
+    def staging_dir(self) -> str:
+        """Has the new files until the change is finished."""
+        return f"{self.work_dir}/next"
+
+    @property
+    def backup_dir(self) -> str:
+        """Has the previous files until the change is finished."""
+        return f"{self.work_dir}/former"
+
+    @property
+    def download_dir(self) -> str:
+        """Has the archive or package, and the plugins, until the change is finished."""
+        return f"{self.work_dir}/downloads"
 
 
 @dataclass
@@ -42,7 +94,7 @@ class Node:
     run: Callable[..., tuple[int, str, str]]
     user: str = ""
     password: str = ""
-    unit_name: str = UNIT
+    service: Service = Service()
 
     def run_checked(self, *command: str, **options: str | None) -> str:
         """Run a command and return its output. Raises ValidationError with its error."""
@@ -54,27 +106,31 @@ class Node:
     @cached_property
     def unit(self) -> systemd.Unit:
         """Properties of the unit."""
-        names = "ActiveState MainPID UID NRestarts UnitFileState Environment ExecMainStartTimestamp".split()
-        return systemd.read_unit(self.run, self.unit_name, *names)
+        return systemd.read_unit(self.run, self.service.unit_name, *_PROPERTIES.split())
 
-    def variable(self, name: str, default: str = "") -> str:
+    @property
+    def unit_text(self) -> str:
+        """The file of the unit that systemd has loaded; empty without one."""
+        return read_text(self.unit.get("FragmentPath") or self.service.unit_file)
+
+    def get_variable(self, name: str, default: str = "") -> str:
         """Return a variable of the unit's environment."""
         return dict(word.split("=", 1) for word in shlex.split(self.unit.get("Environment", ""))).get(name, default)
 
     @property
     def home(self) -> str:
         """The directory of the program."""
-        return self.variable("ES_HOME", PACKAGE_HOME)
+        return self.get_variable("ES_HOME", PACKAGE_HOME)
 
     @property
     def config_dir(self) -> str:
         """The directory of the configuration."""
-        return self.variable("ES_PATH_CONF", "/etc/elasticsearch")
+        return self.get_variable("ES_PATH_CONF", "/etc/elasticsearch")
 
     @cached_property
     def settings(self) -> Settings:
         """What elasticsearch.yml says."""
-        return parse_simple_yaml(read_text(f"{self.config_dir}/elasticsearch.yml"))
+        return parse_settings(read_text(f"{self.config_dir}/elasticsearch.yml"))
 
     @property
     def data_dirs(self) -> list[str]:
@@ -98,15 +154,21 @@ class Node:
         ca_file = os.path.join(self.config_dir, authorities[0]) if authorities else ""
         client = Client(host, self.port, Credentials(is_tls, ca_file, self.user, self.password))
         try:
-            client.call("GET", "/")
+            client.call("GET", LOCAL_NODE)
         except Untrusted as error:
             # The port is the node's own, so go on: an expired certificate must not prevent its own renewal.
             client.certificate_error = str(error)
         return client
 
-    def log(self, since: float) -> str:
+    def read_log(self, since: float) -> str:
         """Return the lines of the node's log that say why it fails. ``since``: seconds since 1970."""
-        command = ["journalctl", f"--unit={self.unit_name}", f"--since=@{since:.6f}", "--lines=2000", "--output=cat"]
+        command = [
+            "journalctl",
+            f"--unit={self.service.unit_name}",
+            f"--since=@{since:.6f}",
+            "--lines=2000",
+            "--output=cat",
+        ]
         return find_cause(self.run(command)[1])
 
 

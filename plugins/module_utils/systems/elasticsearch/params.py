@@ -12,6 +12,7 @@ from ...pipeline.errors import check_single_line, check_unique, raise_errors, su
 from ...pipeline.members import check_members
 from ...pipeline.types import HostInput, Variables, select_keys
 from . import heap
+from .local import Service
 from .objects import list_objects
 from .schema import WIPE, check_extra_settings, check_roles, parse_version, to_list
 from .security import check_users
@@ -24,6 +25,7 @@ _LEAST = {"fault_interval_ms": 100, "fault_timeout_ms": 1, "fault_retries": 1, "
 _PORTS = ("http_port", "transport_port")
 _LISTS = "absent_members leaving node_roles data_dir repository_paths certificate_names java_packages".split()
 _TEXTS = "cluster_name node_name zone address transport_address heap wipe_data password".split()
+_DIRECTORIES = ("config_dir", "log_dir", "prefix", "unit_dir", "work_dir", "runtime_dir")
 #: The templates print these without quotes.
 _ONE_LINE = ("jvm_options", "java_home")
 #: lines of a unit that would overrule a variable
@@ -31,6 +33,8 @@ _IN_UNIT = {
     "-Xm[sx]|HeapSize|RAMPercentage": "heap",
     "ES_PATH_CONF": "config_dir",
     "ES_JAVA_HOME": "java_home",
+    r"(?m)^\s*User=": "service_user",
+    r"(?m)^\s*Group=": "service_group",
     "LimitNOFILE": "limit_nofile",
     "LimitNPROC": "limit_nproc",
 }
@@ -40,6 +44,7 @@ def parse_params(host_input: HostInput) -> Params:
     """Return the checked variables of one host. Raises ValidationError."""
     variables = _normalize(host_input.variables)
     errors = check_members("elasticsearch", host_input) + _check_values(variables) + _check_paths(variables)
+    errors += _check_service(variables)
     errors += [error for key in _LISTS for error in check_unique(f"elasticsearch_{key}", variables[key])]
     errors += [error for key in _ONE_LINE for error in check_single_line(f"elasticsearch_{key}", variables[key])]
     errors += _check_sources(variables) + check_extra_settings(variables["config"]) + _check_security(variables)
@@ -75,7 +80,7 @@ def _normalize(given: Variables) -> Variables:
     variables: dict[str, Any] = {"version": "", **given}
     variables.update({key: _text(given[key]) for key in _TEXTS})
     variables.update({key: to_list(given[key]) for key in (*_LISTS, "bind")})
-    variables.update({key: posixpath.normpath(given[key]) for key in ("config_dir", "log_dir", "prefix")})
+    variables.update({key: posixpath.normpath(given[key]) for key in _DIRECTORIES})
     for key in ("data_dir", "repository_paths"):
         variables[key] = [posixpath.normpath(path) for path in to_list(given[key])]
     options = given["jvm_options"]
@@ -86,7 +91,9 @@ def _normalize(given: Variables) -> Variables:
 
 
 def _check_values(variables: Variables) -> list[str]:
-    names = [(key, variables[key]) for key in ("cluster_name", "node_name")]
+    names = [
+        (key, variables[key]) for key in ("cluster_name", "node_name", "service_name", "service_user", "service_group")
+    ]
     names += [("keystore", name) for name in variables["keystore"]]
     names += [("plugins", str(plugin.get("name", ""))) for plugin in variables["plugins"]]
     errors = [
@@ -107,7 +114,7 @@ def _check_values(variables: Variables) -> list[str]:
     if variables["leaving"] and set(variables["members"]) <= {*variables["leaving"], *variables["absent_members"]}:
         errors.append("elasticsearch_leaving: at least one member that is not absent has to stay")
     return errors + [
-        f"elasticsearch_unit_extra: remove {match.group()}, and set elasticsearch_{key}"
+        f"elasticsearch_unit_extra: remove {match.group().strip()}, and set elasticsearch_{key}"
         for pattern, key in _IN_UNIT.items()
         if (match := re.search(pattern, variables["unit_extra"]))
     ]
@@ -117,9 +124,36 @@ def _check_paths(variables: Variables) -> list[str]:
     errors = [] if variables["data_dir"] else ["elasticsearch_data_dir is empty. Name at least one directory"]
     return errors + [
         f"elasticsearch_{key}: {error}"
-        for key in ("data_dir", "log_dir", "config_dir", "prefix", "repository_paths")
+        for key in ("data_dir", *_DIRECTORIES, "repository_paths")
         for path in to_list(variables[key])
         for error in check_directory(path, variables["unit_extra"])
+    ]
+
+
+def _check_service(variables: Variables) -> list[str]:
+    errors = [
+        f"elasticsearch_{key}: the vendor's packages give their files to '{default}' at each upgrade. "
+        f"Remove this variable, or set elasticsearch_install=archive"
+        for key, default in (("service_user", Service.service_user), ("service_group", Service.service_group))
+        if variables[key] != default and variables["install"] != "archive"
+    ]
+    if variables["service_user"] == "root":
+        errors.append("elasticsearch_service_user: Elasticsearch does not run as root. Name another user")
+    if variables["service_name"].endswith(".service"):
+        errors.append("elasticsearch_service_name: remove '.service' from the name")
+    if not re.search(r"/systemd/system$", variables["unit_dir"]):
+        errors.append(
+            "elasticsearch_unit_dir: systemd does not read units there. Use, for example, /etc/systemd/system"
+        )
+    if not re.match(r"/run(/|$)", variables["runtime_dir"]):
+        errors.append("elasticsearch_runtime_dir must be /run or below it: its files must not survive a reboot")
+    # Root copies files from there, and empties its subdirectories.
+    work_dir = f"{variables['work_dir']}/"
+    return errors + [
+        f"elasticsearch_work_dir overlaps with {path} (elasticsearch_{key}). Give the role a directory of its own"
+        for key in ("data_dir", "log_dir", "config_dir", "repository_paths")
+        for path in to_list(variables[key])
+        if work_dir.startswith(f"{path}/") or path.startswith(work_dir)
     ]
 
 

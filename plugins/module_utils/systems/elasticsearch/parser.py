@@ -1,61 +1,78 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Parses elasticsearch.yml on the controller. Flat and nested keys mean the same, as they do for the server."""
+"""Parses elasticsearch.yml and files of JVM options as the server does, on the controller and on nodes.
+
+tests/integration/elasticsearch compares the results with those of the server's own classes.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import TYPE_CHECKING
+import re
+from collections.abc import Iterable
 
-from ...pipeline.errors import ValidationError
+from ...pipeline.errors import ValidationError, raise_errors
 from ...pipeline.templates import RenderedFile, format_location
 from .types import Settings
+from .yaml_reader import Entry, YamlError, read_entries
 
-if TYPE_CHECKING:
-    import yaml
-
-_NULL = "tag:yaml.org,2002:null"
+#: JvmOptionsParser of the server: a range of Java versions, and an option
+_JVM_OPTION = re.compile(r"(?:([0-9]+)(?:-([0-9]+)?)?:)?-.*")
 
 
 def parse_config(file: RenderedFile) -> tuple[Settings, dict[str, int]]:
     """Return the settings by their full names, and the line of each. Raises ValidationError, which shows no value."""
-    import yaml  # noqa: PLC0415 # The controller always has PyYAML. Nodes do not, and never call this.
-
     try:
-        events = list(yaml.parse(file["text"], Loader=yaml.SafeLoader))
-        root = yaml.compose(file["text"], Loader=yaml.SafeLoader)
-    except yaml.YAMLError as error:
-        mark = error.problem_mark if isinstance(error, yaml.MarkedYAMLError) else None
-        place = format_location(file, mark.line + 1 if mark else 0)
-        raise ValidationError(f"{place}: this is not valid YAML. Check indentation, quotes and brackets") from None
-    for event in events:
-        if isinstance(event, yaml.AliasEvent) and event.start_mark:
-            place = format_location(file, event.start_mark.line + 1)
-            raise ValidationError(f"{place}: an alias cannot be checked. Write the value itself")
-    if not isinstance(root, yaml.MappingNode):
-        raise ValidationError(f"{format_location(file)}: expected lines of the form 'setting: value'")
-    settings: Settings = {}
+        entries = read_entries(file["text"])
+    except YamlError as error:
+        raise ValidationError(f"{format_location(file, error.line)}: {error}") from None
     lines: dict[str, int] = {}
-    for name, line, node in _list_leaves(root, ""):
+    for name, line, value in entries:
         place = format_location(file, line)
         if name in lines:
             raise ValidationError(
                 f"{place}: {name} is also set in line {lines[name]}. Remove one of them. If it comes from "
                 "elasticsearch_config, remove it there"
             )
-        if node.id == "sequence" and any(entry.id != "scalar" for entry in node.value):
-            raise ValidationError(f"{place}: a list of {name} can only contain single values")
+        if value is None:
+            raise ValidationError(f"{place}: {name} has no value, so the server would not start. Set or remove it")
         lines[name] = line
-        if node.tag != _NULL:
-            settings[name] = [entry.value for entry in node.value] if node.id == "sequence" else node.value
-    return settings, lines
+    settings = _collect_settings(entries)
+    return settings, {name: lines.get(name) or lines[f"{name}.0"] for name in settings}
 
 
-def _list_leaves(
-    mapping: yaml.MappingNode, prefix: str
-) -> Iterator[tuple[str, int, yaml.ScalarNode | yaml.SequenceNode]]:
-    for key, node in mapping.value:
-        if node.id == "mapping":
-            yield from _list_leaves(node, f"{prefix}{key.value}.")
-        else:
-            yield f"{prefix}{key.value}", key.start_mark.line + 1, node
+def parse_settings(text: str) -> Settings:
+    """Return the settings of the file that a node has now.
+
+    Invalid lines are left out: the role has to find a running node although its file is broken, and repair that file.
+    """
+    lines = text.splitlines()
+    while lines:
+        try:
+            return _collect_settings(read_entries("\n".join([*lines, ""])))
+        except YamlError as error:
+            del lines[min(error.line, len(lines)) - 1]
+    return {}
+
+
+def _collect_settings(entries: Iterable[Entry]) -> Settings:
+    """The last value wins, and an empty one is dropped. ``name.0``, ``name.1`` … are an old form of a list."""
+    settings: Settings = {name: value for name, _line, value in entries if value is not None and value != ""}
+    for name in [name.removesuffix(".0") for name in settings if name.endswith(".0")]:
+        items: list[str] = []
+        while (key := f"{name}.{len(items)}") in settings:
+            items.append(str(settings.pop(key)))
+        settings[name] = items
+    return settings
+
+
+def parse_jvm_options(file: RenderedFile) -> dict[int, str]:
+    """Return line number -> option, with its range of Java versions. Raises ValidationError."""
+    lines = enumerate(re.split(r"\r\n|\r|\n", file["text"]), 1)
+    options = {number: line for number, line in lines if line.strip() and not line.startswith("#")}
+    raise_errors(
+        f"{format_location(file, number)}: the server does not start with this line. Begin it with '-', with '#', or "
+        "with Java versions such as '17-21:-', and do not indent it"
+        for number, line in options.items()
+        if not (match := _JVM_OPTION.fullmatch(line)) or (match[2] and int(match[2]) < int(match[1]))
+    )
+    return {number: line.rstrip() for number, line in options.items()}

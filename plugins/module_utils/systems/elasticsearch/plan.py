@@ -206,9 +206,9 @@ def _check_first_password(cluster: ElasticsearchCluster, is_new: bool) -> list[s
 
 def _check_enough_data_nodes(view: NodeView, staying: Sequence[Member]) -> list[str]:
     count = sum(has_data(member) for member in staying)
-    needy = [f"{index} has {copies}" for index, copies in view["copies"].items() if copies > count]
-    text = f"elasticsearch_leaving: {count} data nodes would stay, too few for all copies: {shorten_reasons(needy)}"
-    return [f"{text}. Lower number_of_replicas first"] if needy else []
+    indices = [f"{index} has {copies}" for index, copies in view["copies"].items() if copies > count]
+    text = f"elasticsearch_leaving: {count} data nodes would stay, too few for all copies: {shorten_reasons(indices)}"
+    return [f"{text}. Lower number_of_replicas first"] if indices else []
 
 
 def _list_overridden(cluster: ElasticsearchCluster, view: NodeView) -> list[str]:

@@ -12,7 +12,7 @@ from ...pipeline.errors import group_by_message
 from ...pipeline.templates import RenderedFile, format_location
 from ...pipeline.types import Findings
 from . import heap
-from .local import ARGUMENTS
+from .local import Service
 from .members import format_transport, has_data, is_eligible, resolve_address
 from .params import check_directory
 from .schema import Version, check_roles, check_upgrade_path, parse_version, to_list
@@ -27,7 +27,6 @@ from .settings import (
     get_http_port,
     get_roles,
     get_transport_port,
-    parse_simple_yaml,
 )
 from .types import Config, ElasticsearchCluster, Member, Params, Settings, State
 
@@ -45,13 +44,10 @@ def check_required_settings(
 ) -> list[str]:
     """Return the errors without whose correction the unit cannot be rendered, and the node cannot be validated."""
     errors = [f"{format_location(file)}: {name} is not set. Add it" for name in _REQUIRED if not settings.get(name)]
-    simple = parse_simple_yaml(file["text"])
     for name, value in settings.items():
         messages = []
         if name in _LITERAL and "${" in str(value):
             messages.append("a ${...} cannot be checked, and the plan depends on this setting. Write the value itself")
-        elif name in READ_ON_NODE and simple.get(name) != value:
-            messages.append(f"the role cannot read this layout on the node. Write it on one line, as '{name}: ...'")
         elif name in ("path.data", "path.logs", "path.repo"):
             messages += [error for path in to_list(value) for error in check_directory(path, unit_extra)]
         elif name in ("http.port", *TRANSPORT_PORTS) and not (str(value).isdigit() and 0 < int(str(value)) < 65536):
@@ -148,7 +144,8 @@ def check_unit(config: Config) -> list[str]:
     needed = (
         f"ES_HOME={config['home']}",
         f"ES_PATH_CONF={config['config_dir']}",
-        f"EnvironmentFile=-{ARGUMENTS}",
+        f"EnvironmentFile=-{Service.from_options(config).arguments_file}",
+        f"User={config['service_user']}",
         "$ELASTICSEARCH_FORMING",
     )
     errors = [
@@ -265,7 +262,7 @@ def check_running_node(config: Config, params: Params, state: State) -> list[str
 
 def list_not_checked(config: Config) -> list[str]:
     """Return a warning for each setting whose value the server takes from its environment."""
-    names = [name for name, value in config["settings"].items() if "${" in str(value)]
+    names = [name for name, value in config["settings"].items() if "${" in f"{name}{value}"]
     return [f"{locate(config, name)}: {name} is not checked, because it contains ${{...}}" for name in names]
 
 

@@ -63,7 +63,7 @@ REMOVED = {
     "transport.tcp.port": "its name is now transport.port. Set elasticsearch_transport_port",
     "discovery.zen.ping.unicast.hosts": "its name is now discovery.seed_hosts. It follows from elasticsearch_members",
     "discovery.zen.minimum_master_nodes": (
-        "from version 7 on the cluster itself keeps account of who may vote, and there is nothing to set; for version "
+        "from version 7 on the cluster manages its voting nodes itself, and there is nothing to set; for version "
         "6 the role computes it from elasticsearch_members"
     ),
     "cluster.initial_master_nodes": (
@@ -90,7 +90,7 @@ def check_upgrade_path(version: str, data_version: str) -> list[str]:
     wanted, present = parse_version(version), parse_version(data_version or version)
     text = f"elasticsearch_version is {version}, but the data is of {data_version}"
     if wanted < present:
-        return [f"{text}: a node can't go back. Go on with {data_version}, or restore a snapshot into a new cluster"]
+        return [f"{text}: a node cannot go back. Go on with {data_version}, or restore a snapshot into a new cluster"]
     if wanted[0] > present[0] and present[:2] < _UPGRADE_FROM[wanted[0]]:
         return [f"{text}. Upgrade to {'.'.join(map(str, _UPGRADE_FROM[wanted[0]]))} first"]
     return []

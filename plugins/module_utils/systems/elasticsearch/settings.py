@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 import re
 from collections.abc import Sequence
@@ -23,7 +22,7 @@ TRANSPORT_HOSTS = ("transport.publish_host", "transport.host", "network.publish_
 HTTP_HOSTS = ("http.publish_host", "http.host", "network.publish_host", "network.host")
 #: The settings of a node that the controller compares. Others may be secret, and stay on the node.
 SHARED = (TLS, "transport.port", "discovery.seed_hosts", "network.publish_host", "transport.publish_host")
-#: What ``parse_simple_yaml`` has to get right in a file that the role writes.
+#: The settings by which the modules find the node and its data.
 READ_ON_NODE = (*SHARED, *HTTP_HOSTS, *TRANSPORT_PORTS, HTTP_TLS, HTTP_CA, "http.port", "path.data", "node.roles")
 _MILLISECONDS = {"ms": 1, "s": 1000, "m": 60000}
 
@@ -89,32 +88,6 @@ def isolate_settings(settings: Settings) -> Settings:
         "discovery.initial_state_timeout": "0s",
         "node.portsfile": "true",
     }
-
-
-def parse_simple_yaml(text: str) -> Settings:
-    """Return the settings of an elasticsearch.yml. Nodes have no YAML library; this reads the usual layouts."""
-    settings: Settings = {}
-    parents: dict[int, str] = {}
-    for line in text.splitlines():
-        if match := re.fullmatch(r"""( *)["']?([\w.-]+)["']? *:(?: +(.*))?""", line):
-            depth, value = len(match.group(1)), (match.group(3) or "").strip()
-            parents = {**{indent: name for indent, name in parents.items() if indent < depth}, depth: match.group(2)}
-            if value.startswith("["):
-                entries = to_list(value[1 : value.rfind("]", 0, len(value.partition(" #")[0]))])
-                settings[".".join(parents.values())] = [_parse_scalar(entry) for entry in entries]
-            elif value and not value.startswith("#"):
-                settings[".".join(parents.values())] = _parse_scalar(value)
-        elif line.lstrip().startswith("- "):
-            name = ".".join(parents.values())
-            settings[name] = [*to_list(settings.get(name)), _parse_scalar(line.lstrip()[2:].strip())]
-    return settings
-
-
-def _parse_scalar(text: str) -> str:
-    if text.startswith('"'):
-        with contextlib.suppress(ValueError):
-            return str(json.JSONDecoder().raw_decode(text)[0])
-    return text.partition(" #")[0].strip().strip("'")
 
 
 def format_settings(settings: Settings) -> str:

@@ -16,7 +16,7 @@ from ...host.packages import detect_os_family
 from ...pipeline.types import Arguments, StateQuery
 from . import allocation, disk, health, shards
 from .api import ApiError, Client, Unreachable
-from .local import ARGUMENTS, JOINED, PACKAGE_DATA, UNIT_FILE, Node, read_listeners, read_version
+from .local import LOCAL_NODE, PACKAGE_DATA, ROLE_MARK, Node, read_listeners, read_version
 from .settings import SHARED, compute_longest_election_ms
 from .types import NodeView, Params, State, View
 
@@ -24,6 +24,8 @@ _FILTER = (
     "master_node,nodes.*.name,metadata.cluster_uuid,metadata.cluster_coordination,"
     "metadata.indices.*.settings.index.auto_expand_replicas,routing_table"
 )
+#: the variables that the module takes
+_OPTIONS = ("user", "password", "service_name", "work_dir")
 #: the view of a node that does not answer
 NO_VIEW: View = {
     "error": "",
@@ -47,14 +49,14 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
     """Return the arguments of the module elasticsearch_info. A node that leaves does not have to be healthy."""
     if params := query.params:
         expect = "nothing" if query.host in params["leaving"] else "healthy"
-        return {"user": params["user"], "password": params["password"], "absent": query.absent, "expect": expect}
-    login = {key: query.get_variable(query.host, f"elasticsearch_{key}") for key in ("user", "password")}
-    return {**{key: value for key, value in login.items() if value is not None}, "absent": query.absent}
+        return {**{key: params.get(key) for key in _OPTIONS}, "absent": query.absent, "expect": expect}
+    options = {key: query.get_variable(query.host, f"elasticsearch_{key}") for key in _OPTIONS}
+    return {**{key: value for key, value in options.items() if value is not None}, "absent": query.absent}
 
 
 def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float) -> State:
     """Return the state, as soon as ``check`` finds no problems, or after ``wait_s`` seconds."""
-    deadline = time.monotonic() + wait_s
+    deadline, service = time.monotonic() + wait_s, node.service
     while True:
         node = replace(node)
         view: NodeView = {**NO_VIEW, "running": systemd.is_running(node.unit)}
@@ -69,10 +71,12 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
             break
         time.sleep(0.5)
     if problems and wait_s and not view["master"]:
-        since = os.path.getmtime(ARGUMENTS) if os.path.exists(ARGUMENTS) else time.time() - wait_s - 60
-        problems.append(f"its log says: {node.log(since)}")
+        arguments = service.arguments_file
+        since = os.path.getmtime(arguments) if os.path.exists(arguments) else time.time() - wait_s - 60
+        problems.append(f"its log says: {node.read_log(since)}")
     data, memory = disk.read_identities([*node.data_dirs, PACKAGE_DATA]), read_memory_limit(read_text)
-    unit_text = read_text(UNIT_FILE)
+    # Earlier versions of the role left only their unit.
+    joined_unit = node.unit.get("FragmentPath", "") if "/revision" in node.unit_text else ""
     return {
         **view,
         "problems": problems,
@@ -80,10 +84,10 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         "version": read_version(node.home),
         "settings": {name: node.settings[name] for name in SHARED if name in node.settings},
         "longest_election_ms": compute_longest_election_ms(node.settings),
-        "is_foreign": bool(data and node.settings) and "role steadfast.ha" not in unit_text,
+        "is_foreign": bool(data and node.settings) and ROLE_MARK not in node.unit_text,
         "data": data,
-        # Earlier versions of the role left only their unit.
-        "joined": JOINED if os.path.exists(JOINED) else UNIT_FILE if "/revision" in unit_text else "",
+        "joined": service.joined_file if os.path.exists(service.joined_file) else joined_unit,
+        "service_name": service.service_name,
         "memory": {"bytes": memory.bytes, "source": memory.source},
         "interfaces": network.read_interfaces(node.run),
         "default_interface": network.read_default_interface(node.run),
@@ -93,12 +97,12 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
 
 def read_view(client: Client) -> View:
     """Return what a node sees. It is asked for its own copy of the state, so one without a master answers at once."""
-    root = client.call("GET", "/")
+    local = client.call("GET", LOCAL_NODE, query={"filter_path": "cluster_name,nodes.*.name"})
     cluster_state = client.call("GET", "/_cluster/state", query={"local": "true", "filter_path": _FILTER})
     view: View = {
         **NO_VIEW,
-        "name": root["name"],
-        "cluster_name": root["cluster_name"],
+        "name": next((entry["name"] for entry in local.get("nodes", {}).values()), ""),
+        "cluster_name": local["cluster_name"],
         "certificate_error": client.certificate_error,
     }
     if not cluster_state.get("master_node"):

@@ -36,7 +36,18 @@ class ApiObject(TypedDict):
     body: dict[str, Any]
 
 
-class Params(CommonParams):
+class ServiceOptions(TypedDict):
+    """The fields of ``local.Service``."""
+
+    service_name: str
+    service_user: str
+    service_group: str
+    unit_dir: str
+    work_dir: str
+    runtime_dir: str
+
+
+class Params(CommonParams, ServiceOptions):
     """The variables that Python needs. The templates read the others."""
 
     #: empty in verify, which needs none
@@ -142,6 +153,7 @@ class Memory(TypedDict):
 class State(View, CommonState):
     """What the module elasticsearch_info returns."""
 
+    service_name: str
     is_listening: bool
     version: str
     #: only those of settings.SHARED
@@ -201,6 +213,8 @@ class UnitValues(TypedDict):
 
     #: the directory of the program
     home: str
+    #: has ``ELASTICSEARCH_FORMING``, the arguments of the server for the starts of one run
+    arguments_file: str
     #: ``path.data``
     data_dirs: list[str]
     #: ``path.data``, ``path.logs`` and ``path.repo``
@@ -233,7 +247,7 @@ class Values(TypedDict):
     certificates: list[CertificateFile]
 
 
-class Config(TypedDict):
+class Config(ServiceOptions):
     """All that a node needs to validate and apply its files. It contains secrets."""
 
     yml: RenderedFile

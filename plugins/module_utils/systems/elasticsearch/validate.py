@@ -6,7 +6,8 @@ from __future__ import annotations
 
 import glob
 import os
-from collections.abc import Mapping, Sequence
+import re
+from collections.abc import Sequence
 from pathlib import Path
 
 from ...host import systemd
@@ -15,19 +16,18 @@ from ...host.packages import read_versions
 from ...pipeline.errors import ValidationError
 from . import disk, install, keystore, objects
 from .api import ApiError, Unreachable
-from .apply import NEXT, list_wanted_files
+from .apply import list_wanted_files
 from .heap import OPTION
-from .local import ARGUMENTS, JOINED, UNIT_FILE, USER, WORK, Node, read_listeners, read_version
+from .local import ROLE_MARK, Node, Service, read_listeners, read_version
 from .schema import check_upgrade_path
-from .settings import parse_simple_yaml
-from .types import ApiObject, Config, Identity, Validation
+from .types import ApiObject, Config, Identity, Settings, Validation
 
 _SECRET_SETTINGS = [r"[\w.-]*(?:password|secret|passphrase)[\w.-]*"]
 
 
 def validate_config(node: Node, config: Config) -> Validation:
     """Return what the change takes on this node, and why it cannot work."""
-    errors = _check_machine(node, config)
+    errors = _check_machine(node, config) + _check_other_units(node, config) + _check_user(node)
     try:
         moves, left = disk.plan_moves(node.data_dirs, config["data_dir"])
         missing, unwanted = install.list_plugin_changes(node.home, config)
@@ -47,13 +47,15 @@ def validate_config(node: Node, config: Config) -> Validation:
     reasons += [f"install plugin {name}" for name in missing] + [f"remove plugin {name}" for name in unwanted]
     reasons += [f"keystore: {name}" for name in keystore.find_differing(node, config["keystore"])]
     reasons += ["another CA"] if has_other_ca else []
-    reasons += _list_changed_settings(node, files)
+    reasons += _list_changed_settings(node, config["settings"])
     reasons = reasons or [f"{os.path.basename(path)} changes" for path, diff in diffs.items() if diff]
     is_different = bool(reasons)
     reasons = reasons or _list_process_reasons(node, config)
 
     is_installed = read_version(config["home"]) == config["version"]
-    needed = [f"{WORK}/downloads/{name}.zip" for name in missing] + ([] if is_installed else [config["download"]])
+    needed = [f"{node.service.download_dir}/{name}.zip" for name in missing] + (
+        [] if is_installed else [config["download"]]
+    )
     steps = [] if is_installed else [f"fetch {config['version']}"]
     steps += [f"fetch plugin {name}" for name in missing if config["plugins"][name]]
     steps += [f"new certificate: {reason}" for reason in config["renewal"]] or [f"copy {path}" for path in stale]
@@ -82,8 +84,7 @@ def validate_config(node: Node, config: Config) -> Validation:
     }
 
 
-def _list_changed_settings(node: Node, files: Mapping[str, str]) -> list[str]:
-    wanted = parse_simple_yaml(next(text for path, text in files.items() if path.endswith("/elasticsearch.yml")))
+def _list_changed_settings(node: Node, wanted: Settings) -> list[str]:
     names = sorted({*wanted, *node.settings}) if node.settings else []
     return [f"{name} changes" for name in names if wanted.get(name) != node.settings.get(name)]
 
@@ -94,17 +95,21 @@ def _list_process_reasons(node: Node, config: Config) -> list[str]:
     if systemd.parse_timestamp(node.unit, "ExecMainStartTimestamp") < config["restart_older_than"]:
         return ["a restart is asked for"]
     revision = systemd.read_revision(systemd.get_main_pid(node.unit))
-    return [] if revision == systemd.parse_revision(config["files"][UNIT_FILE]) else ["it was started with other files"]
+    return (
+        []
+        if revision == systemd.parse_revision(config["files"][node.service.unit_file])
+        else ["it was started with other files"]
+    )
 
 
 def _list_missing(node: Node, config: Config, will_start: bool) -> list[str]:
     """Owners and Java are only checked before a start: a shared file system may always show another owner."""
-    steps = []
+    steps, user = [], node.service.service_user
     for directory in config["directories"]:
         if not os.path.isdir(directory):
             steps.append(f"create {directory}")
-        elif will_start and _read_owner(directory) != USER:
-            steps.append(f"give {directory} to the user {USER}")
+        elif will_start and _read_owner(directory) != user:
+            steps.append(f"give {directory} to the user {user}")
     packages = config["java_packages"] if will_start else []
     return steps + [f"install {package}" for package in packages if not any(read_versions(node.run, package))]
 
@@ -120,7 +125,8 @@ def _list_finish_steps(node: Node, config: Config) -> list[str]:
     steps = []
     if (node.unit["UnitFileState"] == "enabled") != config["enabled"]:
         steps.append("the start at boot changes")
-    if os.path.exists(ARGUMENTS) or os.path.exists(NEXT) or not os.path.exists(JOINED):
+    is_unfinished = os.path.exists(node.service.arguments_file) or os.path.exists(node.service.staging_dir)
+    if is_unfinished or not os.path.exists(node.service.joined_file):
         steps.append("clean up after an unfinished run")
     return steps
 
@@ -131,7 +137,48 @@ def _check_machine(node: Node, config: Config) -> list[str]:
         f"{path} sets the heap, too. Remove '{line}' there, and set elasticsearch_heap"
         for path in sorted(glob.glob(f"{config['config_dir']}/jvm.options.d/*.options"))
         for line in read_text(path).splitlines()
-        if path not in config["files"] and OPTION.match(line)
+        if path not in config["files"] and not line.startswith("#") and any(map(OPTION.match, line.split()))
+    ]
+
+
+def _check_other_units(node: Node, config: Config) -> list[str]:
+    """After a change of the unit's name or directory, the old unit would start a second server on the same files."""
+    service, admin_dir = node.service, Service().unit_dir
+    patterns = (f"{service.unit_dir}/*.service", f"{admin_dir}/*.service", f"{admin_dir}/*.wants/*.service")
+    paths = {path for pattern in patterns for path in glob.glob(pattern)} | {node.unit.get("FragmentPath", "")}
+    own_words = {f"ES_PATH_CONF={config['config_dir']}", *config["data_dir"]}
+    errors = []
+    for path in sorted({os.path.realpath(path) for path in paths if path} - {os.path.realpath(service.unit_file)}):
+        text = read_text(path) if os.path.isfile(path) else ""
+        if os.path.basename(path) == service.unit_name:
+            # The vendor's unit does no harm: that of the role overrides it.
+            is_conflict = ROLE_MARK in text or os.path.dirname(path) == admin_dir
+        else:
+            is_conflict = "ES_HOME=" in text and not own_words.isdisjoint(
+                re.split(r"[\s\"]+|(?<=Environment)=|(?<=Paths)=", text)
+            )
+        if is_conflict:
+            errors.append(
+                f"{path} is the unit of this node, but elasticsearch_service_name and elasticsearch_unit_dir ask for "
+                f"{service.unit_file}. Set them to match. Or, on one node at a time: stop and disable the unit, move "
+                "its file, run 'systemctl daemon-reload', and run the role with the new values for that host"
+            )
+    return errors
+
+
+def _check_user(node: Node) -> list[str]:
+    """The role does not change the owner of existing data. A running node would lose access to its files."""
+    service, user = node.service, node.unit.get("User")
+    old, new = f"{user}:{node.unit.get('Group') or user}", f"{service.service_user}:{service.service_group}"
+    if not user or old == new:
+        return []
+    paths = [path for directory in node.data_dirs for path in glob.glob(f"{directory}/*") if "lost+found" not in path]
+    if not systemd.is_running(node.unit) and all(_read_owner(path) == service.service_user for path in paths):
+        return []
+    return [
+        f"the node belongs to {old}, but elasticsearch_service_user and elasticsearch_service_group ask for {new}. "
+        f"Set them to match. Or, on one node at a time: stop it, give its data, logs and configuration to {new}, "
+        "and run the role with the new values for that host"
     ]
 
 

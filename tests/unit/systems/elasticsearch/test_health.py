@@ -58,8 +58,8 @@ def test_a_view_names_shards_and_reasons() -> None:
 
 
 def test_a_node_that_waits_for_a_cluster_has_no_master() -> None:
-    told = json.loads((RECORDED / "waiting.json").read_text())
-    assert viewed({"/": told["main"], "/_cluster/state": told["state"]})["master"] == ""
+    recorded = json.loads((RECORDED / "waiting.json").read_text())
+    assert viewed({"/_nodes/_local/os": recorded["main"], "/_cluster/state": recorded["state"]})["master"] == ""
 
 
 def test_gates_close_only_if_the_step_makes_something_worse() -> None:

@@ -8,16 +8,18 @@ import shutil
 import socket
 import subprocess
 import tarfile
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 import pytest
 from elasticsearch_world import World
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch import apply, install, local, validate
-from module_utils.systems.elasticsearch import config as render
-from module_utils.systems.elasticsearch.local import Node
+from module_utils.systems.elasticsearch import apply, install, validate
+from module_utils.systems.elasticsearch.local import Node, Service
+from module_utils.systems.elasticsearch.parser import parse_settings
 
+UNIT = "elasticsearch.service"
 TOOLS = {
     "env": "",
     "plugin": 'mkdir "$(dirname "$0")/../plugins/$3"',
@@ -34,13 +36,18 @@ esac""",
 class Machine:
     def __init__(self, root: Path) -> None:
         self.root = root
+        self.service = Service(unit_dir=str(root), work_dir=str(root / "work"), runtime_dir=str(root / "run"))
+        self.properties = "ActiveState=inactive"
+
+    def read_node(self) -> Node:
+        return Node(self.run, service=self.service)
 
     def run(self, command: list[str], data: str | None = None, cwd: str | None = None) -> tuple[int, str, str]:
         assert "horse" not in " ".join(command)
         if command[0] in ("systemctl", "sync", "restorecon"):
-            shown = f"Id={local.UNIT}\nActiveState=inactive\nEnvironment={(self.root / 'unit').read_text()}"
+            shown = f"Id={self.service.unit_name}\n{self.properties}\nEnvironment={(self.root / UNIT).read_text()}"
             return 0, shown, ""
-        command = command[4:] if command[0] == "runuser" else command
+        command = command[6:] if command[0] == "runuser" else command
         done = subprocess.run(command, input=data or "", cwd=cwd, capture_output=True, text=True, check=False)
         return done.returncode, done.stdout, done.stderr
 
@@ -52,8 +59,9 @@ class Machine:
         found.update(data_dir=[f"{root}{item}" for item in found["data_dir"]], download=f"{root}/scratch/archive")
         found["files"] = {f"{root}{path}": text.replace('"/', f'"{root}/') for path, text in found["files"].items()}
         found["files"].popitem()
+        found["settings"] = parse_settings(found["files"][f"{found['config_dir']}/elasticsearch.yml"])
         unit = f"ES_HOME={found['home']} ES_PATH_CONF={found['config_dir']}\n# role steadfast.ha"
-        found["files"][f"{root}/unit"] = unit
+        found["files"][f"{root}/{UNIT}"] = unit
         tree = root / "scratch" / version
         for name in ("bin", "plugins", f"lib/elasticsearch-{version}.jar"):
             (tree / name).mkdir(parents=True, exist_ok=True)
@@ -67,14 +75,14 @@ class Machine:
     def change(self, **given: Any) -> None:
         wanted = self.config(**given)
         before = self.in_use()
-        apply.stage(Node(self.run), wanted)
+        apply.stage(self.read_node(), wanted)
         assert self.in_use() == before
-        apply.stop(Node(self.run))
-        apply.install_files(Node(self.run), wanted, "", False)
-        assert not validate.validate_config(Node(self.run), wanted)["is_different"]
+        apply.stop(self.read_node())
+        apply.install_files(self.read_node(), wanted, "", False)
+        assert not validate.validate_config(self.read_node(), wanted)["is_different"]
 
     def in_use(self) -> dict[Path, bytes]:
-        node = Node(self.run)
+        node = self.read_node()
         directories = map(Path, (node.home, node.config_dir, *node.data_dirs))
         return {path: path.read_bytes() for directory in directories for path in directory.rglob("*") if path.is_file()}
 
@@ -85,12 +93,9 @@ FIRST = {"plugins": ["icu"], "keystore": {"a": "horse"}}
 
 @pytest.fixture
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
-    for name, path in {"NEXT": "next", "PREVIOUS": "former", "ARGUMENTS": "arguments", "UNIT_FILE": "unit"}.items():
-        monkeypatch.setattr(apply, name, str(tmp_path / path))
-    monkeypatch.setattr(render, "WORK", str(tmp_path / "scratch"))
     monkeypatch.setattr(apply, "_describe_problems", lambda *_arguments: "")
     monkeypatch.setattr(shutil, "chown", lambda *_arguments, **_keywords: None)
-    (tmp_path / "unit").write_text(f"ES_HOME={tmp_path}/none ES_PATH_CONF={tmp_path}/none")
+    (tmp_path / UNIT).write_text(f"ES_HOME={tmp_path}/none ES_PATH_CONF={tmp_path}/none")
     found = Machine(tmp_path)
     found.change(**FIRST)
     (tmp_path / "var/lib/elasticsearch/_state").mkdir(parents=True)
@@ -109,12 +114,12 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
 )  # fmt: skip
 def test_every_kind_of_change_is_seen_made_and_taken_back(machine: Machine, given: dict[str, Any]) -> None:
     before = machine.in_use()
-    found = validate.validate_config(Node(machine.run), machine.config(**{**FIRST, **given}))
+    found = validate.validate_config(machine.read_node(), machine.config(**{**FIRST, **given}))
     assert found["is_different"]
     assert "horse" not in str(found)
     machine.change(**{**FIRST, **given})
     assert machine.in_use() != before
-    assert "previous files back" in apply.restore(Node(machine.run), 0)
+    assert "previous files back" in apply.restore(machine.read_node(), 0)
     assert machine.in_use() == before
 
 
@@ -122,8 +127,8 @@ def test_upgraded_data_does_not_go_back(machine: Machine) -> None:
     machine.change(**FIRST, version="7.17.29")
     assert (machine.root / "opt/7.17.29/plugins/icu").is_dir()
     (machine.root / "var/lib/elasticsearch/_state/segments_1").write_bytes(COMMIT + b"7172999")
-    assert "cannot go back to 7.17.28" in apply.restore(Node(machine.run), 0)
-    assert "can't go back" in validate.validate_config(Node(machine.run), machine.config())["errors"][0]
+    assert "cannot go back to 7.17.28" in apply.restore(machine.read_node(), 0)
+    assert "cannot go back" in validate.validate_config(machine.read_node(), machine.config())["errors"][0]
 
 
 def test_what_an_operator_has_added_is_kept_or_named(machine: Machine) -> None:
@@ -133,12 +138,32 @@ def test_what_an_operator_has_added_is_kept_or_named(machine: Machine) -> None:
     (machine.root / "etc/elasticsearch/jvm.options.d/z.options").write_text("-Xmx9g\n")
     with socket.create_server(("127.0.0.1", 0)) as other:
         wanted = {**machine.config(version="7.17.29"), "ports": [other.getsockname()[1]]}
-        found = " ".join(validate.validate_config(Node(machine.run), wanted)["errors"])
+        found = " ".join(validate.validate_config(machine.read_node(), wanted)["errors"])
     assert all(words in found for words in ("another program", "sets the heap", "own was installed by hand"))
+
+
+def test_another_unit_name_is_refused_while_the_old_unit_exists(machine: Machine) -> None:
+    config = machine.config(**FIRST)
+    assert validate.validate_config(machine.read_node(), config)["errors"] == []
+    machine.service = replace(machine.service, service_name="search")
+    (error,) = validate.validate_config(machine.read_node(), config)["errors"]
+    assert f"{machine.root / UNIT} is the unit of this node" in error
+
+
+@pytest.mark.parametrize(
+    ("state", "owns_data", "is_refused"), [("active", True, True), ("inactive", False, True), ("inactive", True, False)]
+)
+def test_another_user_needs_a_stopped_node_and_its_data(
+    machine: Machine, state: str, owns_data: bool, is_refused: bool
+) -> None:
+    machine.properties = f"ActiveState={state}\nMainPID=1\nUser=old"
+    machine.service = replace(machine.service, service_user=machine.root.owner() if owns_data else "new")
+    errors = validate.validate_config(machine.read_node(), machine.config())["errors"]
+    assert ["belongs to old:old" in error for error in errors] == [True] * is_refused
 
 
 def test_an_archive_of_another_version_is_not_installed(machine: Machine) -> None:
     wanted = {**machine.config(version="7.17.29"), "version": "7.17.30"}
     with pytest.raises(ValidationError, match=r"has version 7\.17\.29"):
-        install.unpack(Node(machine.run), wanted, "")
+        install.unpack(machine.read_node(), wanted, "")
     assert not Path(wanted["home"]).exists()

@@ -13,11 +13,11 @@ import pytest
 from elasticsearch_world import DEFAULTS, HOSTS, SECURED, TLS, World
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.elasticsearch.objects import VARIABLES
+from module_utils.systems.elasticsearch.parser import parse_settings
 from module_utils.systems.elasticsearch.schema import check_upgrade_path
 from module_utils.systems.elasticsearch.settings import (
     compute_longest_election_ms,
     isolate_settings,
-    parse_simple_yaml,
     relocate_jvm_paths,
 )
 
@@ -217,7 +217,7 @@ def test_the_longest_election_follows_from_the_settings() -> None:
         ("7.17.29", "", ""),
         ("8.15.3", "7.16.3", "to 7.17 first"),
         ("9.0.1", "7.17.28", "to 8.18 first"),
-        ("7.17.27", "7.17.28", "can't go back"),
+        ("7.17.27", "7.17.28", "cannot go back"),
     ],
 )
 def test_only_the_vendors_upgrade_paths_are_taken(version: str, now: str, words: str) -> None:
@@ -226,12 +226,17 @@ def test_only_the_vendors_upgrade_paths_are_taken(version: str, now: str, words:
 
 def test_a_file_written_by_hand_is_read() -> None:
     text = "#path.data: /no\npath: # two\n  data:\n  - /a\n  - '/b'\n  logs: /l # c\nhttp.port: 9201\nx: [a, b]\n"
-    assert parse_simple_yaml(text) == {
+    assert parse_settings(text) == {
         "path.data": ["/a", "/b"],
         "path.logs": "/l",
         "http.port": "9201",
         "x": ["a", "b"],
     }
+
+
+def test_a_node_is_found_although_its_file_is_broken() -> None:
+    text = 'a: b: c\nhttp: {port: 9201}\nd: "open\npath.data: /a\ne: [\n'
+    assert parse_settings(text) == {"http.port": "9201", "path.data": "/a"}
 
 
 def test_java_writes_where_the_node_may() -> None:

@@ -47,7 +47,8 @@ def test_unit_and_plan_follow_the_rendered_file(tmp_path: Path) -> None:
         ("cluster.name: again", "also set in line 1"),
         ("a: b: hunter2", "not valid YAML"),
         ("a: [&x b, *x]", "an alias"),
-        ("http: {port: 9201}", "cannot read this layout"),
+        ("http: {port: 9201}", "firewall does not open port 9201"),
+        ("node.attr.rack:", "has no value"),
         ("http.port: 9200-9210", "one port"),
         ("http.port: ${PORT}", "cannot be checked"),
         ("http.port: 9300", "the same port"),
@@ -89,9 +90,10 @@ def test_version_6_needs_its_quorum(tmp_path: Path) -> None:
 
 
 def test_what_cannot_be_known_is_not_checked(tmp_path: Path) -> None:
-    world = use_template(tmp_path, NESTED.replace("10.0.0.3", "es3.example.net") + "node.attr.rack: ${RACK}\n")
+    more = "node.attr.${KIND}: a\nnode.attr.row: [${ROW}]\n"
+    world = use_template(tmp_path, NESTED.replace("10.0.0.3", "es3.example.net") + "node.attr.rack: ${RACK}\n" + more)
     world.check()
-    assert ["not checked" in warning for warning in world.warnings] == [True, True]
+    assert ["not checked" in warning for warning in world.warnings] == [True] * 4
 
 
 @pytest.mark.parametrize(
@@ -99,11 +101,25 @@ def test_what_cannot_be_known_is_not_checked(tmp_path: Path) -> None:
     [
         ("jvm_options_template", "-Xms1g\n-Xmx2g\n", "options:2 .*also set to 1g"),
         ("jvm_options_template", "-Xmx9g\n", "options:1 .*50 % of the 8192 MiB"),
+        ("jvm_options_template", "-Xms1g -Xmx2g\n", "options:1 .*also set to 1g"),
+        ("jvm_options_template", "-Xmx1g\n  -Xss1m\n", "options:2 .*do not indent"),
+        ("jvm_options_template", "-Xmx1gb\n", "options:1 .*does not accept a 'b'"),
+        ("unit_template", UNIT.replace("{{ elasticsearch_service_user }}", "es"), "User=elasticsearch is missing"),
         ("jvm_options_template", "# -Xmx1g\n", "the heap is not set"),
         ("unit_template", UNIT.replace(" $ELASTICSEARCH_FORMING", ""), "ELASTICSEARCH_FORMING is missing"),
         ("unit_template", UNIT + "Environment=ES_JAVA_OPTS=-Xmx1g\n", "overrides the heap"),
     ],
-    ids=["two sizes", "too large", "no heap", "no arguments", "heap in the unit"],
+    ids=[
+        "two sizes",
+        "too large",
+        "one line",
+        "indented",
+        "gb",
+        "other user",
+        "no heap",
+        "no arguments",
+        "heap in the unit",
+    ],
 )
 def test_options_and_unit_are_checked(tmp_path: Path, variable: str, text: str, words: str) -> None:
     with pytest.raises(ValidationError, match=words):
