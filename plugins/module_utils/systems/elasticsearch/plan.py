@@ -170,7 +170,7 @@ def _check_losses(cluster: ElasticsearchCluster, view: NodeView, names: Mapping[
             and "node.roles changes" in validation["reasons"]
             and state["version"] != params["version"]
         ):
-            errors.append(f"{host} may not start with its new roles, and an upgrade has no way back. Make two runs")
+            errors.append(f"{host} may not start with its new roles, and an upgrade cannot be undone. Make two runs")
         if validation["left_behind"] and (params["allow_unsafe_change"] or not view["master"]):
             errors.append(
                 f"elasticsearch_data_dir: {host} has data in {', '.join(validation['left_behind'])}, "
