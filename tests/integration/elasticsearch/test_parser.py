@@ -113,7 +113,7 @@ def generate_variant(seed: int) -> str:
         elif isinstance(event, yaml.ScalarEvent):
             event.style, event.implicit = choose([None, None, None, "'", '"', "|", ">"]), (bool(event.value), True)
     text = yaml.emit(events, indent=choose([2, 3, 4]), width=choose([20, 80]), allow_unicode=choose([False, True]))
-    return re.sub(r"(?m)(?<=\w:)$", lambda _match: choose(["", " # a: [b", "\n\n# c: 'd"]), str(text))
+    return re.sub(r"(?m)(?<=[a-z]:)$", lambda _match: choose(["", " # a: [b", "\n\n# c: 'd"]), str(text))
 
 
 def test_every_layout_means_what_it_means_to_the_server(server: Server) -> None:

@@ -8,7 +8,7 @@ import glob
 import os
 import re
 import shlex
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import dataclass, fields
 from functools import cached_property
 
@@ -19,7 +19,7 @@ from .api import Client, Credentials, Unreachable, Untrusted
 from .parser import parse_settings
 from .schema import to_list
 from .settings import HTTP_CA, HTTP_HOSTS, HTTP_TLS, get_first, get_http_port
-from .types import Settings
+from .types import ServiceOptions, Settings
 
 #: where the vendor's packages have the program and the data
 PACKAGE_HOME, PACKAGE_DATA = "/usr/share/elasticsearch", "/var/lib/elasticsearch"
@@ -47,9 +47,9 @@ class Service:
     runtime_dir: str = "/run"
 
     @classmethod
-    def from_options(cls, options: Mapping[str, object]) -> Service:
+    def from_options(cls, options: ServiceOptions) -> Service:
         """Return the service that module arguments or checked variables describe. Other keys are ignored."""
-        return cls(**{field.name: str(options[field.name]) for field in fields(cls) if field.name in options})
+        return cls(**{field.name: str(options.get(field.name)) for field in fields(cls) if field.name in options})
 
     @property
     def unit_name(self) -> str:

@@ -16,7 +16,7 @@ from .local import Service
 from .objects import list_objects
 from .schema import WIPE, check_extra_settings, check_roles, parse_version, to_list
 from .security import check_users
-from .types import Params
+from .types import Params, ServiceOptions
 
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 _CHECKSUM = re.compile(r"(md5|sha1|sha224|sha256|sha384|sha512):[0-9a-f]+")
@@ -44,7 +44,7 @@ def parse_params(host_input: HostInput) -> Params:
     """Return the checked variables of one host. Raises ValidationError."""
     variables = _normalize(host_input.variables)
     errors = check_members("elasticsearch", host_input) + _check_values(variables) + _check_paths(variables)
-    errors += _check_service(variables)
+    errors += _check_service(select_keys(ServiceOptions, variables), variables["install"])
     errors += [error for key in _LISTS for error in check_unique(f"elasticsearch_{key}", variables[key])]
     errors += [error for key in _ONE_LINE for error in check_single_line(f"elasticsearch_{key}", variables[key])]
     errors += _check_sources(variables) + check_extra_settings(variables["config"]) + _check_security(variables)
@@ -122,6 +122,14 @@ def _check_values(variables: Variables) -> list[str]:
 
 def _check_paths(variables: Variables) -> list[str]:
     errors = [] if variables["data_dir"] else ["elasticsearch_data_dir is empty. Name at least one directory"]
+    # Root copies files from there, and empties its subdirectories.
+    work_dir = f"{variables['work_dir']}/"
+    errors += [
+        f"elasticsearch_work_dir overlaps with {path} (elasticsearch_{key}). Give the role a directory of its own"
+        for key in ("data_dir", "log_dir", "config_dir", "repository_paths")
+        for path in to_list(variables[key])
+        if work_dir.startswith(f"{path}/") or path.startswith(work_dir)
+    ]
     return errors + [
         f"elasticsearch_{key}: {error}"
         for key in ("data_dir", *_DIRECTORIES, "repository_paths")
@@ -130,31 +138,24 @@ def _check_paths(variables: Variables) -> list[str]:
     ]
 
 
-def _check_service(variables: Variables) -> list[str]:
+def _check_service(service: ServiceOptions, install: str) -> list[str]:
     errors = [
         f"elasticsearch_{key}: the vendor's packages give their files to '{default}' at each upgrade. "
         f"Remove this variable, or set elasticsearch_install=archive"
         for key, default in (("service_user", Service.service_user), ("service_group", Service.service_group))
-        if variables[key] != default and variables["install"] != "archive"
+        if service.get(key) != default and install != "archive"
     ]
-    if variables["service_user"] == "root":
+    if service["service_user"] == "root":
         errors.append("elasticsearch_service_user: Elasticsearch does not run as root. Name another user")
-    if variables["service_name"].endswith(".service"):
+    if service["service_name"].endswith(".service"):
         errors.append("elasticsearch_service_name: remove '.service' from the name")
-    if not re.search(r"/systemd/system$", variables["unit_dir"]):
+    if not re.search(r"/systemd/system$", service["unit_dir"]):
         errors.append(
             "elasticsearch_unit_dir: systemd does not read units there. Use, for example, /etc/systemd/system"
         )
-    if not re.match(r"/run(/|$)", variables["runtime_dir"]):
+    if not re.match(r"/run(/|$)", service["runtime_dir"]):
         errors.append("elasticsearch_runtime_dir must be /run or below it: its files must not survive a reboot")
-    # Root copies files from there, and empties its subdirectories.
-    work_dir = f"{variables['work_dir']}/"
-    return errors + [
-        f"elasticsearch_work_dir overlaps with {path} (elasticsearch_{key}). Give the role a directory of its own"
-        for key in ("data_dir", "log_dir", "config_dir", "repository_paths")
-        for path in to_list(variables[key])
-        if work_dir.startswith(f"{path}/") or path.startswith(work_dir)
-    ]
+    return errors
 
 
 def _check_sources(variables: Variables) -> list[str]:
