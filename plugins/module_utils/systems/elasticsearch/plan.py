@@ -170,7 +170,7 @@ def _check_losses(cluster: ElasticsearchCluster, view: NodeView, names: Mapping[
             and "node.roles changes" in validation["reasons"]
             and state["version"] != params["version"]
         ):
-            errors.append(f"{host} may not start with its new roles, and an upgrade has no way back. Make two runs")
+            errors.append(f"{host} may not start with its new roles, and an upgrade cannot be undone. Make two runs")
         if validation["left_behind"] and (params["allow_unsafe_change"] or not view["master"]):
             errors.append(
                 f"elasticsearch_data_dir: {host} has data in {', '.join(validation['left_behind'])}, "
@@ -206,9 +206,9 @@ def _check_first_password(cluster: ElasticsearchCluster, is_new: bool) -> list[s
 
 def _check_enough_data_nodes(view: NodeView, staying: Sequence[Member]) -> list[str]:
     count = sum(has_data(member) for member in staying)
-    needy = [f"{index} has {copies}" for index, copies in view["copies"].items() if copies > count]
-    text = f"elasticsearch_leaving: {count} data nodes would stay, too few for all copies: {shorten_reasons(needy)}"
-    return [f"{text}. Lower number_of_replicas first"] if needy else []
+    indices = [f"{index} has {copies}" for index, copies in view["copies"].items() if copies > count]
+    text = f"elasticsearch_leaving: {count} data nodes would stay, too few for all copies: {shorten_reasons(indices)}"
+    return [f"{text}. Lower number_of_replicas first"] if indices else []
 
 
 def _list_overridden(cluster: ElasticsearchCluster, view: NodeView) -> list[str]:
