@@ -47,7 +47,7 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 	@$(TOOLS)/venv
 
 ##@ Check
-.PHONY: test test-all lint ansible-lint unit plays simulation integration soak fuzz bench sanity molecule format
+.PHONY: test test-all lint ansible-lint unit plays simulation integration soak fuzz bench compare-runs sanity molecule format
 # What a person waits for, cheap to dear; and what CI adds. `~`: with the processor time that the others leave.
 # `=`: two at a time, the longest first. Redis runs alone: on a busy machine its probes see outages that are none.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
@@ -95,6 +95,9 @@ bench: setup ## Tight figures, for a quiet machine: writes the tables of docs/be
 
 # In a run of all stages the artefact is built once: to build it anew would take it away from the scenario that runs beside.
 BUILD := $(if $(STEADFAST_BUILT),,build)
+
+compare-runs: $(BUILD) ## Processor time of a run with nothing to do, against a revision (root): make compare-runs REVISION=main [SYSTEM=heartbeat]
+	@$(AS_ROOT) $(PYTHON_ENV) $(TOOLS)/compare_runs.py $(or $(REVISION),HEAD) $(SYSTEM)
 
 sanity: $(BUILD) ## ansible-test sanity on the built artefact
 	@$(TOOLS)/sanity

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import gc
 from typing import Any
 
 from ..module_utils.pipeline.system import System
@@ -29,3 +30,7 @@ _ALL: list[AnySystem] = [
 ]
 
 SYSTEMS = {system.name: system for system in _ALL}
+
+# Ansible imports this once, and then forks for each task and host. Without this call, the garbage collector of each
+# fork would visit all objects that exist now, and so copy their memory.
+gc.freeze()

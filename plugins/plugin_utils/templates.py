@@ -8,6 +8,7 @@ import contextlib
 import os
 import re
 import traceback
+from collections import UserDict
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, Optional
@@ -29,6 +30,13 @@ from .variables import ROLES, to_builtin
 _TRUSTS_ALL_STRINGS = tuple(map(int, ansible_version.split(".")[:2])) < (2, 19)
 _SECRET_NAME = re.compile(r"(?i)^vault_|passw(or)?d|secret|token|(^|_)(pass|pw|key)$")
 _UNDEFINED_NAME = re.compile(r"'(\w+)' is undefined|has no attribute '(\w+)'|filter named '([\w.]+)'")
+
+
+class _SharedVariables(UserDict[str, object]):
+    """Variables that the template lookup does not copy deeply. That would take longer than the rendering."""
+
+    def __deepcopy__(self, _memo: object) -> Variables:
+        return self.data.copy()
 
 
 class Renderer:
@@ -67,7 +75,7 @@ class Renderer:
         try:
             [output] = lookup.run(
                 [source],
-                variables={**self._variables, "ansible_search_path": search_path},
+                variables=_SharedVariables(self._variables, ansible_search_path=search_path),
                 template_vars={"computed": _mark_as_data(computed)},
                 **({"convert_data": False} if _TRUSTS_ALL_STRINGS else {}),
             )
