@@ -15,6 +15,7 @@ from typing import Any
 import pytest
 import yaml
 from steadfast_lab import Lab
+from steadfast_lab.entering import LIBRARIES, SCRIPTS
 from steadfast_lab.inventory import network_facts
 from steadfast_playbooks import BY_SSH, ansible_playbook
 from testinfra.host import Host
@@ -28,9 +29,11 @@ FIREWALL = """table inet filter {
     iifname lo accept; ct state established,related accept; tcp dport 22 accept; meta l4proto { 1, 58 } accept
   }
 }"""
-#: changes with every file, package, address and rule
-FINGERPRINT = """{ find /etc /opt /usr/local /var/lib/dpkg/status /root/.ssh -printf '%p %T@\\n'; uname -n
-ip -4 -brief address; nft list ruleset; } | sha256sum"""
+#: Changes with every file, package, address and rule. The two directories are the controller's, which the lab mounts:
+#: its Python writes bytecode there when it first imports a module.
+FINGERPRINT = f"""set -e; find /etc /opt /usr/local /var/lib/dpkg/status /root/.ssh \\
+  -path {LIBRARIES} -prune -o -path {SCRIPTS} -prune -o -printf '%p %T@\\n' 2>&1 || true
+uname -n; ip -4 -brief address; ! command -v nft || nft list ruleset"""
 FETCH = "import sys, urllib.request; print(urllib.request.urlopen(sys.argv[1], timeout=60).read().decode())"
 
 
@@ -78,10 +81,15 @@ def test_one_play_sets_it_up(name: str, lab: Lab, hosts: dict[str, Host], client
     inventory = copy_of(tutorial["inventory"], tutorial["replaced"], tmp_path)
     run = functools.partial(ansible_playbook, lab, "-i", inventory, **BY_SSH, **tutorial.get("variables", {}))
 
-    bare = ask(FINGERPRINT)
+    def read_fingerprints() -> set[str]:
+        outputs = zip(machines, ask(FINGERPRINT))
+        return {f"{machine}: {line}" for machine, output in outputs for line in output.splitlines()}
+
+    bare = read_fingerprints()
     assert "nonsense" in run(play, fails=True, **tutorial["wrong"])
     assert min(changes(run(play, "--check", "--diff"))) > 0
-    assert ask(FINGERPRINT) == bare
+    differing = sorted(read_fingerprints() ^ bare)
+    assert not differing, "\n".join(differing)
 
     run(play)
     assert hosts[machines[0]].check_output(tutorial["node"]).split() == tutorial["prints"].split()
