@@ -8,6 +8,7 @@ requires_ansible: ">=2.16.0"
 plugin_routing:
   # The arguments of these modules may contain secrets.
   modules:
+    cluster_units: {action_plugin: steadfast.ha.hide_arguments}
     elasticsearch_instance: {action_plugin: steadfast.ha.hide_arguments}
     elasticsearch_objects: {action_plugin: steadfast.ha.hide_arguments}
     elasticsearch_validate: {action_plugin: steadfast.ha.hide_arguments}

@@ -26,7 +26,7 @@ from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables import to_builtin
 
 #: The keys that the role reads from every plan.
-_NOTHING_TO_DO: Result = {"error": "", "install_tasks": [], "tasks": [], "verify": False}
+_NOTHING_TO_DO: Result = {"error": "", "install_tasks": [], "tasks": [], "verify": False, "installed": []}
 
 
 def _describe_steps(steps: Sequence[Mapping[str, str]]) -> list[str]:
@@ -47,6 +47,7 @@ class ActionModule(StepAction):
             cluster = self._collect()
             warnings = self._check(cluster)
             plan = self.system.plan_change(cluster)
+            warnings += self._check_programs(cluster, plan)
             if plan.install_tasks and "install" not in tags and not self._task.check_mode:
                 steps = "; ".join(f"{step.node}: {step.action}" for step in plan.install_steps)
                 raise ValidationError(f"the tag install is left out, but these steps are needed: {steps}. Add that tag")
@@ -55,11 +56,12 @@ class ActionModule(StepAction):
                 **result,
                 "error": mask_secrets(format_list(self._describe_changes(), error.messages), self._secrets),
             }
+        result.update(play=self._play_id, installed=self._list_installed(), _ansible_no_log=self.is_hidden)
         if is_dry_run:
-            return {**result, "details": to_builtin(plan.details), "_ansible_no_log": self.is_hidden}
+            return {**result, **self._to_dry_run_result(plan)}
         health = self.system.check_health({host: cluster.states[host] for host in cluster.configs})
         self._show(cluster, plan, health, warnings)
-        return {**result, **self._to_result(plan, health)}
+        return {**result, **self._to_result(cluster, plan, health)}
 
     def _collect(self) -> AnyCluster:
         """Return the results of all earlier steps. Raises ValidationError with the errors of the first that has any."""
@@ -97,20 +99,34 @@ class ActionModule(StepAction):
         raise_errors(group_by_message(errors))
         return [*findings.warnings, *group_by_message(warnings)]
 
+    def _check_programs(self, cluster: AnyCluster, plan: Plan) -> list[str]:
+        """Raise ValidationError if a user's unit names a missing program. Return warnings if it may still come."""
+        results = read_results(self, f"__{self.system.name}_validation", cluster.validations)
+        messages = group_by_message({host: result["missing_programs"] for host, result in results.items()})
+        if not plan.install_tasks and "packages" not in cluster.pending_prerequisites:
+            raise_errors(messages)
+        return [f"not checked, since the run may still install the program: {message}" for message in messages]
+
     @property
     def _plan_before_install(self) -> Result:
         """The first plan of this run, if the packages have been installed since. Otherwise empty."""
         return self.get_result("plan") if self.task_vars.get("__cluster_is_replanning") else {}
 
+    def _list_installed(self) -> list[str]:
+        """Return the steps that this system has carried out in this play before the present plan."""
+        if first_plan := self._plan_before_install:
+            steps = _describe_steps(first_plan["package_steps"] or first_plan["install_steps"])
+            return [*first_plan["installed"], *(steps or ["the first steps of the plan above"])]
+        last_plan = self.get_result("plan")
+        return list(last_plan["installed"]) if last_plan.get("dry_run_play") == self._play_id else []
+
     def _describe_changes(self) -> str:
         """Return the headline of a refusal: what this play has changed so far."""
-        name = self.system.name
-        other_plans = [self.task_vars.get(f"__{other}_plan") or {} for other in SYSTEMS if other != name]
-        done = [step for plan in other_plans if plan.get("play") == self._play_id for step in plan["performed"]]
-        if prerequisites.is_dry_run(self.task_vars):
-            done = []
-        if first_plan := self._plan_before_install:
-            done += _describe_steps(first_plan["install_steps"]) or ["the first steps of the plan above"]
+        other_plans = [self.task_vars.get(f"__{other}_plan") or {} for other in SYSTEMS if other != self.system.name]
+        # In a dry run, the other roles have not carried out their plans yet.
+        key = "installed" if prerequisites.is_dry_run(self.task_vars) else "performed"
+        done = [step for plan in other_plans if plan.get("play") == self._play_id for step in plan[key]]
+        done += self._list_installed()
         if not done:
             return "No configuration was changed on any node."
         return f"This check came after other changes. The run has done only this: {'; '.join(done)}."
@@ -128,8 +144,7 @@ class ActionModule(StepAction):
             shown = _describe_steps(first_plan["steps"])
             self._print_steps([step for step in plan.steps if f"{step.node}: {step.action}" not in shown])
             return
-        # In check mode the task before has shown them.
-        if self._task.diff and not self._task.check_mode:
+        if self._task.diff:
             for host, validation in cluster.validations.items():
                 self._print(f"{host}:\n{''.join(validation['diffs']).rstrip()}" if validation["diffs"] else "")
         if plan.report:
@@ -153,15 +168,31 @@ class ActionModule(StepAction):
         if text:
             Display().display(mask_secrets(text, self._secrets))
 
-    def _to_result(self, plan: Plan, health: Health) -> Result:
-        tasks = list(plan.tasks)
-        if plan.ends_with_health and (plan.install_tasks or tasks or health.problems):
-            tasks.append("health")
-        result = to_builtin(dataclasses.asdict(plan))
-        # What later roles of this play name in a refusal, since it will have been done by then.
-        performed = [*self._plan_before_install.get("performed", []), *_describe_steps(result["install_steps"])]
-        performed += _describe_steps(result["steps"]) if "config" in self.selected_tags else []
-        result.update(tasks=tasks, logs=self.system.logs, play=self._play_id, performed=list(dict.fromkeys(performed)))
+    def _to_dry_run_result(self, plan: Plan) -> Result:
+        """Return a plan that installs only the packages, and only if they need nothing of the role node."""
+        installs = prerequisites.can_install_first(self) and not self._plan_before_install
+        self._print_steps(plan.package_steps if installs else ())
+        return {
+            "details": to_builtin(plan.details),
+            "install_tasks": list(plan.package_tasks) if installs else [],
+            "package_steps": [dataclasses.asdict(step) for step in plan.package_steps],
+            "performed": self._list_installed(),
+            "dry_run_play": self._play_id,
+        }
+
+    def _to_result(self, cluster: AnyCluster, plan: Plan, health: Health) -> Result:
+        result: Result = {**to_builtin(dataclasses.asdict(plan)), "logs": self.system.logs}
+        installed, is_configuring = self._list_installed(), "config" in self.selected_tags
         if self._task.check_mode:
-            result.update(install_tasks=[], tasks=[], performed=[])
-        return {**result, "_ansible_no_log": self.is_hidden}
+            # Only now, so that a refused run reports no change.
+            is_pending = any(validation["is_pending"] for validation in cluster.validations.values())
+            tasks = ["report_change"] if is_pending else []
+            return {**result, "install_tasks": [], "tasks": [], "performed": []} | {
+                "tasks" if is_configuring else "install_tasks": tasks
+            }
+        if plan.ends_with_health and (plan.install_tasks or installed or plan.tasks or health.problems):
+            result["tasks"].append("health")
+        # What later roles of this play name in a refusal, since it will have been done by then.
+        performed = [*installed, *self._plan_before_install.get("performed", [])]
+        performed += _describe_steps([*result["install_steps"], *(result["steps"] if is_configuring else ())])
+        return {**result, "performed": list(dict.fromkeys(performed))}

@@ -16,6 +16,7 @@ from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.templates import mask_secrets
 from ..module_utils.pipeline.types import Host
 from ..plugin_utils import prerequisites
+from ..plugin_utils.secrets import find_secrets
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.templates import Renderer
 from ..plugin_utils.variables import Option, to_builtin
@@ -32,10 +33,12 @@ class ActionModule(StepAction):
         params = to_builtin(self.get_result("params"))
         state = prerequisites.predict_state(self, self.host, to_builtin(self.get_result("state")))
         host = Host(params["params"], state, to_builtin(values[self.host]))
-        secrets = list(self.system.list_secrets(host))
-        render = Renderer(
-            self._loader, self._templar, self.task_vars, params["variables"], self._task.get_search_path()
-        )
+        variables = params["variables"]
+        secrets = [
+            *self.system.list_secrets(host),
+            *find_secrets(" ".join(variables), self.task_vars, self._templar, variables),
+        ]
+        render = Renderer(self._loader, self._templar, self.task_vars, variables, self._task.get_search_path())
         try:
             config = self.system.render_config(host, render)
         except ValidationError as error:
@@ -45,6 +48,7 @@ class ActionModule(StepAction):
         return {
             "config": config,
             "secrets": [*secrets, *render.secrets],
+            "units": render.units,
             "errors": [],
             "_ansible_no_log": self.is_hidden,
         }

@@ -35,11 +35,8 @@ class ActionModule(StepAction):
         state = self.run_module(f"steadfast.ha.{self.system.name}_info", arguments)
         # With this, the clocks of the nodes can be compared.
         state["read_between"] = [started, time.time()]
-        return (
-            {**state, "_ansible_no_log": self.is_hidden}
-            if self.system.has_secret_state and not state.get("failed")
-            else state
-        )
+        # A state has parts of the running configuration, into which a user's template may have put secrets.
+        return state if state.get("failed") else {**state, "_ansible_no_log": self.is_hidden}
 
     def _get_variable(self, host: str, name: str) -> Any:
         if host == self.host:

@@ -4,14 +4,15 @@
 
 from __future__ import annotations
 
-from ..module_utils.pipeline.templates import mask_likely_secrets, mask_secrets
-from ..plugin_utils import prerequisites
+from collections.abc import Sequence
+
+from ansible.errors import AnsibleActionFail
+
+from ..module_utils.pipeline.templates import RenderedFile, mask_diff, mask_secrets
+from ..module_utils.pipeline.types import Arguments, CommonValidation
+from ..plugin_utils.no_log import Result
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.variables import to_builtin
-
-
-def _describe_failure(*texts: object) -> str:
-    return " ".join(str(text).strip() for text in texts if text)
 
 
 class ActionModule(StepAction):
@@ -19,24 +20,41 @@ class ActionModule(StepAction):
         rendered = to_builtin(self.get_result("render"))
         if not rendered:
             return SKIPPED
-        secrets = rendered["secrets"]
+        secrets = self._secrets = rendered["secrets"]
         if self.system.validate_on_controller:
-            result = {"validation": self.system.validate_on_controller(rendered["config"])}
+            validation = to_builtin(self.system.validate_on_controller(rendered["config"]))
         else:
-            result = self.run_module(f"steadfast.ha.{self.system.name}_validate", {"config": rendered["config"]})
-        if result.get("failed"):
-            return {
-                "failed": True,
-                "msg": mask_secrets(_describe_failure(result.get("msg"), result.get("module_stderr")), secrets),
-            }
-        validation = to_builtin(result["validation"])
-        for key in ("errors", "warnings", "diffs"):
+            validation = self._run_check(f"{self.system.name}_validate", {"config": rendered["config"]})["validation"]
+        missing_programs = self._test_units(rendered["units"], validation)
+        for key in ("errors", "warnings"):
             validation[key] = [mask_secrets(text, secrets) for text in validation[key]]
-        validation["diffs"] = [mask_likely_secrets(diff) for diff in validation["diffs"]]
+        validation["diffs"] = [mask_diff(diff, secrets) for diff in validation["diffs"]]
         for unmet in validation["unmet"]:
             unmet["message"] = mask_secrets(unmet["message"], secrets)
-        # In check mode no later task runs, so this one reports what would change. Otherwise the plan shows the diffs.
-        if not self._task.check_mode or prerequisites.is_dry_run(self.task_vars):
-            return {"changed": False, "validation": validation}
-        diffs = [{"prepared": diff} for diff in validation["diffs"] if self._task.diff]
-        return {"changed": validation["is_pending"], "validation": validation, "diff": diffs}
+        return {
+            "changed": False,
+            "validation": validation,
+            "missing_programs": missing_programs,
+            "_ansible_no_log": self.is_hidden,
+        }
+
+    def _run_check(self, module: str, arguments: Arguments) -> Result:
+        """Return the result of a module of this collection. If it fails, fail the task with a masked message."""
+        result: Result = to_builtin(self.run_module(f"steadfast.ha.{module}", arguments))
+        if result.get("failed"):
+            message = " ".join(str(result[key]).strip() for key in ("msg", "module_stderr") if result.get(key))
+            raise AnsibleActionFail(mask_secrets(message, self._secrets))
+        return result
+
+    def _test_units(self, units: Sequence[RenderedFile], validation: CommonValidation) -> list[str]:
+        """Add what systemd says about the user's units to the validation. Return the programs that it misses."""
+        if not units or not validation["is_pending"]:
+            return []
+        reports = self._run_check("cluster_units", {"units": {unit["path"]: unit["text"] for unit in units}})["reports"]
+        missing_programs = []
+        for unit in (unit for unit in units if unit["path"] in reports):
+            report, refusal = reports[unit["path"]], f"template {unit['template']}: systemd does not accept this"
+            validation["errors"] += [f"{refusal}: {line}" for line in report["errors"]]
+            validation["warnings"] += report["warnings"]
+            missing_programs += [f"{refusal}: {line}" for line in report["missing_programs"]]
+        return missing_programs

@@ -12,7 +12,7 @@ short_description: Validate the rendered files on the node
 version_added: 0.2.0
 description:
   - Internal. The roles of this collection use it.
-  - Runs the module C(SYSTEM_validate). In check mode it reports a change if the run would make one.
+  - Runs the module C(SYSTEM_validate). If the node would change, systemd tests the units from a user's template.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 attributes:

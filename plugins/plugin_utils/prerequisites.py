@@ -40,6 +40,19 @@ def list_pending(action: StepAction) -> list[str]:
     return _get_pending(action)["pending"]
 
 
+def can_install_first(action: StepAction) -> bool:
+    """Tell whether a dry run may install the system's packages, so that the program tests the files before a change.
+
+    The packages may need the new network or disks, the packages of the role node, or what other roles do before.
+    """
+    return not (
+        action._task.check_mode
+        or _get_node_plan(action).get("install_tasks")
+        or {"network", "disks"} & set(_get_pending(action)["pending"])
+        or _has_roles_between(action)
+    )
+
+
 def _has_roles_between(action: StepAction) -> bool:
     """Tell whether other roles run between node and this system. They may provide anything that is missing now."""
     names = [role.get_name() for role in list_roles(action._task.get_play())]

@@ -39,9 +39,11 @@ class StepResult(TypedDict, total=False):
     # render
     config: object
     secrets: list[str]
+    units: object
     # validate
     validation: object
-    diff: list[dict[str, str]]
+    #: programs that a user's unit names and the node lacks; an error unless the run may still install them
+    missing_programs: list[str]
 
 
 #: The result of a step that cannot run, because an earlier one has errors or the tags leave it out.

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import re
 import traceback
@@ -24,11 +23,12 @@ from jinja2 import TemplateSyntaxError
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.templates import ComputedT, RenderedFile, Template, add_header, format_mark
 from ..module_utils.pipeline.types import Variables
-from .variables import ROLES, to_builtin
+from .secrets import find_secrets
+from .variables import ROLES
 
 #: Before 2.19, Ansible renders every string that is not marked as unsafe, and turns output into lists or dictionaries.
 _TRUSTS_ALL_STRINGS = tuple(map(int, ansible_version.split(".")[:2])) < (2, 19)
-_SECRET_NAME = re.compile(r"(?i)^vault_|passw(or)?d|secret|token|(^|_)(pass|pw|key)$")
+_IS_UNIT = re.compile(r"\.service(\.d/[^/]+)?$")
 _UNDEFINED_NAME = re.compile(r"'(\w+)' is undefined|has no attribute '(\w+)'|filter named '([\w.]+)'")
 
 
@@ -54,20 +54,23 @@ class Renderer:
         self._loader = loader
         self._templar = templar
         self._role_variables = role_variables
+        self._task_vars = task_vars
         self._variables = {**task_vars, **_mark_as_data(role_variables)}
         self._search_path = list(dict.fromkeys([*map(str, search_path), *_list_user_directories(task_vars)]))
         #: what the user should know, although the files were rendered
         self.warnings: list[str] = []
         #: the values of the user's own secret variables that the templates use
         self.secrets: list[str] = []
+        #: systemd units and drop-ins from the user's templates
+        self.units: list[RenderedFile] = []
 
     def __call__(self, template: Template[ComputedT], computed: ComputedT, path: str) -> RenderedFile:
         """Return the file for ``path`` on the node. Raises ValidationError."""
         name = str(self._role_variables.get(template.variable) or template.name)
         source = self._find(template, name)
         if name != template.name:
-            self.secrets += self._find_secrets(source)
-            if not template.is_parsed:
+            self.secrets += find_secrets(_read_source(source), self._task_vars, self._templar, self._role_variables)
+            if not template.is_parsed and not _IS_UNIT.search(path):
                 self.warnings.append(f"not checked: the role does not parse {path}, which is rendered from {name}")
         # Includes are searched beside the template, in the role, and among the templates that all roles share.
         search_path = [str(ROLES / template.role), *self._search_path, str(ROLES / "cluster")]
@@ -85,17 +88,10 @@ class Renderer:
         if text and not text.endswith("\n"):
             text += "\n"
         content = add_header(text, [format_mark(template.role)], template.comment_style)
-        return {"path": path, "template": name, "text": text, "content": content}
-
-    def _find_secrets(self, source: str) -> Iterator[str]:
-        """Yield the variables in a template that come from Ansible Vault, or have the name of a secret."""
-        words = set(re.findall(r"[A-Za-z_]\w*", Path(source).read_text(encoding="utf-8", errors="replace")))
-        for name in sorted(words & self._variables.keys() - self._role_variables.keys()):
-            variable = self._variables[name]
-            if _SECRET_NAME.search(name) or "Encrypted" in type(variable).__name__:
-                # If it cannot be resolved, rendering fails too, and says why.
-                with contextlib.suppress(AnsibleError):
-                    yield from _list_strings(to_builtin(self._templar.template(variable)))
+        file = RenderedFile(path=path, template=name, text=text, content=content)
+        if name != template.name and _IS_UNIT.search(path):
+            self.units.append(file)
+        return file
 
     def _find(self, template: Template[Any], name: str) -> str:
         """Return the path of a template. As with any role, the role's own directory is searched first."""
@@ -119,12 +115,8 @@ class Renderer:
         return paths[0]
 
 
-def _list_strings(value: object) -> list[str]:
-    if isinstance(value, (dict, list)):
-        return [
-            text for entry in (value.values() if isinstance(value, dict) else value) for text in _list_strings(entry)
-        ]
-    return [] if value is None or isinstance(value, bool) else [str(value)]
+def _read_source(path: str) -> str:
+    return Path(path).read_text(encoding="utf-8", errors="replace")
 
 
 def _list_user_directories(task_vars: Variables) -> list[str]:
@@ -153,7 +145,7 @@ def _describe_failure(name: str, source: str, error: BaseException) -> str:
     causes = list(_list_causes(error))
     syntax_error = next((cause for cause in causes if isinstance(cause, TemplateSyntaxError)), None)
     reason = (syntax_error.message if syntax_error else "") or _get_message(error)
-    lines = Path(source).read_text(encoding="utf-8", errors="replace").splitlines()
+    lines = _read_source(source).splitlines()
     # Ansible removes the line with Jinja's options before it compiles a template.
     offset = 1 if lines and lines[0].startswith("#jinja2:") else 0
     number = syntax_error.lineno if syntax_error else _find_line_in_traceback(causes)

@@ -10,7 +10,9 @@ import re
 import tempfile
 from collections.abc import Mapping, Sequence
 from pathlib import Path
+from typing import TypedDict
 
+from .files import read_text
 from .process import Run, read_environment, run_checked
 
 #: property -> value, as ``systemctl show`` prints them
@@ -21,6 +23,17 @@ Unit = Mapping[str, str]
 REVISION = "STEADFAST_REVISION"
 
 _RUNNING_STATES = ("active", "reloading")
+#: what systemd says about a setting that it applies nevertheless
+_IS_ADVICE = re.compile(r"obsolete|deprecated|legacy|not safe|unsafe")
+
+
+class UnitReport(TypedDict):
+    """The lines of ``systemd-analyze verify`` that concern one file."""
+
+    #: settings that systemd would ignore, or a unit that it would not load
+    errors: list[str]
+    missing_programs: list[str]
+    warnings: list[str]
 
 
 def systemctl(run: Run, *arguments: str) -> str:
@@ -77,19 +90,46 @@ def read_journal(run: Run, unit: str, lines: int = 20) -> str:
     return run(["journalctl", f"--unit={unit}", f"--lines={lines}", "--no-pager", "--output=cat"])[1].strip()
 
 
-def verify_drop_in(run: Run, unit: str, path: str, content: str) -> list[str]:
-    """Return what systemd would reject in a new drop-in of an installed unit. Changes nothing."""
+def verify_changed_units(run: Run, units: Mapping[str, str]) -> dict[str, UnitReport]:
+    """Return path -> report for those units (path -> text) whose settings differ from the installed file."""
+    return {
+        path: verify_unit(run, path, text)
+        for path, text in units.items()
+        if _list_settings(text) != _list_settings(read_text(path))
+    }
+
+
+def _list_settings(unit_text: str) -> list[str]:
+    """Return the lines without the header and the revision, which a role adds."""
+    lines = unit_text.partition(f"\n[Service]\nEnvironment={REVISION}=")[0].splitlines()
+    return [line for line in lines if line and not line.startswith("#")]
+
+
+def verify_unit(run: Run, path: str, text: str) -> UnitReport:
+    """Return what systemd says about a new unit, or a new drop-in of an installed unit. Changes nothing."""
+    file = Path(path)
+    is_drop_in = file.parent.suffix == ".d"
+    # systemd tests only instances of a template unit.
+    unit = (file.parent.stem if is_drop_in else file.name).replace("@.", "@test.")
     with tempfile.TemporaryDirectory(prefix="steadfast-unit-") as directory:
-        # It hides the present drop-in of the same name. The colon keeps systemd's own directories in the search path.
-        copy = Path(directory, f"{unit}.d", Path(path).name)
-        copy.parent.mkdir()
-        copy.write_text(content, encoding="utf-8")
-        _code, output, error_output = run(
+        # It hides the present file of the same name. The colon keeps systemd's own directories in the search path.
+        copy = Path(directory, file.parent.name if is_drop_in else "", file.name)
+        copy.parent.mkdir(exist_ok=True)
+        copy.write_text(text, encoding="utf-8")
+        code, output, error_output = run(
             ["env", f"SYSTEMD_UNIT_PATH={directory}:", "systemd-analyze", "verify", "--man=no", unit]
         )
-    lines = (output + error_output).replace(str(copy), path).splitlines()
-    is_fatal = re.compile(rf"{re.escape(unit)}: .*(Refusing|is not executable)").match
-    return list(dict.fromkeys(line for line in lines if line.startswith(f"{path}:") or is_fatal(line)))
+    report = UnitReport(errors=[], missing_programs=[], warnings=[])
+    for line in dict.fromkeys((output + error_output).replace(str(copy), path).splitlines()):
+        if line.startswith(f"{path}:"):
+            report["warnings" if _IS_ADVICE.search(line) else "errors"].append(line)
+        elif line.startswith(f"{unit}: ") and "Refusing" in line:
+            report["errors"].append(line)
+        elif line.startswith(f"{unit}: ") and "is not executable" in line:
+            report["missing_programs"].append(line)
+    if code and not (report["errors"] or report["missing_programs"]):
+        report["warnings"].append(f"not checked: systemd could not test {path}: {error_output.strip()[-200:]}")
+    return report
 
 
 def add_revision(unit_text: str, other_checksum: str = "") -> str:

@@ -74,5 +74,3 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     #: Whether the plan needs all members. If not, ``Cluster.members`` are the hosts of the current batch, and
     #: ``params`` and ``states`` also have their members from earlier plays.
     needs_all_members: bool = True
-    #: whether the state may contain secrets, so that it is not printed
-    has_secret_state: bool = False

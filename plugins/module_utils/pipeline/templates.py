@@ -40,7 +40,8 @@ class Template(Generic[ComputedT]):
     #: the variable that names the user's template; empty for a file that cannot be replaced
     variable: str = ""
     comment_style: CommentStyle = "hash"
-    #: Whether the rules read the rendered text. If not, a user's template gets the warning "not checked".
+    #: Whether the rules read the rendered text. If not, a user's template gets the warning "not checked",
+    #: unless it is a unit, which systemd tests.
     is_parsed: bool = True
 
 
@@ -88,11 +89,18 @@ def format_location(file: RenderedFile, line: int = 0) -> str:
 def mask_secrets(text: str, secrets: Iterable[str]) -> str:
     """Return the text with *** in place of each secret."""
     for secret in sorted(secrets, key=len, reverse=True):
-        if len(secret) >= _SHORTEST_SECRET:
-            text = text.replace(secret, "***")
+        # A secret from a file or from Ansible Vault often ends with a line break, which a template strips.
+        if len(secret.strip()) >= _SHORTEST_SECRET:
+            text = text.replace(secret.strip(), "***")
     return text
 
 
-def mask_likely_secrets(diff: str) -> str:
-    """Return a diff with *** for values that look like secrets. A user's template may have some that no role knows."""
-    return _BEFORE_SECRET.sub(r"\1***", diff)
+def mask_diff(diff: str, secrets: Iterable[str]) -> str:
+    """Return a diff with *** for the secrets, for values that look like secrets, and for the values that they replace.
+
+    A user's template may have secrets that no role knows, and no variable has the former value of a secret.
+    """
+    diff = _BEFORE_SECRET.sub(r"\1***", mask_secrets(diff, secrets))
+    for start in set(re.findall(r"(?m)^\+(.*?\w.*?)\*\*\*", diff)):
+        diff = re.sub(rf"(?m)^(-{re.escape(start)})(?!\*\*\*).*", r"\1***", diff)
+    return diff

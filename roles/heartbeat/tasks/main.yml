@@ -16,7 +16,9 @@
   vars:
     cluster_system: heartbeat
     cluster_tasks: "{{ __heartbeat_plan.install_tasks }}"
-  when: __heartbeat_plan.install_tasks | length > 0
+  when:
+    - &has_plan __heartbeat_plan is defined or undef('the checks of the role cannot be skipped. Remove always from --skip-tags')
+    - __heartbeat_plan.install_tasks | length > 0
   tags: [install]
 
 - name: Apply the configuration, and check the health of the cluster
@@ -27,12 +29,16 @@
   vars:
     cluster_system: heartbeat
     cluster_tasks: "{{ __heartbeat_plan.tasks }}"
-  when: __heartbeat_plan.tasks | length > 0
+  when:
+    - *has_plan
+    - __heartbeat_plan.tasks | length > 0
   tags: [config]
 
 - name: Verify the cluster without applying the configuration
   ansible.builtin.include_tasks:
     file: "{{ role_path }}/tasks/verify.yml"
     apply: {tags: [always]}
-  when: __heartbeat_plan.verify
+  when:
+    - *has_plan
+    - __heartbeat_plan.verify
   tags: [verify]

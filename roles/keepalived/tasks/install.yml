@@ -3,18 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # A running daemon notices nothing of this, and each task may be repeated.
-- name: Install the package, the user and support files
-  when: __keepalived_node.missing | length > 0 or not __keepalived_node.is_installed
+- name: Install the user and support files
+  when: __keepalived_node.missing | length > 0
   block:
-    - name: Install keepalived
-      ansible.builtin.include_role:
-        name: steadfast.ha.cluster
-        tasks_from: install
-      vars:
-        cluster_packages: "{{ [__keepalived_package] + keepalived_packages[1:] }}"
-        cluster_os_family: "{{ __keepalived_state.os_family }}"
-      when: not __keepalived_node.is_installed
-
     - name: Create the group of the user that runs checks
       ansible.builtin.group:
         name: "{{ keepalived_script_user.split() | last }}"

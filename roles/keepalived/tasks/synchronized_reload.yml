@@ -12,25 +12,22 @@
   register: __keepalived_clock
   changed_when: false
 
-- name: Choose the moment of the reload
-  ansible.builtin.set_fact:
-    __keepalived_now: "{{ now(fmt='%s') }}"
+- name: Check the clocks, and choose the moment of the reload
+  steadfast.ha.keepalived_schedule:
+    system: keepalived
+  register: __keepalived_schedule
   run_once: true
 
 - name: Reload at that moment
   vars:
-    __keepalived_hosts: "{{ __keepalived_plan.details.reloading }}"
-    __keepalived_moment: "{{ __keepalived_now | int + 8 + __keepalived_hosts | length }}"
-    __keepalived_timer: steadfast-keepalived-{{ __keepalived_now }}
+    __keepalived_moment: "{{ __keepalived_schedule.moment }}"
+    __keepalived_timer: steadfast-keepalived-{{ __keepalived_moment }}
     __keepalived_next_file: "{{ __keepalived_config.conf.path }}.next"
   block:
     - name: Stop if the clock of a node is wrong
-      ansible.builtin.assert:
-        that: __keepalived_clock.stdout.split()[0] | int in range(__keepalived_clock.stdout.split()[1] | int - 1, __keepalived_now | int + 2)
-        fail_msg: >-
-          No node has loaded the change. All have to load it at the same moment, but the clock of {{ inventory_hostname }} differs from that of
-          the controller by more than a second. Synchronise the clocks (timedatectl, chronyc tracking), then run this again.
-        quiet: true
+      ansible.builtin.fail:
+        msg: "{{ __keepalived_schedule.error }}"
+      when: __keepalived_schedule.error | length > 0
 
     - name: Write the new configuration beside the present one
       steadfast.ha.node_files:
@@ -49,18 +46,15 @@
       changed_when: true
       failed_when: false
 
-    # An unreachable node has no exit code, and is not ready either.
-    - name: Find the nodes that are not ready
-      ansible.builtin.set_fact:
-        __keepalived_unready: >-
-          {{ __keepalived_hosts | map('extract', hostvars)
-             | rejectattr('__keepalived_timer_set.rc', 'in', [0]) | map(attribute='inventory_hostname') | list
-             if __keepalived_hosts is subset(ansible_play_hosts) else __keepalived_hosts | reject('in', ansible_play_hosts) | list }}
-        __keepalived_is_in_time: "{{ now(fmt='%s') | int < __keepalived_moment | int - 1 }}"
+    - name: Check that all nodes have set their timers in time
+      steadfast.ha.keepalived_schedule:
+        system: keepalived
+        moment: "{{ __keepalived_moment }}"
+      register: __keepalived_timers
       run_once: true
 
     - name: Cancel the reload on all nodes
-      when: __keepalived_unready | length > 0 or not __keepalived_is_in_time
+      when: __keepalived_timers.error | length > 0
       block:
         - name: Stop the timer
           ansible.builtin.command:
@@ -75,19 +69,14 @@
 
         - name: Report that the reload was cancelled
           ansible.builtin.fail:
-            msg: >-
-              No node has loaded the change, because not all were ready for the same moment:
-              {{ (__keepalived_unready | join(', ') ~ ' did not set its timer (systemd-run)') if __keepalived_unready | length > 0
-                 else 'it took too long to reach them' }}.
-              {{ '' if __keepalived_timer_set.rc == 0 else 'Here: ' ~ (__keepalived_timer_set.stderr | default('', true) or __keepalived_timer_set.msg) }}
-              Fix that and run this again.
+            msg: "{{ __keepalived_timers.error }}"
 
     - name: Wait until the timer has run
       ansible.builtin.command:
         argv: [systemctl, show, --property=LoadState, --value, "{{ __keepalived_timer }}.timer"]
       register: __keepalived_timer_state
       until: __keepalived_timer_state.stdout == 'not-found'
-      retries: "{{ 30 + __keepalived_hosts | length }}"
+      retries: "{{ 30 + __keepalived_plan.details.reloading | length }}"
       delay: 1
       changed_when: false
 

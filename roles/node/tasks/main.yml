@@ -8,38 +8,17 @@
   # No tag can skip these checks.
   tags: [always]
 
-- name: Check the systems of this play before the first change
-  ansible.builtin.include_tasks:
-    file: "{{ __node_needs.dry_run_file }}"
-    apply: {tags: [always]}
+# In a file of its own, because each skipped task takes time on each host. Its tasks have the tags install and config.
+- name: Install packages, and apply the configuration
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/change.yml"
   when: (__node_plan.install_tasks + __node_plan.tasks) | length > 0
   tags: [always]
-
-- name: Install packages
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    rolespec_validate: false
-    apply: {tags: [always]}
-  vars:
-    cluster_system: node
-    cluster_tasks: "{{ __node_plan.install_tasks }}"
-  when: __node_plan.install_tasks | length > 0
-  tags: [install]
-
-- name: Apply the configuration, and check the health of the nodes
-  ansible.builtin.include_role:
-    name: steadfast.ha.cluster
-    rolespec_validate: false
-    apply: {tags: [always]}
-  vars:
-    cluster_system: node
-    cluster_tasks: "{{ __node_plan.tasks }}"
-  when: __node_plan.tasks | length > 0
-  tags: [config]
 
 - name: Verify the nodes without applying the configuration
   ansible.builtin.include_tasks:
     file: "{{ role_path }}/tasks/verify.yml"
     apply: {tags: [always]}
-  when: __node_plan.verify
+  when:
+    - __node_plan is defined or undef('the checks of the role cannot be skipped. Remove always from --skip-tags')
+    - __node_plan.verify
   tags: [verify]

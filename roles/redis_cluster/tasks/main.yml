@@ -16,7 +16,9 @@
   vars:
     cluster_system: redis_cluster
     cluster_tasks: "{{ __redis_cluster_plan.install_tasks }}"
-  when: __redis_cluster_plan.install_tasks | length > 0
+  when:
+    - &has_plan __redis_cluster_plan is defined or undef('the checks of the role cannot be skipped. Remove always from --skip-tags')
+    - __redis_cluster_plan.install_tasks | length > 0
   tags: [install]
 
 - name: Apply the configuration, and check the health of the cluster
@@ -27,12 +29,16 @@
   vars:
     cluster_system: redis_cluster
     cluster_tasks: "{{ __redis_cluster_plan.tasks }}"
-  when: __redis_cluster_plan.tasks | length > 0
+  when:
+    - *has_plan
+    - __redis_cluster_plan.tasks | length > 0
   tags: [config]
 
 - name: Verify the cluster without applying the configuration
   ansible.builtin.include_tasks:
     file: "{{ role_path }}/tasks/verify.yml"
     apply: {tags: [always]}
-  when: __redis_cluster_plan.verify
+  when:
+    - *has_plan
+    - __redis_cluster_plan.verify
   tags: [verify]

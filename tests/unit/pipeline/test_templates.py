@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.pipeline.templates import NoValues, Template, add_header, mask_likely_secrets, mask_secrets
+from module_utils.pipeline.templates import NoValues, Template, add_header, mask_diff, mask_secrets
 from pipeline_run import DataLoader, Renderer, Templar, collection_errors
 
 UNIT = Template("heartbeat", "hbctl.j2", NoValues, "my_template")
@@ -95,16 +95,16 @@ def test_secret_variables_in_a_users_template_are_collected(tmp_path: Path) -> N
     variables = {"db_password": "first", "vault_redis": {"a": "second"}, "port": "8080", "unused_secret": "third"}
     renderer = make_renderer(tmp_path, "mine.j2", **variables)
     renderer(UNIT, {}, "/etc/x.conf")
-    assert (renderer.secrets, renderer.warnings) == (["first", "second"], [])
+    assert (sorted(renderer.secrets), renderer.warnings) == (["first", "second"], [])
 
 
 def test_values_that_look_like_secrets_are_masked() -> None:
     diff = '+Environment="DB_PASSWORD=abc" API_TOKEN=def http://me:ghi@host:80/ http://host:80/a secretRequired="true"'
-    assert mask_likely_secrets(diff) == diff.replace("abc", "***").replace("def", "***").replace("ghi", "***")
+    assert mask_diff(diff, []) == diff.replace("abc", "***").replace("def", "***").replace("ghi", "***")
 
 
 def test_a_users_template_that_is_not_parsed_is_reported_as_not_checked(tmp_path: Path) -> None:
     (tmp_path / "mine.j2").write_text("[Servce]")
     renderer = make_renderer(tmp_path, "mine.j2")
-    renderer(dataclasses.replace(UNIT, is_parsed=False), {}, "/etc/x.service")
-    assert renderer.warnings == ["not checked: the role does not parse /etc/x.service, which is rendered from mine.j2"]
+    renderer(dataclasses.replace(UNIT, is_parsed=False), {}, "/etc/x.conf")
+    assert renderer.warnings == ["not checked: the role does not parse /etc/x.conf, which is rendered from mine.j2"]

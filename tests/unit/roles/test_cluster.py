@@ -235,3 +235,19 @@ def test_tags_select_parts_of_a_run(
         is_installed,
         is_configured,
     ]
+
+
+def test_check_mode_reports_a_change_only_if_it_is_not_refused(tmp_path: Path) -> None:
+    copy = Copy(tmp_path, "keepalived")
+    assert " changed=1 " in copy.run([copy.role("main")], "--check")
+    copy.append("rules.py", "def check_configs(cluster):\n    return Findings(errors=['new rule'])\n")
+    output = copy.run([copy.role("main")], "--check")
+    assert "new rule" in output
+    assert " changed=0 " in output
+
+
+def test_the_checks_cannot_be_skipped(tmp_path: Path) -> None:
+    copy = Copy(tmp_path, "keepalived")
+    output = copy.run([{"hosts": "n1", "roles": ["steadfast.ha.keepalived"]}], "--skip-tags=always")
+    assert "Remove always from --skip-tags" in " ".join(output.split())
+    assert not (copy.etc / "keepalived.conf").exists()

@@ -40,7 +40,6 @@ def render_config(host: KeepalivedHost, render: Render) -> Config:
     return {
         "conf": conf,
         "drop_in": {"path": [drop_in["path"]], "content": add_revision(drop_in["content"])},
-        "has_own_unit_template": drop_in["template"] != DROP_IN.name,
         "support_files": _list_support_files(params, render),
         "service_name": params["service_name"],
         "sysctl": params["sysctl"],

@@ -64,23 +64,26 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
     order = vips.order_nodes(cluster.members, actions, _get_held(cluster))
     known_members = dict.fromkeys(name for state in cluster.states.values() for name in state["members"])
     former_members = [name for name in known_members if name not in cluster.members]
-    install_steps = [
-        Step(host, "install support files", shorten_reasons(validation["missing"]))
-        if validation["is_installed"]
-        else Step(host, "install keepalived", "it is not installed")
-        for host, validation in validations.items()
-        if validation["missing"] or not validation["is_installed"]
-    ]
-    install_tasks = ["install"] if install_steps else []
     # Only an installed keepalived can test the configuration.
-    if not all(validation["is_installed"] for validation in validations.values()):
-        install_tasks.append("replan")
+    package_steps = [
+        Step(host, "install keepalived", "it is not installed")
+        for host, validation in validations.items()
+        if not validation["is_installed"]
+    ]
+    package_tasks = ["packages", "replan"] if package_steps else []
+    install_steps = package_steps + [
+        Step(host, "install support files", shorten_reasons(validation["missing"]))
+        for host, validation in validations.items()
+        if validation["missing"]
+    ]
     tasks = ["remove_members"] if former_members else []
     if order:
         tasks.append("load_together" if is_all_at_once else "rolling")
     return Plan(
         install_steps=install_steps,
-        install_tasks=install_tasks,
+        install_tasks=[*package_tasks, "install"] if install_steps else [],
+        package_steps=package_steps,
+        package_tasks=package_tasks,
         steps=[
             *(Step(name, "stop keepalived", "it is no longer a member") for name in former_members),
             *(_describe_step(cluster, host, is_all_at_once) for host in order),

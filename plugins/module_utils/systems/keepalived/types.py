@@ -169,7 +169,6 @@ class Config(TypedDict):
 
     conf: RenderedFile
     drop_in: FileEntry
-    has_own_unit_template: bool
     support_files: list[FileEntry]
     service_name: str
     sysctl: dict[str, str]

@@ -58,7 +58,6 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
     )
     test_errors = run_config_test(run, config, options.config_id) if is_installed and is_changing else []
     errors, unmet = _describe_test_errors(config, test_errors)
-    errors += _check_drop_in(run, config) if is_installed and is_changing else []
     errors += find_id_conflicts(routers, present_routers, config["member_addresses"], config["listen_seconds"])
     new_addresses = network.probe_addresses(run, set(list_vips(routers)) - set(list_vips(present_routers)))
     warnings = [
@@ -116,14 +115,6 @@ def check_services(run: Run, names: Sequence[str]) -> list[str]:
         for name, unit in systemd.read_units(run, names, "LoadState").items()
         if unit.get("LoadState") == "not-found"
     ]
-
-
-def _check_drop_in(run: Run, config: Config) -> list[str]:
-    if not config["has_own_unit_template"]:
-        return []
-    drop_in = config["drop_in"]
-    lines = systemd.verify_drop_in(run, f"{config['service_name']}.service", drop_in["path"][0], drop_in["content"])
-    return [f"keepalived_unit_template: systemd does not accept this: {line}" for line in lines]
 
 
 def _find_missing_scripts(document: Document, config: Config) -> list[str]:

@@ -25,8 +25,6 @@ NODE: System[Params, State, Values, Config, CommonValidation] = System(
     logs="'journalctl'",
     facts=("distribution", "network", "platform"),
     needs_all_members=False,
-    # The state has the operator's files of the network manager.
-    has_secret_state=True,
     # The variables of node_exporter begin with node_, too.
     misspelt="ignore",
 )

@@ -7,7 +7,6 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping
 
-from .corosync.changes import describe_change
 from .corosync.parser import ParseError
 
 _BLOCK = re.compile(r"^# BEGIN steadfast\.ha\.pacemaker\n(.*?)^# END steadfast\.ha\.pacemaker$", re.M | re.S)
@@ -40,10 +39,10 @@ def list_restart_reasons(
     """Return why pacemakerd has to restart.
 
     ``running`` is its environment, and ``program`` the target of its link in /proc. ``managed`` are the variables that
-    the role has set so far.
+    the role has set so far. The reasons have no values, since these may be secrets.
     """
     reasons = [
-        describe_change(name, running.get(name), desired.get(name))
+        f"{name} {'changes' if name in desired else 'is removed'}"
         for name in sorted({*desired, *managed})
         if running.get(name) != desired.get(name)
     ]

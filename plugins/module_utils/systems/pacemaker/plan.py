@@ -81,9 +81,12 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
         if validation["missing_packages"]
     ]
     joined = Expected(expected_nodes=change.config["values"]["present_nodes"], tolerates=list(health.KINDS))
+    install_tasks = ["install", "replan"] if install_steps else []
     return Plan(
         install_steps=install_steps,
-        install_tasks=["install", "replan"] if install_steps else [],
+        install_tasks=install_tasks,
+        package_steps=install_steps,
+        package_tasks=install_tasks,
         steps=[step for phase in Phase for other, step in steps if other is phase],
         tasks=tasks,
         turns=[

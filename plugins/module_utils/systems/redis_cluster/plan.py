@@ -102,6 +102,8 @@ def plan_change(cluster: RedisCluster) -> Plan:
     return Plan(
         install_steps=install.steps,
         install_tasks=install.tasks,
+        package_steps=[step for step in install.steps if step.action.startswith("install ")],
+        package_tasks=[task for task in install.tasks if task != "prepare"],
         steps=change.steps,
         tasks=change.tasks,
         turns=[_plan_turn(cluster, instance) for instance in restarts],
@@ -153,9 +155,9 @@ def _plan_install(cluster: RedisCluster) -> _Sequence:
             preparations.append(Step(host, f"disable {unit}", "it would start at boot"))
     sequence = _Sequence()
     sequence.add("install", installs)
-    sequence.add("prepare", preparations)
     if installs:
         sequence.tasks.append("replan")
+    sequence.add("prepare", preparations)
     return sequence
 
 

@@ -21,9 +21,12 @@ def plan_change(cluster: TomcatCluster) -> Plan:
     tasks = ["rolling"] if change.turns else []
     if not all(validation["is_recorded"] for validation in cluster.validations.values()):
         tasks.append("record")
+    install_tasks = ["install", "replan_both_roles"] if install_steps else []
     return Plan(
         install_steps=install_steps,
-        install_tasks=["install", "replan_both_roles"] if install_steps else [],
+        install_tasks=install_tasks,
+        package_steps=install_steps,
+        package_tasks=install_tasks,
         steps=change.steps,
         tasks=tasks,
         turns=change.turns,

@@ -5,8 +5,6 @@
 from __future__ import annotations
 
 import subprocess
-from collections.abc import Sequence
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -99,18 +97,6 @@ def test_a_change_of_the_adverts_has_to_be_synchronized(old: str, new: str, keyw
 )
 def test_errors_of_the_config_test(code: int, output: str, errors: list[str]) -> None:
     assert config_test.parse_test_output(code, output) == errors
-
-
-def test_only_what_systemd_says_about_the_drop_in_is_an_error() -> None:
-    def run(command: Sequence[str]) -> tuple[int, str, str]:
-        (copy,) = Path(command[1].partition("=")[2].rstrip(":")).glob("a.service.d/*")
-        assert copy.read_text() == "[Servce]"
-        return 1, "", f"{copy}:1: Unknown section\n/lib/b.service:3: Unknown key\na.service: Two ExecStart=. Refusing."
-
-    assert systemd.verify_drop_in(run, "a.service", "/etc/x.conf", "[Servce]") == [
-        "/etc/x.conf:1: Unknown section",
-        "a.service: Two ExecStart=. Refusing.",
-    ]
 
 
 def test_a_check_of_an_unknown_service_is_found() -> None:

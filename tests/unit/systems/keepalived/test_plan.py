@@ -22,7 +22,9 @@ def test_new_nodes_start_together_and_are_tested_after_the_installation() -> Non
     group = Group()
     assert group.list_steps() == [("n1", "start"), ("n2", "start"), ("n3", "start")]
     group.validations["n2"] = {"is_installed": False}
-    assert (group.plan().install_tasks, group.plan().tasks) == (["install", "replan"], ["load_together"])
+    plan = group.plan()
+    assert (plan.install_tasks, plan.tasks) == (["packages", "replan", "install"], ["load_together"])
+    assert (plan.package_tasks, [step.node for step in plan.package_steps]) == (["packages", "replan"], ["n2"])
 
 
 def test_a_reload_goes_through_the_nodes_and_the_master_comes_last() -> None:

@@ -89,8 +89,8 @@ def test_a_default_of_corosync_is_no_difference() -> None:
     [
         ("/usr/sbin/pacemakerd", {}, [], []),
         ("/usr/sbin/pacemakerd", {"PCMK_debug": "no"}, ["PCMK_debug"], []),
-        ("/usr/sbin/pacemakerd", {"PCMK_debug": "yes"}, [], ["PCMK_debug is no, will be yes"]),
-        ("/usr/sbin/pacemakerd", {}, ["PCMK_debug", "PCMK_gone"], ["PCMK_debug is no, will be removed"]),
+        ("/usr/sbin/pacemakerd", {"PCMK_debug": "yes"}, [], ["PCMK_debug changes"]),
+        ("/usr/sbin/pacemakerd", {}, ["PCMK_debug", "PCMK_gone"], ["PCMK_debug is removed"]),
         ("/usr/sbin/pacemakerd (deleted)", {}, [], ["the program on disk has changed"]),
     ],
 )

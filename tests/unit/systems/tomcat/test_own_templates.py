@@ -63,16 +63,9 @@ def write_templates(directory: Path, old: str = "", new: str = "") -> dict[str, 
     return {variable: str(directory / variable) for variable in PLAIN}
 
 
-def list_other_warnings(**variables: Any) -> list[str]:
-    """Return the warnings but for the one that every user's unit gets."""
-    warnings = list_warnings(ONE, **variables)
-    [about_unit] = [warning for warning in warnings if "does not parse /etc/systemd/system/" in warning]
-    return [warning for warning in warnings if warning != about_unit]
-
-
 def test_plain_files_decide_what_the_health_check_expects(tmp_path: Path) -> None:
     variables = write_templates(tmp_path)
-    assert list_other_warnings(**variables) == []
+    assert list_warnings(ONE, **variables) == []
     expected = render_cluster(ONE, **variables).configs["lb"]["expected"]["balancer"]
     assert expected["workers"] == {"first": {"instance": "app1/main", "activation": "active", "is_direct": False}}
     assert [(page["path"], page["port"], page["members"]) for page in expected["pages"]] == [
@@ -169,8 +162,8 @@ def test_a_wrong_file_is_refused_with_host_file_and_line(tmp_path: Path, old: st
     ],
 )
 def test_what_the_role_cannot_know_is_not_checked(tmp_path: Path, old: str, new: str) -> None:
-    [warning] = list_other_warnings(
-        instances=[{"name": "main", "route": "first"}], **write_templates(tmp_path, old, new)
+    [warning] = list_warnings(
+        ONE, instances=[{"name": "main", "route": "first"}], **write_templates(tmp_path, old, new)
     )
     assert re.match(r"lb: \S+:\d+ .*: not checked: ", warning)
 

@@ -1,0 +1,50 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Documentation of the action plugin keepalived_schedule."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: keepalived_schedule
+short_description: Decide about a reload of all nodes at the same moment
+version_added: 0.2.0
+description:
+  - Internal. The role C(keepalived) uses it for a change after which nodes drop the adverts of unchanged nodes.
+author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: steadfast.ha.reading
+attributes:
+  action:
+    description: Runs on the controller.
+    support: full
+options:
+  system:
+    description: Always V(keepalived).
+    type: str
+    required: true
+  moment:
+    description:
+      - Without it, the clocks of the nodes are checked and a moment is chosen.
+      - With it, the action checks that all nodes have set their timers in time.
+    type: int
+"""
+
+EXAMPLES = r"""
+- name: Choose the moment of the reload
+  steadfast.ha.keepalived_schedule:
+    system: keepalived
+  register: __keepalived_schedule
+  run_once: true
+"""
+
+RETURN = r"""
+moment:
+  description: The time of the reload, in seconds since 1970.
+  type: int
+  returned: without O(moment)
+error:
+  description: Why the nodes must not reload; empty if they may.
+  type: str
+  returned: always
+"""

@@ -1,0 +1,40 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Check the systems of this play before the first package
+  ansible.builtin.include_tasks:
+    file: "{{ __node_needs.dry_run_file }}"
+    apply: {tags: [always]}
+  when: __node_plan.install_tasks | length > 0
+  tags: [always]
+
+- name: Install packages
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    rolespec_validate: false
+    apply: {tags: [always]}
+  vars:
+    cluster_system: node
+    cluster_tasks: "{{ __node_plan.install_tasks }}"
+  when: __node_plan.install_tasks | length > 0
+  tags: [install]
+
+# This also installs their packages, since some mistakes are found only by the installed program.
+- name: Check the systems of this play before the nodes are configured
+  ansible.builtin.include_tasks:
+    file: "{{ __node_needs.dry_run_file }}"
+    apply: {tags: [always]}
+  when: __node_plan.tasks | length > 0
+  tags: [always]
+
+- name: Apply the configuration, and check the health of the nodes
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    rolespec_validate: false
+    apply: {tags: [always]}
+  vars:
+    cluster_system: node
+    cluster_tasks: "{{ __node_plan.tasks }}"
+  when: __node_plan.tasks | length > 0
+  tags: [config]
