@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import base64
+import shlex
 from collections.abc import Mapping
 from typing import ClassVar
 
@@ -13,8 +14,11 @@ from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import NEEDS_ROOT, ValidationError, raise_errors
 from ..module_utils.pipeline.types import HostInput, Variables
+from ..plugin_utils.no_log import hide_output
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.variables import NODE_OPTIONS, Option, find_misspelt, load_options, resolve_variables, to_builtin
+
+_MARK = "steadfast-file-follows"
 
 
 class ActionModule(StepAction):
@@ -56,12 +60,16 @@ class ActionModule(StepAction):
         return resolve_variables({**NODE_OPTIONS, **options}, self.task_vars, self._templar.template)
 
     def _read_node_file(self, path: str) -> bytes:
-        result = self.run_module("ansible.legacy.slurp", {"src": path})
-        if not result.get("failed"):
-            return base64.b64decode(result["content"])
-        if "not found" in str(result.get("msg")):
+        """Read with the shell, as the action raw does. The module slurp would start Python for each file."""
+        with hide_output(self):
+            result = self._low_level_execute_command(f"echo {_MARK}; LC_ALL=C base64 -- {shlex.quote(path)} 2>&1")
+        # A login script or sudo may have printed something before.
+        output = result["stdout"].rpartition(_MARK)[2].strip()
+        if result["rc"] == 0:
+            return base64.b64decode(output)
+        if output.endswith("No such file or directory"):
             return b""
-        raise AnsibleActionFail(f"{result.get('msg')}. {NEEDS_ROOT}")
+        raise AnsibleActionFail(f"cannot read {path}: {output or result['stderr'].strip()}. {NEEDS_ROOT}")
 
     def _read_local_file(self, name: str) -> bytes:
         try:

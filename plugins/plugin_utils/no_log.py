@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -14,17 +16,23 @@ from ..module_utils.pipeline.types import Arguments, Variables
 Result = dict[str, Any]
 
 
-def run_hidden(action: ActionBase, module: str, arguments: Arguments, task_vars: Variables) -> Result:
-    """Return the result of a module without its ``invocation``.
+@contextmanager
+def hide_output(action: ActionBase) -> Iterator[None]:
+    """Keep the node from logging the arguments of a module, and ``-vvv`` from showing raw output.
 
-    The node does not log the arguments, and ``-vvv`` does not show the module's raw output. ``no_log`` on the task
-    would do the same, but it would also hide the reason of a failure.
+    ``no_log`` on the task would do the same, but it would also hide the reason of a failure.
     """
     before = action._task.no_log, action._play_context.no_log
     action._task.no_log = action._play_context.no_log = True
     try:
-        result: Result = action._execute_module(module, module_args=dict(arguments), task_vars=task_vars)
+        yield
     finally:
         action._task.no_log, action._play_context.no_log = before
+
+
+def run_hidden(action: ActionBase, module: str, arguments: Arguments, task_vars: Variables) -> Result:
+    """Return the result of a module without its ``invocation``. See ``hide_output``."""
+    with hide_output(action):
+        result: Result = action._execute_module(module, module_args=dict(arguments), task_vars=task_vars)
     result.pop("invocation", None)
     return result

@@ -82,7 +82,7 @@ class HostInput:
 
     variables: Variables
     group_names: Sequence[str]
-    #: Returns the content of a file on the node, or b"" if it does not exist. Costs one module call.
+    #: Returns the content of a file on the node, or b"" if it does not exist. Costs one round trip.
     read_node_file: Callable[[str], bytes]
     #: Returns the content of a file on the controller, searched like ``src`` of ansible.builtin.copy.
     read_local_file: Callable[[str], bytes]

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # No task of this file changes a node. Each step returns its errors, and the last task shows all of them.
-- name: Collect what the systems of this play need
+- name: Collect what the systems of this play need of the role {{ 'node' | steadfast.ha.load_system }}
   steadfast.ha.node_needs:
     system: node
   register: __node_needs

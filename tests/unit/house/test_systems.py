@@ -21,14 +21,14 @@ def read_tasks(system: str, name: str) -> str:
 def test_the_table_has_every_system() -> None:
     from ansible_collections.steadfast.ha.plugins.plugin_utils import systems  # needs pipeline_run
 
-    assert sorted(systems.SYSTEMS) == SYSTEMS
+    assert {name: load().name for name, load in systems.SYSTEMS.items()} == {name: name for name in SYSTEMS}
 
 
 @pytest.mark.parametrize("system", CLUSTERS)
 def test_the_main_task_files_are_alike(system: str) -> None:
     assert read_tasks(system, "main.yml") == read_tasks("heartbeat", "main.yml")
     # A role may read something else first.
-    first_step = "- name: Check the variables\n"
+    first_step = "- name: Check the variables of "
     assert (
         read_tasks(system, "plan.yml").split(first_step)[1] == read_tasks("heartbeat", "plan.yml").split(first_step)[1]
     )
