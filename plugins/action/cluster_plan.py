@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Mapping, Sequence
+from typing import TypedDict
 
 from ansible.utils.display import Display
 
@@ -27,6 +28,17 @@ from ..plugin_utils.variables import to_builtin
 
 #: The keys that the role reads from every plan.
 _NOTHING_TO_DO: Result = {"error": "", "install_tasks": [], "tasks": [], "verify": False, "installed": []}
+
+
+class DryRunResult(TypedDict):
+    """The plan of a system while the role node checks it."""
+
+    details: object
+    install_tasks: list[str]
+    package_steps: list[dict[str, str]]
+    performed: list[str]
+    #: the name of the play, so that the next plan of this system takes over what was installed
+    dry_run_play: str
 
 
 def _describe_steps(steps: Sequence[Mapping[str, str]]) -> list[str]:
@@ -168,7 +180,7 @@ class ActionModule(StepAction):
         if text:
             Display().display(mask_secrets(text, self._secrets))
 
-    def _to_dry_run_result(self, plan: Plan) -> Result:
+    def _to_dry_run_result(self, plan: Plan) -> DryRunResult:
         """Return a plan that installs only the packages, and only if they need nothing of the role node."""
         installs = prerequisites.can_install_first(self) and not self._plan_before_install
         self._print_steps(plan.package_steps if installs else ())
@@ -181,15 +193,14 @@ class ActionModule(StepAction):
         }
 
     def _to_result(self, cluster: AnyCluster, plan: Plan, health: Health) -> Result:
-        result: Result = {**to_builtin(dataclasses.asdict(plan)), "logs": self.system.logs}
+        result = {**to_builtin(dataclasses.asdict(plan)), "logs": self.system.logs}
         installed, is_configuring = self._list_installed(), "config" in self.selected_tags
         if self._task.check_mode:
             # Only now, so that a refused run reports no change.
             is_pending = any(validation["is_pending"] for validation in cluster.validations.values())
-            tasks = ["report_change"] if is_pending else []
-            return {**result, "install_tasks": [], "tasks": [], "performed": []} | {
-                "tasks" if is_configuring else "install_tasks": tasks
-            }
+            result.update(install_tasks=[], tasks=[], performed=[])
+            result["tasks" if is_configuring else "install_tasks"] = ["report_change"] if is_pending else []
+            return result
         if plan.ends_with_health and (plan.install_tasks or installed or plan.tasks or health.problems):
             result["tasks"].append("health")
         # What later roles of this play name in a refusal, since it will have been done by then.

@@ -36,7 +36,7 @@ class ActionModule(StepAction):
         variables = params["variables"]
         secrets = [
             *self.system.list_secrets(host),
-            *find_secrets(" ".join(variables), self.task_vars, self._templar, variables),
+            *find_secrets(" ".join(variables), self._templar, variables),
         ]
         render = Renderer(self._loader, self._templar, self.task_vars, variables, self._task.get_search_path())
         try:

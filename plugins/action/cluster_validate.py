@@ -5,14 +5,22 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import TypedDict
 
 from ansible.errors import AnsibleActionFail
 
+from ..module_utils.host.systemd import UnitReport
 from ..module_utils.pipeline.templates import RenderedFile, mask_diff, mask_secrets
-from ..module_utils.pipeline.types import Arguments, CommonValidation
-from ..plugin_utils.no_log import Result
+from ..module_utils.pipeline.types import CommonValidation
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.variables import to_builtin
+
+
+class CheckResult(TypedDict, total=False):
+    """What the module SYSTEM_validate or cluster_units returns."""
+
+    validation: CommonValidation
+    reports: dict[str, UnitReport]
 
 
 class ActionModule(StepAction):
@@ -24,7 +32,7 @@ class ActionModule(StepAction):
         if self.system.validate_on_controller:
             validation = to_builtin(self.system.validate_on_controller(rendered["config"]))
         else:
-            validation = self._run_check(f"{self.system.name}_validate", {"config": rendered["config"]})["validation"]
+            validation = self._run_check(f"{self.system.name}_validate", config=rendered["config"])["validation"]
         missing_programs = self._test_units(rendered["units"], validation)
         for key in ("errors", "warnings"):
             validation[key] = [mask_secrets(text, secrets) for text in validation[key]]
@@ -38,19 +46,20 @@ class ActionModule(StepAction):
             "_ansible_no_log": self.is_hidden,
         }
 
-    def _run_check(self, module: str, arguments: Arguments) -> Result:
+    def _run_check(self, module: str, **arguments: object) -> CheckResult:
         """Return the result of a module of this collection. If it fails, fail the task with a masked message."""
-        result: Result = to_builtin(self.run_module(f"steadfast.ha.{module}", arguments))
+        result = self.run_module(f"steadfast.ha.{module}", arguments)
         if result.get("failed"):
             message = " ".join(str(result[key]).strip() for key in ("msg", "module_stderr") if result.get(key))
             raise AnsibleActionFail(mask_secrets(message, self._secrets))
-        return result
+        checked: CheckResult = to_builtin(result)
+        return checked
 
     def _test_units(self, units: Sequence[RenderedFile], validation: CommonValidation) -> list[str]:
         """Add what systemd says about the user's units to the validation. Return the programs that it misses."""
         if not units or not validation["is_pending"]:
             return []
-        reports = self._run_check("cluster_units", {"units": {unit["path"]: unit["text"] for unit in units}})["reports"]
+        reports = self._run_check("cluster_units", units={unit["path"]: unit["text"] for unit in units})["reports"]
         missing_programs = []
         for unit in (unit for unit in units if unit["path"] in reports):
             report, refusal = reports[unit["path"]], f"template {unit['template']}: systemd does not accept this"

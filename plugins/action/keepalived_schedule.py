@@ -6,20 +6,26 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
-from typing import ClassVar
+from typing import ClassVar, TypedDict
 
-from ..module_utils.pipeline.types import Arguments
 from ..module_utils.systems.keepalived.synchronized import Clock, check_clocks, check_timers, choose_moment
 from ..plugin_utils.results import read_results
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option
 
 
+class Schedule(TypedDict, total=False):
+    """See RETURN in ``modules/keepalived_schedule.py``."""
+
+    moment: int
+    error: str
+
+
 class ActionModule(StepAction):
     _requires_connection = False
     options: ClassVar[Mapping[str, Option]] = {"moment": {"type": "int"}}
 
-    def run_step(self) -> Arguments:
+    def run_step(self) -> Schedule:
         hosts = [str(host) for host in self.get_result("plan")["details"]["reloading"]]
         present, now = [host for host in hosts if host in self.task_vars["ansible_play_hosts"]], int(time.time())
         if self.arguments["moment"] is None:

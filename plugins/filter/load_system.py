@@ -7,8 +7,6 @@ from __future__ import annotations
 import gc
 from collections.abc import Callable
 
-from ..plugin_utils.systems import SYSTEMS
-
 DOCUMENTATION = r"""
 name: load_system
 short_description: Import the code of a system, and return its name
@@ -39,6 +37,8 @@ _value:
 
 def load_system(name: str) -> str:
     """Import a system, and return its name. An unknown name is left to the task, which refuses it."""
+    from ..plugin_utils.systems import SYSTEMS  # Ansible loads all filter files together
+
     if name in SYSTEMS:
         SYSTEMS[name]()
     # Otherwise the garbage collector of each fork would visit all objects that exist now, and so copy their memory.
@@ -47,5 +47,8 @@ def load_system(name: str) -> str:
 
 
 class FilterModule:
+    """The filters of this file."""
+
     def filters(self) -> dict[str, Callable[[str], str]]:
+        """Return each filter by its name."""
         return {"load_system": load_system}

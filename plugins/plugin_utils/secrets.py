@@ -11,7 +11,6 @@ from collections.abc import Collection, Iterator, Mapping
 from ansible.errors import AnsibleError
 from ansible.template import Templar
 
-from ..module_utils.pipeline.types import Variables
 from .variables import to_builtin
 
 _SECRET_NAME = re.compile(r"(?i)^vault_|passw(or)?d|secret|token|(^|_)(pass|pw|key)$")
@@ -19,13 +18,13 @@ _SECRET_NAME = re.compile(r"(?i)^vault_|passw(or)?d|secret|token|(^|_)(pass|pw|k
 _NOT_SEARCHED = re.compile(r"(hostvars|vars|groups|ansible_facts|__\w+)$")
 
 
-def find_secrets(text: str, task_vars: Variables, templar: Templar, role_variables: Collection[str]) -> list[str]:
+def find_secrets(text: str, templar: Templar, role_variables: Collection[str]) -> list[str]:
     """Return the secrets in the variables that a text names, and in those that these variables refer to.
 
     The names of ``role_variables`` do not count: the system knows its secrets, and corosync's token is a timeout.
     """
     secrets: list[str] = []
-    pending, seen = _list_words(text), set()
+    task_vars, pending, seen = templar.available_variables, _list_words(text), set()
     while pending:
         name = pending.pop()
         if name in seen or name not in task_vars or _NOT_SEARCHED.match(name):

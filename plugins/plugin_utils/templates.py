@@ -35,7 +35,7 @@ _UNDEFINED_NAME = re.compile(r"'(\w+)' is undefined|has no attribute '(\w+)'|fil
 class _SharedVariables(UserDict[str, object]):
     """Variables that the template lookup does not copy deeply. That would take longer than the rendering."""
 
-    def __deepcopy__(self, _memo: object) -> Variables:
+    def __deepcopy__(self, _memo: object) -> object:
         return self.data.copy()
 
 
@@ -54,7 +54,6 @@ class Renderer:
         self._loader = loader
         self._templar = templar
         self._role_variables = role_variables
-        self._task_vars = task_vars
         self._variables = {**task_vars, **_mark_as_data(role_variables)}
         self._search_path = list(dict.fromkeys([*map(str, search_path), *_list_user_directories(task_vars)]))
         #: what the user should know, although the files were rendered
@@ -69,7 +68,7 @@ class Renderer:
         name = str(self._role_variables.get(template.variable) or template.name)
         source = self._find(template, name)
         if name != template.name:
-            self.secrets += find_secrets(_read_source(source), self._task_vars, self._templar, self._role_variables)
+            self.secrets += find_secrets(_read_source(source), self._templar, self._role_variables)
             if not template.is_parsed and not _IS_UNIT.search(path):
                 self.warnings.append(f"not checked: the role does not parse {path}, which is rendered from {name}")
         # Includes are searched beside the template, in the role, and among the templates that all roles share.
