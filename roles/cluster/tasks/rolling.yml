@@ -2,6 +2,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+- name: Forget the failure of an earlier rolling change
+  ansible.builtin.set_fact:
+    __cluster_turn_error: ""
+
 # All hosts join every include, so that the linear strategy keeps the turns in order.
 # The loop has numbers, because Ansible prints its items and a turn may carry secrets.
 - name: Change one node at a time

@@ -21,7 +21,7 @@ TASKS = {
 }
 
 
-def roll(directory: Path, failing: str = "", losing: str = "") -> tuple[int, str, list[str]]:
+def roll(directory: Path, failing: str = "", losing: str = "", is_rescued: bool = False) -> tuple[int, str, list[str]]:
     """Return the exit code, the output, and the messages of the task files in their order."""
     for name, tasks in TASKS.items():
         (directory / f"{name}.yml").write_text(json.dumps(tasks))
@@ -29,6 +29,10 @@ def roll(directory: Path, failing: str = "", losing: str = "") -> tuple[int, str
     hosts["lost"] = {"ansible_host": "127.0.0.1", "ansible_port": "1"}
     (directory / "hosts.json").write_text(json.dumps({"all": {"hosts": hosts}}))
     tasks = [{"include_role": {"name": "steadfast.ha.cluster"}}, {"debug": {"msg": "after {{ inventory_hostname }}"}}]
+    if is_rescued:
+        # As in a system that gives a node its previous files back.
+        (directory / "second.yml").write_text(json.dumps([{"block": TASKS["second"], "any_errors_fatal": False}]))
+        tasks = [{"block": tasks, "rescue": [{"debug": {"msg": "after the rescue of {{ inventory_hostname }}"}}]}]
     (directory / "play.json").write_text(json.dumps([{"hosts": "!lost", "gather_facts": False, "tasks": tasks}]))
     turns = [{"name": host, "hosts": {host: {"word": host.upper()}}, "tasks": list(TASKS)} for host in ORDER]
     variables = {
@@ -56,6 +60,12 @@ def test_a_failure_stops_all_hosts_and_says_how_far_the_change_has_come(tmp_path
     code, output, messages = roll(tmp_path, failing="alpha")
     assert (code != 0, messages) == (True, list_messages("gamma", "alpha")[:-1]), output
     assert "the change of alpha failed at the task 'Break': on purpose -- Done: gamma. Not touched: beta." in output
+
+
+def test_a_failure_stops_all_hosts_also_if_the_caller_rescues_them(tmp_path: Path) -> None:
+    _code, output, messages = roll(tmp_path, failing="alpha", is_rescued=True)
+    assert messages[:3] == list_messages("gamma", "alpha")[:-1], output
+    assert sorted(messages[3:]) == [f"after the rescue of {host}" for host in sorted(ORDER)], output
 
 
 def test_a_lost_connection_stops_all_hosts(tmp_path: Path) -> None:
