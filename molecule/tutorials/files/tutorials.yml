@@ -31,6 +31,7 @@ keepalived:
   has_firewall: true
   replaced: {192.168.188.11: $a1, 192.168.188.12: $a2, 192.168.188.100: $vip, ens33: eth0}
   wrong: {keepalived_instances: [{name: VI_1, interface: nonsense, virtual_router_id: 51, addresses: [{ip: $vip}]}]}
+  wrong_for_program: {keepalived_global_extra: nonsense}
   url: http://$vip/
   answer: Welcome to nginx
   node: ip address | grep -ow $vip
