@@ -39,9 +39,11 @@ class StepResult(TypedDict, total=False):
     # render
     config: object
     secrets: list[str]
+    units: object
     # validate
     validation: object
-    diff: list[dict[str, str]]
+    #: programs that a user's unit names and the node lacks; an error unless the run may still install them
+    missing_programs: list[str]
 
 
 #: The result of a step that cannot run, because an earlier one has errors or the tags leave it out.
@@ -63,7 +65,7 @@ class StepAction(ActionBase):
         result = super().run(tmp, task_vars)
         spec = {"system": {"type": "str", "required": True, "choices": list(SYSTEMS)}, **self.options}
         self.arguments = to_builtin(self.validate_argument_spec(argument_spec=spec)[1])
-        self.system = SYSTEMS[self.arguments["system"]]
+        self.system = SYSTEMS[self.arguments["system"]]()
         self.task_vars = task_vars or {}
         return {**result, **self.run_step()}
 

@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import re
 import traceback
+from collections import UserDict
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, Optional
@@ -23,12 +23,20 @@ from jinja2 import TemplateSyntaxError
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.templates import ComputedT, RenderedFile, Template, add_header, format_mark
 from ..module_utils.pipeline.types import Variables
-from .variables import ROLES, to_builtin
+from .secrets import find_secrets
+from .variables import ROLES
 
 #: Before 2.19, Ansible renders every string that is not marked as unsafe, and turns output into lists or dictionaries.
 _TRUSTS_ALL_STRINGS = tuple(map(int, ansible_version.split(".")[:2])) < (2, 19)
-_SECRET_NAME = re.compile(r"(?i)^vault_|passw(or)?d|secret|token|(^|_)(pass|pw|key)$")
+_IS_UNIT = re.compile(r"\.service(\.d/[^/]+)?$")
 _UNDEFINED_NAME = re.compile(r"'(\w+)' is undefined|has no attribute '(\w+)'|filter named '([\w.]+)'")
+
+
+class _SharedVariables(UserDict[str, object]):
+    """Variables that the template lookup does not copy deeply. That would take longer than the rendering."""
+
+    def __deepcopy__(self, _memo: object) -> object:
+        return self.data.copy()
 
 
 class Renderer:
@@ -52,14 +60,16 @@ class Renderer:
         self.warnings: list[str] = []
         #: the values of the user's own secret variables that the templates use
         self.secrets: list[str] = []
+        #: systemd units and drop-ins from the user's templates
+        self.units: list[RenderedFile] = []
 
     def __call__(self, template: Template[ComputedT], computed: ComputedT, path: str) -> RenderedFile:
         """Return the file for ``path`` on the node. Raises ValidationError."""
         name = str(self._role_variables.get(template.variable) or template.name)
         source = self._find(template, name)
         if name != template.name:
-            self.secrets += self._find_secrets(source)
-            if not template.is_parsed:
+            self.secrets += find_secrets(_read_source(source), self._templar, self._role_variables)
+            if not template.is_parsed and not _IS_UNIT.search(path):
                 self.warnings.append(f"not checked: the role does not parse {path}, which is rendered from {name}")
         # Includes are searched beside the template, in the role, and among the templates that all roles share.
         search_path = [str(ROLES / template.role), *self._search_path, str(ROLES / "cluster")]
@@ -67,7 +77,7 @@ class Renderer:
         try:
             [output] = lookup.run(
                 [source],
-                variables={**self._variables, "ansible_search_path": search_path},
+                variables=_SharedVariables(self._variables, ansible_search_path=search_path),
                 template_vars={"computed": _mark_as_data(computed)},
                 **({"convert_data": False} if _TRUSTS_ALL_STRINGS else {}),
             )
@@ -77,17 +87,10 @@ class Renderer:
         if text and not text.endswith("\n"):
             text += "\n"
         content = add_header(text, [format_mark(template.role)], template.comment_style)
-        return {"path": path, "template": name, "text": text, "content": content}
-
-    def _find_secrets(self, source: str) -> Iterator[str]:
-        """Yield the variables in a template that come from Ansible Vault, or have the name of a secret."""
-        words = set(re.findall(r"[A-Za-z_]\w*", Path(source).read_text(encoding="utf-8", errors="replace")))
-        for name in sorted(words & self._variables.keys() - self._role_variables.keys()):
-            variable = self._variables[name]
-            if _SECRET_NAME.search(name) or "Encrypted" in type(variable).__name__:
-                # If it cannot be resolved, rendering fails too, and says why.
-                with contextlib.suppress(AnsibleError):
-                    yield from _list_strings(to_builtin(self._templar.template(variable)))
+        file = RenderedFile(path=path, template=name, text=text, content=content)
+        if name != template.name and _IS_UNIT.search(path):
+            self.units.append(file)
+        return file
 
     def _find(self, template: Template[Any], name: str) -> str:
         """Return the path of a template. As with any role, the role's own directory is searched first."""
@@ -111,12 +114,8 @@ class Renderer:
         return paths[0]
 
 
-def _list_strings(value: object) -> list[str]:
-    if isinstance(value, (dict, list)):
-        return [
-            text for entry in (value.values() if isinstance(value, dict) else value) for text in _list_strings(entry)
-        ]
-    return [] if value is None or isinstance(value, bool) else [str(value)]
+def _read_source(path: str) -> str:
+    return Path(path).read_text(encoding="utf-8", errors="replace")
 
 
 def _list_user_directories(task_vars: Variables) -> list[str]:
@@ -145,7 +144,7 @@ def _describe_failure(name: str, source: str, error: BaseException) -> str:
     causes = list(_list_causes(error))
     syntax_error = next((cause for cause in causes if isinstance(cause, TemplateSyntaxError)), None)
     reason = (syntax_error.message if syntax_error else "") or _get_message(error)
-    lines = Path(source).read_text(encoding="utf-8", errors="replace").splitlines()
+    lines = _read_source(source).splitlines()
     # Ansible removes the line with Jinja's options before it compiles a template.
     offset = 1 if lines and lines[0].startswith("#jinja2:") else 0
     number = syntax_error.lineno if syntax_error else _find_line_in_traceback(causes)
