@@ -80,6 +80,33 @@ groups:
           summary: "{{ $labels.resource }} would not start, or not stop, on {{ $labels.instance }}"
           description: "`hbctl events` on the node shows what its script said."
 
+      - alert: HeartbeatServiceDown
+        expr: hb_service_state{state="stopped"} == 1 and on (cluster, instance, resource) hb_resource_state{state="held"} == 1
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.service }} does not run on {{ $labels.instance }}, which holds {{ $labels.resource }}"
+          description: Clients reach the address, but not the service. See `hbctl status` on the node.
+
+      - alert: HeartbeatUnhealthy
+        expr: hb_status_code > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "`hbctl status` reports a problem on {{ $labels.instance }}"
+          description: Run `hbctl status` on the node. The metric hb_problems has the codes.
+
+      - alert: HeartbeatMonitoringPaused
+        expr: hb_monitoring_paused == 1
+        for: 4h
+        labels:
+          severity: info
+        annotations:
+          summary: "Monitoring of services is paused on {{ $labels.instance }}"
+          description: A service that dies there is not restarted. Run `hbctl resume` on the node.
+
       - alert: HeartbeatNodeNotScheduled
         expr: increase(hb_loop_stalls_total[10m]) > 0
         labels:

@@ -225,3 +225,21 @@ def test_http_serves_one_page(url: str) -> None:
         opener.open(f"{url}/", timeout=10)
     assert refused.value.code == 404
     refused.value.close()
+
+
+@pytest.mark.parametrize(("conflicts", "exit_code"), [((), 0), ((False, False), 1), ((False, True), 4)])
+def test_the_page_has_the_problems_and_services_of_the_status(
+    numbers: dict[str, Any], conflicts: tuple[bool, ...], exit_code: int
+) -> None:
+    problems = [{"code": "link-dead", "group": "", "conflict": conflict} for conflict in conflicts]
+    services = [{"name": "web", "state": "stopped"}] * 2
+    group = {**numbers["status"]["groups"][0], "key": "g", "services": services}
+    status = {**numbers["status"], "problems": problems, "groups": [group], "monitoring_paused": True}
+    page = render({**numbers, "status": status})
+    assert samples(page)["hb_status_code", frozenset()] == exit_code
+    assert ('hb_problems{code="link-dead",resource=""} 2' in page) == bool(conflicts)
+    assert 'hb_service_state{resource="g",service="web",state="stopped"} 1' in page
+    assert 'hb_service_state{resource="g",service="web",state="running"} 0' in page
+    assert "hb_monitoring_paused 1" in page
+    del status["problems"]
+    assert ("hb_status_code", frozenset()) not in samples(render({**numbers, "status": status}))

@@ -38,7 +38,9 @@ def labels() -> dict[str, dict[str, set[str]]]:
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
     found: dict[str, dict[str, set[str]]] = {}
-    for line in render(module.after_a_takeover()).splitlines():
+    numbers = module.after_a_takeover()
+    numbers["status"]["groups"][0]["services"] = [{"name": "web", "state": "running"}]
+    for line in render(numbers).splitlines():
         if line.startswith("# TYPE"):
             found.setdefault(line.split()[2], {})
         elif not line.startswith("#"):

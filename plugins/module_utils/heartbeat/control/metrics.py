@@ -9,6 +9,7 @@ said by their HELP lines and in docs/observation.md.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -16,6 +17,7 @@ from .exposition import COUNTER, GAUGE, Exposition
 
 NODE_STATES = ("init", "up", "active", "leaving", "dead")
 GROUP_STATES = ("idle", "wanting", "taking", "held", "giving", "releasing", "failed")
+SERVICE_STATES = ("running", "stopped", "changing", "unknown")
 HOOK_RESULTS = ("ok", "failed", "timeout")
 _HASH_DIGITS = 12
 
@@ -47,6 +49,8 @@ def render(numbers: Json) -> str:
     _configuration(page, status)
     _membership(page, status, tally)
     _groups(page, status)
+    _add_services(page, status)
+    _add_problems(page, status)
     _moves(page, status, tally)
     _wire(page, numbers, counters)
     _loop(page, status["loop"], tally)
@@ -144,6 +148,33 @@ def _groups(page: Exposition, status: Json) -> None:
         "hb_maintenance",
         lambda group: group["key"] in standby,
     )
+
+
+def _add_services(page: Exposition, status: Json) -> None:
+    # A group can have a service twice, for example Filesystem. Both states are then 1.
+    states: dict[tuple[str, str], set[str]] = {}
+    for group in status["groups"]:
+        for service in group.get("services", ()):
+            states.setdefault((group["key"], service["name"]), set()).add(service["state"])
+    samples = (
+        ({"resource": key, "service": name, "state": state}, float(state in present))
+        for (key, name), present in states.items()
+        for state in SERVICE_STATES
+    )
+    page.family("hb_service_state", GAUGE, "1 for the state of a service on this node.", samples)
+    text = "1 after 'hbctl pause': the daemon does not restart or stop services on this node."
+    page.family("hb_monitoring_paused", GAUGE, text, [({}, float(status.get("monitoring_paused", False)))])
+
+
+def _add_problems(page: Exposition, status: Json) -> None:
+    """A daemon that does not report problems gets no exit code: unknown is not healthy."""
+    problems = status.get("problems", ())
+    exit_code = 4 if any(problem["conflict"] for problem in problems) else 1 if problems else 0
+    text = "The exit code of 'hbctl status': 0 healthy, 1 degraded, 4 conflict."
+    page.family("hb_status_code", GAUGE, text, [({}, exit_code)] if "problems" in status else [])
+    counts = Counter((problem["code"], problem["group"]) for problem in problems)
+    samples = (({"code": code, "resource": key}, count) for (code, key), count in counts.items())
+    page.family("hb_problems", GAUGE, "The problems that 'hbctl status' reports now.", samples)
 
 
 def _moves(page: Exposition, status: Json, tally: Json) -> None:

@@ -15,7 +15,21 @@ HOLDING_STATES = ("held", "giving")
 Ask = Callable[[dict[str, str]], Mapping[str, Any]]
 
 
-class GroupStatus(TypedDict):
+class ServiceStatus(TypedDict):
+    """One service on this node."""
+
+    name: str
+    #: running, stopped, changing or unknown
+    state: str
+
+
+class _NewerGroupKeys(TypedDict, total=False):
+    """Keys that a daemon of version 0.2.0 does not report."""
+
+    services: list[ServiceStatus]
+
+
+class GroupStatus(_NewerGroupKeys):
     """One group, as this daemon sees it."""
 
     key: str
@@ -39,9 +53,18 @@ class Duplicate(TypedDict):
     why: str
 
 
-class _NewerKeys(TypedDict, total=False):
-    """Keys that a daemon of version 0.1 does not report."""
+class Problem(TypedDict):
+    """One reason why ``hbctl status`` does not exit with 0."""
 
+    why: str
+    #: the peer that it is about, or ''
+    peer: str
+
+
+class _NewerKeys(TypedDict, total=False):
+    """Keys that older daemons do not report."""
+
+    problems: list[Problem]
     duplicates: list[Duplicate]
     differences: list[object]
     hooks: list[str]
