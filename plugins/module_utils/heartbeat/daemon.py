@@ -82,7 +82,7 @@ class Daemon:
         self._request_number = 0
         self._reloads: list[Reply | None] = []
         self._unsaved = start.unsaved
-        self._notes: tuple[str, ...] = tuple(str(item) for item in start.loaded.result.warnings())
+        self._notes: tuple[str, ...] = tuple(item.describe() for item in start.loaded.result.warnings())
         self._status_line = ""
         self._refusals = Refusals()
         self._watchdog_due = 0
@@ -370,7 +370,7 @@ class Daemon:
         elif loaded.result.configuration is None:
             problems = [str(item) for item in loaded.result.errors()]
         else:
-            self._notes = tuple(str(item) for item in loaded.result.warnings())
+            self._notes = tuple(item.describe() for item in loaded.result.warnings())
             problems = self._apply(loaded.result.configuration, loaded)
         if problems:
             detail = "; ".join(problems)

@@ -367,8 +367,8 @@ def test_ipfail_is_built_in() -> None:
     settings = good("ping 10.0.0.1\nrespawn hacluster /usr/lib/heartbeat/ipfail")
     assert settings.ipfail
     assert settings.respawns == ()
-    found = warnings(BASE + "ping 10.0.0.1\nrespawn hacluster /usr/lib/heartbeat/ipfail\n")
-    assert ["built in" in item.message for item in found] == [True]
+    # The role writes this line, and it does what it says.
+    assert not warnings(BASE + "ping 10.0.0.1\nrespawn hacluster /usr/lib/heartbeat/ipfail\n")
 
 
 def test_ipfail_without_ping_nodes() -> None:

@@ -41,8 +41,12 @@ class Diagnostic:
     nearest: str | None = None
 
     def __str__(self) -> str:
+        return self.describe(f"{self.severity.value}: ")
+
+    def describe(self, prefix: str = "") -> str:
+        """Return place and message, with ``prefix`` between them."""
         meant = f" (did you mean '{self.nearest}'?)" if self.nearest else ""
-        return f"{self.file}:{self.line}:{self.column}: {self.severity.value}: {self.message}{meant}"
+        return f"{self.file}:{self.line}:{self.column}: {prefix}{self.message}{meant}"
 
     def as_dict(self) -> dict[str, str | int | None]:
         """The finding as plain JSON values."""

@@ -246,10 +246,6 @@ class _Parser:
             return
         user, program = words[0], words[1]
         if program.text.rsplit("/", 1)[-1] == "ipfail":
-            findings.warning(
-                program,
-                "ipfail is not started as a program: arbitration by ping nodes is built in, and now switched on",
-            )
             draft.ipfail = program
             return
         if not program.text.startswith("/"):
