@@ -6,3 +6,12 @@ minor_changes:
     ``heartbeat_service_recovery_enabled`` and ``heartbeat_on_stop_failure``.
 bugfixes:
   - heartbeat daemon - systemd no longer kills the daemon after 180 s while it waits for a service that stops slowly.
+  - heartbeat daemon - a service with an init script and a unit, such as nginx, runs in its unit. The role disables the start at boot of
+    these units; they need not be in ``heartbeat_service_units``.
+  - heartbeat daemon - IPv6 announcements have the router flag if the interface forwards, so clients keep their default route.
+  - heartbeat daemon - an IPv6 VIP is no longer the source of the holder's own connections.
+  - heartbeat daemon - a link-local VIP such as ``fe80::1`` can be on several interfaces.
+  - heartbeat daemon - the check and the migration accept a VIP that is also on ``lo``, a dummy or a tunnel (LVS with direct routing).
+  - heartbeat daemon - ``hbctl status`` stops reporting a duplicate address within a second of its removal.
+  - heartbeat role - ``heartbeat_verify`` fails on each problem that ``hbctl status`` reports. The metrics have these problems and the
+    states of services.

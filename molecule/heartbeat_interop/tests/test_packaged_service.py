@@ -39,7 +39,9 @@ def web_pair(pair: Pair) -> Iterator[Pair]:
         pair.sh(node, "command -v nginx || apt-get install --yes --no-install-recommends nginx-light")
         limits = "[Service]\nLimitNOFILE=8192\nNoNewPrivileges=yes\n"
         pair.sh(node, f"mkdir -p {DROP_IN}; cat > {DROP_IN}/limits.conf; systemctl daemon-reload", limits)
-        pair.sh(node, "systemctl stop nginx; systemctl enable nginx; sed -i 's/ shop/ nginx shop/' /etc/ha.d/haresources")
+        pair.sh(
+            node, "systemctl stop nginx; systemctl enable nginx; sed -i 's/ shop/ nginx shop/' /etc/ha.d/haresources"
+        )
     pair.start(*NODES)
     pair.held_by("node1")
     yield pair

@@ -12,8 +12,9 @@ from hypothesis import strategies as st
 
 from heartbeat.host.duplicates import Duplicates, advertised, answered
 from heartbeat.host.frames import arp_probe, frames, solicitation
+from heartbeat.host.loop import Loop
 from heartbeat.host.rtnl import Device
-from heartbeat.protocol.clock import SECOND
+from heartbeat.protocol.clock import MS, SECOND
 
 MAC = bytes([2, 0, 0, 0, 0, 9])
 TEXT = "02:00:00:00:00:09"
@@ -53,9 +54,58 @@ def test_a_proxy_is_no_machine_and_answers_grow_old(virtual: Any) -> None:
     watch.start()
     assert asked == [OWN, "10.0.0.9"]
     assert told == [{("10.0.0.9", TEXT)}]
-    virtual.run_until(10 * SECOND)
+    virtual.run_until(SECOND)
     assert told[1:] == [frozenset()]
-    assert len(asked) == 12
+    virtual.run_until(10 * SECOND)
+    assert len(asked) == 12 + 2  # six rounds, and two repetitions of the question that got no answer
+
+
+class Network:
+    """One other machine that answers for ``addresses``, unless the answer is among the next ``losses``."""
+
+    def __init__(self, loop: Loop, count: int = 1) -> None:
+        self.addresses = [f"10.0.1.{number}" for number in range(count)]
+        self.losses, self.questions, self._loop = 0, 0, loop
+        self.duplicates = Duplicates(loop, lambda: None)
+        self.duplicates.prepare([(ip, "eth0") for ip in self.addresses], [], {"eth0": Device(2, "eth0", MAC, 1, True)})
+        self.duplicates.ask = self._ask  # type: ignore[method-assign]
+        self.duplicates.start()
+
+    def _ask(self, ip: str, name: str) -> None:
+        self.questions += 1
+        self.losses -= 1
+        if ip in self.addresses and self.losses < 0:
+            self._loop.call_at(self._loop.now() + MS, lambda: self.duplicates._record([(ip, TEXT)], name))
+
+
+def test_the_end_of_a_conflict_shows_within_a_second(virtual: Any) -> None:
+    network = Network(virtual)
+    network.duplicates.is_held = lambda _ip, _name: True
+    virtual.run_until(2100 * MS)
+    assert network.duplicates.answers
+    network.addresses = []
+    virtual.run_until(3000 * MS)
+    assert not network.duplicates.answers
+
+
+def test_two_lost_answers_change_nothing(virtual: Any) -> None:
+    network = Network(virtual)
+    virtual.run_until(SECOND)
+    network.losses = 2
+    for step in range(10, 90):
+        virtual.run_until(step * 100 * MS)
+        assert network.duplicates.answers
+    assert network.questions == 5 + 2
+
+
+def test_all_answers_of_a_machine_are_renewed_when_it_is_asked_again(virtual: Any) -> None:
+    network = Network(virtual, 100)
+    virtual.run_until(9 * SECOND)
+    assert len(network.duplicates.answers) == 100
+    del network.addresses[50]
+    network.duplicates.ask_again({TEXT})
+    virtual.run_until(9 * SECOND + 25 * MS)
+    assert {ip for ip, _mac in network.duplicates.answers} == set(network.addresses)
 
 
 def test_a_peer_is_known_by_its_answers_on_every_network(virtual: Any) -> None:

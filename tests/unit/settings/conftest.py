@@ -31,6 +31,7 @@ class RecordedMachine(Machine):
     units: tuple[str, ...] = ()
     unit_directory: str = "/lib/systemd/system"
     systemd: bool = True
+    arp_ignore: bool = True
     started_scripts: tuple[str, ...] = ()
     names: tuple[str, ...] = ()
     daemon: bool = False
@@ -45,6 +46,12 @@ class RecordedMachine(Machine):
 
     def addresses(self) -> tuple[LocalAddress, ...]:
         return self.local
+
+    def is_hidden(self, interface: str) -> bool:
+        return interface in ("lo", "dummy0", "tunl0")
+
+    def answers_arp_for_all(self, interface: str) -> bool:
+        return not self.arp_ignore
 
     def networks(self) -> tuple[LocalNetwork, ...]:
         return self.routes

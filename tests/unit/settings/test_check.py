@@ -119,6 +119,8 @@ def test_this_machine() -> None:
     assert machine.own_name("no-such-device-9") == ""
     found = {(address.ip, address.label) for address in machine.addresses()}
     assert ("127.0.0.1", "lo") in found
+    assert machine.is_hidden("lo")
+    assert not machine.is_hidden("no-such-device-9")
     assert machine.user_exists("root")
     assert not machine.user_exists("no-such-user-9")
     assert machine.is_executable(os.path.realpath("/bin/sh"))

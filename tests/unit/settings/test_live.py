@@ -15,8 +15,9 @@ from heartbeat.cli.check import check
 from heartbeat.settings.diagnostics import Diagnostic, Severity
 from heartbeat.settings.live import check_live
 from heartbeat.settings.load import LoadResult, load_directory
-from heartbeat.settings.machine import LocalAddress, NetworkFile
-from heartbeat.settings.resolve import Kind, resolve_service
+from heartbeat.settings.machine import LocalAddress, LocalNetwork, Machine, NetworkFile
+from heartbeat.settings.model import Service
+from heartbeat.settings.resolve import Kind, find_boot_unit, resolve_service
 from heartbeat.settings.staticnet import scan
 
 Write = Callable[..., str]
@@ -290,3 +291,61 @@ def test_respawn_client(directory: Write, machine: Any) -> None:
     assert [item.word for item in found] == ["nobody9", "/opt/tool"]
     fits = replace(machine, users=("nobody9",), executables=("/opt/tool",))
     assert live(path, fits).diagnostics == ()
+
+
+@pytest.mark.parametrize(
+    ("changes", "unit_text", "arguments", "expected"),
+    [
+        ({}, b"ExecStart=/usr/sbin/web\n", (), (Kind.SYSTEMD, False, "web.service")),
+        ({}, b"ExecStart=/bin/true\n", (), (Kind.INIT_D, False, "web.service")),
+        ({}, b"", ("instance",), (Kind.INIT_D, False, None)),
+        ({"started_scripts": ("/etc/init.d/web",)}, b"", (), (Kind.INIT_D, False, "web.service")),
+        ({"unit_directory": "/run/systemd/generator.late"}, b"", (), (Kind.INIT_D, True, "web.service")),
+        ({"units": ()}, b"", (), (Kind.INIT_D, False, None)),
+        ({"executables": ("/cfg/resource.d/web",)}, b"", (), (Kind.RESOURCE_D, False, None)),
+    ],
+)
+def test_init_script_or_unit(
+    machine: Machine, changes: dict[str, object], unit_text: bytes, arguments: tuple[str, ...], expected: object
+) -> None:
+    vars(machine).update(executables=("/etc/init.d/web",), units=("web.service",), head=lambda _path: unit_text)
+    vars(machine).update(changes)
+    resolution = resolve_service("web", machine, "/cfg", arguments)
+    assert resolution is not None
+    boot_unit = find_boot_unit(Service("web", arguments), machine, "/cfg")
+    assert (resolution.kind, bool(resolution.launcher), boot_unit) == expected
+
+
+@pytest.mark.parametrize(
+    ("label", "path", "text"),
+    [
+        ("lo:0", "/etc/network/interfaces", "auto lo:0\niface lo:0 inet static\n  address 10.0.0.9/32\n"),
+        ("lo", "/etc/network/interfaces", "iface eth0 inet dhcp\n  post-up ip addr add 10.0.0.9/32 dev lo\n"),
+        ("lo", "/etc/netplan/a.yaml", "network:\n  ethernets:\n    lo:\n      addresses:\n        - 10.0.0.9/32\n"),
+        ("lo:0", "/etc/sysconfig/network-scripts/ifcfg-lo:0", "IPADDR=10.0.0.9\n"),
+        ("dummy0", "/etc/systemd/network/a.network", "[Match]\nName=dummy0\n[Network]\nAddress=10.0.0.9/32\n"),
+        ("tunl0", "/etc/rc.local", "ifconfig tunl0 10.0.0.9 netmask 255.255.255.255\n"),
+    ],
+)
+def test_a_vip_on_a_hidden_interface_is_no_second_holder(
+    directory: Write, machine: Machine, label: str, path: str, text: str
+) -> None:
+    """The directors of LVS with direct routing that also serve."""
+    local = (*machine.addresses(), LocalAddress("10.0.0.9", label))
+    vars(machine).update(files=(NetworkFile(path, text),), local=local, devices=("lo", "eth0", "dummy0", "tunl0"))
+    config_dir = directory(haresources="node1 IPaddr2::10.0.0.9/24/eth0\n")
+    assert live(config_dir, machine).diagnostics == ()
+    vars(machine).update(arp_ignore=False)
+    assert "arp_ignore=1" in only(live(config_dir, machine)).message
+    assert live(config_dir, machine).errors() == ()
+    # But not if the daemon has to move it from that very interface.
+    assert live(directory(haresources=f"node1 IPaddr2::10.0.0.9/32/{label}\n"), machine).errors()
+
+
+def test_a_link_local_vip_belongs_to_its_link(directory: Write, machine: Machine) -> None:
+    vars(machine).update(devices=("eth0", "eth1", "eth2"), local=(LocalAddress("fe80::1", "eth2"),))
+    vars(machine).update(routes=tuple(LocalNetwork("fe80::/64", name) for name in machine.interfaces()))
+    first = "node1 IPaddr::fe80::1/64/eth0"
+    assert live(directory(haresources=f"{first} IPaddr::fe80::1/64/eth1\n"), machine).diagnostics == ()
+    for second in ("fe80::1/64/eth0", "fe80::1/64"):
+        assert "one VIP, one group" in live(directory(haresources=f"{first} {second}\n"), machine).errors()[0].message

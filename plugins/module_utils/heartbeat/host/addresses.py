@@ -13,6 +13,7 @@ import os
 from collections.abc import Generator
 from typing import TYPE_CHECKING, Callable, Optional
 
+from ..settings.addresses import is_link_local
 from . import rtnl
 from .deletion import delete
 from .netlink import Netlink, NetlinkError
@@ -45,6 +46,11 @@ def at_once(portions: Portions) -> str | None:
             return None if end.value is None else str(end.value)
 
 
+def _identify(ip: str, device: str) -> tuple[str, str]:
+    """Return what tells one VIP from another. Only for a link-local address does the interface count."""
+    return ip, device if is_link_local(ip) else ""
+
+
 class Addresses:
     """All VIPs of the configuration, by group. ``_up``: what should be on this machine now."""
 
@@ -56,7 +62,7 @@ class Addresses:
         self._avoided: AbstractSet[str] = frozenset()
         self._devices: dict[str, rtnl.Device] = {}
         self._requests: dict[Place, bytes] = {}
-        self._owners: dict[str, tuple[str, Place]] = {}  # address -> its group and place
+        self._owners: dict[tuple[str, str], tuple[str, Place]] = {}  # see _identify -> its group and place
         self._strays: dict[str, list[rtnl.Spot]] = {}  # left by a crash and not decided yet, or about to go
         self._up: dict[str, tuple[Place, ...]] = {}
         self._waiting: dict[str, list[Place]] = {}  # IPv6 addresses that were just added
@@ -70,12 +76,22 @@ class Addresses:
         """Where the group's addresses go."""
         return self._places.get(key, ())
 
+    def is_up(self, ip: str, device: str) -> bool:
+        """Tell whether the group of this address is up on this machine."""
+        owner = self._owners.get(_identify(ip, device))
+        return owner is not None and owner[0] in self._up
+
+    def find_owner(self, address: rtnl.KernelAddress) -> tuple[str, Place] | None:
+        """Return group and place of the VIP that an address of the kernel is a copy of; None if it is no VIP."""
+        names = (name for name, device in self._devices.items() if device.index == address.index)
+        return self._owners.get((address.ip, next(names, "") if is_link_local(address.ip) else ""))
+
     def prepare(self, places: Mapping[str, tuple[Place, ...]], devices: Mapping[str, rtnl.Device]) -> None:
         """Build the requests. What is up stays up, also of groups that are no longer there."""
         self._configured, self._devices = dict(places), dict(devices)
         self.missing = {key: device for key, device in self.missing.items() if key in places}
         groups = (*self._up.items(), *places.items())
-        self._owners = {place.ip: (key, place) for key, found in groups for place in found}
+        self._owners = {_identify(place.ip, place.device): (key, place) for key, found in groups for place in found}
         self._build()
 
     def avoid(self, addresses: AbstractSet[str]) -> None:
@@ -106,7 +122,7 @@ class Addresses:
         """The groups of which a crash has left an address here; to be asked before anything is added."""
         present = self._netlink.addresses()
         for address in present:
-            owner = self._owners.get(address.ip)
+            owner = self.find_owner(address)
             if owner is not None and ours(address):
                 self._strays.setdefault(owner[0], []).append(address.spot)
         self.look()
@@ -155,7 +171,7 @@ class Addresses:
         """Are packets for all addresses of the group taken by now?
 
         The kernel finishes an IPv6 address in a work queue: on a busy machine many milliseconds after it was added."""
-        waiting = [place for place in self._waiting.pop(key, ()) if not self._netlink.delivers(place.ip)]
+        waiting = [place for place in self._waiting.pop(key, ()) if not self._is_delivered(place)]
         if waiting:
             self._waiting[key] = waiting
         return not waiting
@@ -180,7 +196,7 @@ class Addresses:
 
     def heard(self, address: rtnl.KernelAddress, gone: bool) -> None:
         """The kernel says that an address came or went. :meth:`settle` looks closer if that is a surprise."""
-        owner = self._owners.get(address.ip)
+        owner = self.find_owner(address)
         if owner is None or self._surprised:
             return
         known = address.spot in (unmanaged.spot for unmanaged in self.unmanaged)
@@ -201,8 +217,8 @@ class Addresses:
         self._surprised = False
         wanted = [(key, place, self._spot(place)) for key, places in self._up.items() for place in places]
         undecided = {spot for spots in self._strays.values() for spot in spots}
-        found = survey(present, self._owners.keys(), wanted, undecided)
-        self.unmanaged = found.unmanaged
+        found = survey(present, {ip for ip, _device in self._owners}, wanted, undecided)
+        self.unmanaged = tuple(filter(self.find_owner, found.unmanaged))
         if found.leftover:
             self._delete([address.spot for address in found.leftover])
             for address in found.leftover:
@@ -224,7 +240,7 @@ class Addresses:
 
     def _build(self) -> None:
         self._places = {
-            key: tuple(place for place in places if place.ip not in self._avoided)
+            key: tuple(place for place in places if place.name() not in self._avoided)
             for key, places in self._configured.items()
         }
         self._requests = {
@@ -234,11 +250,15 @@ class Addresses:
             if p.device in self._devices
         }
 
+    def _is_delivered(self, place: Place) -> bool:
+        spot = self._spot(place)
+        return self._netlink.delivers(place.ip, spot[0] if spot and is_link_local(place.ip) else 0)
+
     def _free(self, key: str, places: Iterable[Place]) -> list[Place]:
         """Those that no other group here has: a reload can move an address between groups."""
 
         def taken(place: Place) -> bool:
-            owner, its = self._owners.get(place.ip, (key, place))
+            owner, its = self._owners.get(_identify(place.ip, place.device), (key, place))
             return owner != key and owner in self._up and self._spot(its) == self._spot(place)
 
         return [place for place in places if not taken(place)]

@@ -44,10 +44,21 @@ def open_packet_socket(device: str) -> socket.socket:
     return packet
 
 
+def is_ipv6_router(device: str) -> bool:
+    """Tell whether an interface forwards IPv6. The kernel then sets the router flag in its own advertisements."""
+    try:
+        with open(f"/proc/sys/net/ipv6/conf/{device}/forwarding", "rb", buffering=0) as file:
+            return file.read(1) != b"0"
+    except OSError:
+        return False
+
+
 @dataclass
 class _Campaign:
     places: tuple[tuple[str, str], ...]  # (ip, device name)
     frames: list[Frame] = field(default_factory=list)
+    #: each device with an IPv6 address -> whether the frames have the router flag
+    routers: dict[str, bool] = field(default_factory=dict)
     began_ns: int = 0
     step: int = 0
     timer: Timer | None = None
@@ -139,7 +150,7 @@ class Announcer:
         The frames come from our own hardware address: switches must not learn the holder's on our port."""
         campaign, device = self._campaigns.get(key), self._devices.get(name)
         if campaign is not None and campaign.timer is None and device is not None:
-            for frame in frames(ip, holder):
+            for frame in frames(ip, holder, is_router=":" in ip and is_ipv6_router(name)):
                 self._send_one(name, frame[:6] + device.mac + frame[12:])
 
     def announced(self, key: str) -> bool:
@@ -166,17 +177,19 @@ class Announcer:
 
     def _rebuild(self, campaign: _Campaign) -> None:
         done = campaign.rest() == 0
-        campaign.frames = self._frames(campaign.places)
+        ipv6_devices = {name for ip, name in campaign.places if ":" in ip}
+        campaign.routers = {name: is_ipv6_router(name) for name in ipv6_devices}
+        campaign.frames = self._frames(campaign)
         if done:
             campaign.sent = len(campaign.frames)
 
-    def _frames(self, places: Sequence[tuple[str, str]]) -> list[Frame]:
+    def _frames(self, campaign: _Campaign) -> list[Frame]:
         first: list[Frame] = []
         second: list[Frame] = []
-        for ip, name in places:
+        for ip, name in campaign.places:
             device = self._devices.get(name)
             if device is not None and device.kind == ARPHRD_ETHER and len(device.mac) == 6:
-                one, *other = frames(ip, device.mac)
+                one, *other = frames(ip, device.mac, is_router=campaign.routers.get(name, False))
                 first.append((name, one))
                 second += [(name, frame) for frame in other]
         return first + second
@@ -207,6 +220,8 @@ class Announcer:
         self._arm(key, campaign)
 
     def _send(self, campaign: _Campaign) -> None:
+        if any(is_ipv6_router(name) != is_router for name, is_router in campaign.routers.items()):
+            self._rebuild(campaign)
         campaign.sent = 0
         if not campaign.queued:
             campaign.queued = True

@@ -93,6 +93,7 @@ class Host:
         self._duplicates = Duplicates(loop, self._tell)
         self._redirects = Redirects(loop, self.announcer, self._duplicates.ask)
         self._duplicates.on_answer = self._redirects.answered
+        self._duplicates.is_held = self._addresses.is_up
         self._told: tuple[object, ...] = ()
         self._foreign: dict[Spot, KernelAddress] = {}  # what the daemon did not add
         self._speaking: frozenset[str] = frozenset()  # the interfaces of the heartbeat links
@@ -130,7 +131,7 @@ class Host:
         self._prepare_announcements()
         names_by_index = {device.index: name for name, device in devices.items()}
         fixed = [(item.ip, names_by_index.get(item.index, "")) for item in present if item.ip in own]
-        targets = [(place.ip, place.device) for places in new.places.values() for place in places]
+        targets = [(place.name(), place.device) for places in new.places.values() for place in places]
         self._duplicates.prepare(targets, fixed, devices)
         env = self._environment = script_environment(settings.parameters, settings.env, node_name, config_directory)
         tools = Toolbox.of_this_machine(config_directory, env, settings.resource_timeout_ms)
@@ -266,6 +267,7 @@ class Host:
         if self._foreign != before:
             self.links.speak_as(self._sources())
         self._addresses.settle()
+        self._duplicates.plan_check()
         self._tell()
 
     def _address(self, address: KernelAddress, gone: bool) -> None:
@@ -300,8 +302,9 @@ class Host:
         self._told = told
         own = self._own(unmanaged)
         described = tuple(
-            Unmanaged(item.ip, f"{item.ip}/{item.prefix} dev {devices[item.index].name}", item in own)
+            Unmanaged(owner[1].name(), f"{item.ip}/{item.prefix} dev {devices[item.index].name}", item in own)
             for item in unmanaged
+            if (owner := self._addresses.find_owner(item))
         )
         self._feed(AddressesSeen(described, *told[1:]))
 

@@ -6,6 +6,9 @@ A probe changes no neighbour's cache, and the answer comes to this machine alone
 long before a first group is taken; afterwards a few addresses are asked for at a time, so that a takeover finds the
 answers here and never waits for one. What answers for this machine's own address too is a proxy, and not counted.
 
+An answer is dropped when three questions in a row get none. An address that two machines have is asked for more often,
+so that the end of a conflict shows within a second.
+
 Peers are asked for their own addresses as well, on every network: a peer that does not tell its hardware addresses (a C
 daemon, or version 0.1) is known by its answers.
 """
@@ -15,20 +18,25 @@ from __future__ import annotations
 import array
 import socket
 import struct
+from collections import Counter
 from typing import TYPE_CHECKING, Callable
 
-from ..protocol.clock import SECOND
+from ..protocol.clock import MS, SECOND
 from .frames import arp_probe, solicitation
 from .rtnl import ARPHRD_ETHER, Device
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Iterable, Mapping, Sequence
     from collections.abc import Set as AbstractSet
 
     from .loop import Loop, Timer
 
 PAUSE_NS = 2 * SECOND
 BATCH = 20
+#: The time for an answer, and how many questions in a row may get none.
+ANSWER_NS, QUESTIONS = 200 * MS, 3
+#: The pause between two batches of ``ask_again``.
+URGENT_NS = 5 * MS
 #: Where a peer speaks from is forgotten when it has not done so for this long.
 SPEAKER_NS = 10 * SECOND
 _ETH_P_ARP = 0x0806
@@ -50,6 +58,13 @@ class Duplicates:
         self._loop, self._on_change = loop, on_change
         self._devices: dict[str, Device] = {}
         self._targets: list[Target] = []
+        self._names: dict[Target, str] = {}  # -> what the configuration calls the address
+        #: Tells whether this machine has an address on an interface now.
+        self.is_held: Callable[[str, str], bool] = lambda _ip, _name: False
+        self._unanswered: dict[Answer, int] = {}  # -> how many questions since that answer
+        self._urgent: list[Target] = []
+        self._check_timer: Timer | None = None
+        self._urgent_timer: Timer | None = None
         self._own: dict[tuple[str, bool], str] = {}
         self._sockets: dict[tuple[str, bool], socket.socket] = {}
         self._heard: dict[Answer, int] = {}
@@ -63,15 +78,23 @@ class Duplicates:
         self.peers: frozenset[tuple[str, str]] = frozenset()
 
     def prepare(self, targets: Iterable[Target], own: Iterable[Target], devices: Mapping[str, Device]) -> None:
-        """Ask for these addresses from now on. ``own``: addresses that this machine has for itself."""
+        """Ask for these addresses from now on. ``own``: addresses that this machine has for itself.
+
+        A target may be written ``fe80::1%eth1``; ``answers`` then has it in that form."""
         self._devices = {name: device for name, device in devices.items() if device.kind == ARPHRD_ETHER}
-        self._targets = [target for target in dict.fromkeys(targets) if target[1] in self._devices]
+        self._names = {(ip.partition("%")[0], name): ip for ip, name in targets if name in self._devices}
+        self._targets = list(self._names)
         self._own = {(name, ":" in ip): ip for ip, name in own}
         self._close_sockets()
 
     def start(self) -> None:
         """The first round."""
         self._round()
+
+    def plan_check(self) -> None:
+        """Look at the answers again after ``ANSWER_NS``. Call this when this machine may have taken an address."""
+        if self._check_timer is None and self._heard:
+            self._check_timer = self._loop.call_at(self._loop.now() + ANSWER_NS, self._check)
 
     def spoke(self, peer: str, ip: str) -> None:
         """A peer has sent something from this address."""
@@ -81,11 +104,18 @@ class Duplicates:
             self._ask_everywhere(ip)
 
     def ask_again(self, macs: AbstractSet[str]) -> None:
-        """What these hardware addresses have answered may be over."""
-        if self._timer is not None:
-            self._timer.cancel()
-            self._heard = {answer: at for answer, at in self._heard.items() if answer[1] not in macs}
-            self._round()
+        """What these hardware addresses have answered may be over: forget it, and ask for the same addresses again.
+
+        One batch goes out before this returns, and another one every ``URGENT_NS``."""
+        if self._timer is None:
+            return
+        self._timer.cancel()
+        doubtful = [(ip, name) for ip, mac, name in self._heard if mac in macs and (ip, name) in self._names]
+        self._heard = {answer: at for answer, at in self._heard.items() if answer[1] not in macs}
+        if len(self._targets) > BATCH:  # otherwise each round asks for all
+            self._urgent = list(dict.fromkeys([*self._urgent, *doubtful]))
+            self._ask_urgent()
+        self._round()
 
     def device_changed(self, device: Device) -> None:
         """Sockets that are bound to the old index are deaf."""
@@ -95,9 +125,39 @@ class Duplicates:
 
     def close(self) -> None:
         """Stop asking."""
-        if self._timer is not None:
-            self._timer.cancel()
+        for timer in filter(None, (self._timer, self._check_timer, self._urgent_timer)):
+            timer.cancel()
         self._close_sockets()
+
+    def _ask_urgent(self) -> None:
+        if self._urgent_timer is not None:
+            self._urgent_timer.cancel()
+        batch, self._urgent = self._urgent[:BATCH], self._urgent[BATCH:]
+        for target in batch:
+            self.ask(*target)
+        if self._urgent:
+            self._urgent_timer = self._loop.call_at(self._loop.now() + URGENT_NS, self._ask_urgent)
+
+    def _ask_and_count(self, targets: Sequence[Target]) -> None:
+        asked = set(targets)
+        for answer in self._heard:
+            if (answer[0], answer[2]) in asked:
+                self._unanswered[answer] = self._unanswered.get(answer, 0) + 1
+        for target in targets:
+            self.ask(*target)
+        self.plan_check()
+
+    def _check(self) -> None:
+        """Drop the answers that did not come again. Repeat the questions that got none, and those about conflicts."""
+        self._check_timer = None
+        self._heard = {answer: at for answer, at in self._heard.items() if self._unanswered.get(answer, 0) < QUESTIONS}
+        self._unanswered = {answer: count for answer, count in self._unanswered.items() if answer in self._heard}
+        machines = Counter((ip, name) for ip, mac, name in self._heard if mac not in self._proxies)
+        conflicts = [key for key in machines if key in self._names and (machines[key] > 1 or self.is_held(*key))]
+        targets = list(dict.fromkeys([*((ip, name) for ip, _mac, name in self._unanswered), *conflicts]))
+        if targets:
+            self._ask_and_count(targets[:BATCH])
+        self._judge()
 
     def _round(self) -> None:
         count = len(self._targets)
@@ -106,8 +166,7 @@ class Duplicates:
         for name, six in dict.fromkeys((name, ":" in ip) for ip, name in batch):
             if (name, six) in self._own:
                 self.ask(self._own[name, six], name)
-        for ip, name in batch:
-            self.ask(ip, name)
+        self._ask_and_count(batch)
         patience = PAUSE_NS * (2 * (count // BATCH + 1) + 1)
         now = self._loop.now()
         self._speakers = {ip: spoke for ip, spoke in self._speakers.items() if now - spoke[1] < SPEAKER_NS}
@@ -149,6 +208,7 @@ class Duplicates:
         self._loop.add_reader(opened, lambda: self._read(opened, name, six))
 
     def _read(self, source: socket.socket, name: str, six: bool) -> None:
+        answers = []
         while True:
             try:
                 data, sender = source.recvfrom(2048)
@@ -156,16 +216,23 @@ class Duplicates:
                 break  # nothing more, or the interface went down
             answer = advertised(data) if six else answered(data) if sender[2] == socket.PACKET_HOST else None
             if answer is not None:
-                self._heard[(*answer, name)] = self._loop.now()
-                if answer[1] not in self._proxies:
-                    self.on_answer(*answer, name)
+                answers.append(answer)
+        self._record(answers, name)
+
+    def _record(self, answers: Iterable[tuple[str, str]], name: str) -> None:
+        for ip, mac in answers:
+            self._heard[ip, mac, name] = self._loop.now()
+            self._unanswered.pop((ip, mac, name), None)
+            if mac not in self._proxies:
+                self.on_answer(ip, mac, name)
+        self.plan_check()
         self._judge()
 
     def _judge(self) -> None:
         own, wanted = set(self._own.values()), {ip for ip, _name in self._targets}
         self._proxies = {mac for ip, mac, _name in self._heard if ip in own}
         heard = [answer for answer in self._heard if answer[1] not in self._proxies]
-        answers = frozenset((ip, mac) for ip, mac, _name in heard if ip in wanted)
+        answers = frozenset((self._names.get((ip, name), ip), mac) for ip, mac, name in heard if ip in wanted)
         peers = self._known([answer for answer in heard if answer[0] not in wanted])
         if (answers, peers) != (self.answers, self.peers):
             self.answers, self.peers = answers, peers

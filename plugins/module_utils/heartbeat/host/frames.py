@@ -16,15 +16,19 @@ _BROADCAST = b"\xff" * 6
 _ALL_NODES_MAC = b"\x33\x33\x00\x00\x00\x01"
 _ALL_NODES = socket.inet_pton(socket.AF_INET6, "ff02::1")
 _ETH_ARP, _ETH_IPV6 = 0x0806, 0x86DD
-_OVERRIDE = 0x20000000
+_ROUTER, _OVERRIDE = 0x80000000, 0x20000000
 
 
-def frames(ip: str, mac: bytes) -> tuple[bytes, ...]:
-    """The Ethernet frames of one announcement of ``ip`` from ``mac`` (6 bytes)."""
+def frames(ip: str, mac: bytes, *, is_router: bool = False) -> tuple[bytes, ...]:
+    """The Ethernet frames of one announcement of ``ip`` from ``mac`` (6 bytes).
+
+    ``is_router``: whether the interface forwards IPv6. Without that flag, clients delete their default route through
+    the address (RFC 4861 section 7.2.5).
+    """
     if len(mac) != 6:
         raise ValueError(f"an Ethernet address has 6 bytes, not {len(mac)}")
     if ":" in ip:
-        return (_advertisement(socket.inet_pton(socket.AF_INET6, ip), mac),)
+        return (_advertisement(socket.inet_pton(socket.AF_INET6, ip), mac, is_router),)
     packed = socket.inet_pton(socket.AF_INET, ip)
     return _arp(1, packed, mac, bytes(6)), _arp(2, packed, mac, _BROADCAST)
 
@@ -46,9 +50,9 @@ def _arp(operation: int, ip: bytes, mac: bytes, target_mac: bytes) -> bytes:
     return ethernet + struct.pack("!HHBBH", 1, 0x0800, 6, 4, operation) + mac + ip + target_mac + ip
 
 
-def _advertisement(ip: bytes, mac: bytes) -> bytes:
+def _advertisement(ip: bytes, mac: bytes, is_router: bool) -> bytes:
     target_option = struct.pack("!BB", 2, 1) + mac  # target link-layer address, length in units of 8 bytes
-    blank = struct.pack("!BBHI", 136, 0, 0, _OVERRIDE) + ip + target_option
+    blank = struct.pack("!BBHI", 136, 0, 0, _OVERRIDE | (_ROUTER if is_router else 0)) + ip + target_option
     pseudo = ip + _ALL_NODES + struct.pack("!II", len(blank), socket.IPPROTO_ICMPV6)
     icmp = blank[:2] + struct.pack("!H", checksum(pseudo + blank)) + blank[4:]
     # hop limit 255: receivers drop anything lower (RFC 4861 section 7.1.2)

@@ -101,10 +101,12 @@ class Netlink:
                 if seq == self._seq:
                     return kind, body
 
-    def delivers(self, ip: str) -> bool:
-        """Does this machine take packets for ``ip`` by now? False also when the kernel cannot tell."""
+    def delivers(self, ip: str, index: int = 0) -> bool:
+        """Does this machine take packets for ``ip`` by now? False also when the kernel cannot tell.
+
+        ``index``: the interface, for a link-local address."""
         try:
-            kind, body = self._ask(rtnl.route_request(ip))
+            kind, body = self._ask(rtnl.route_request(ip, index))
         except OSError:
             return False
         return kind == rtnl.RTM_NEWROUTE and rtnl.is_local_route(body)

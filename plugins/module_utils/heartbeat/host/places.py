@@ -38,6 +38,12 @@ class Place:
     device: str
     broadcast: str | None
     label: str = ""
+    #: ``%eth1`` if the configuration calls the address ``fe80::1%eth1``
+    zone: str = ""
+
+    def name(self) -> str:
+        """Return what the configuration, the core and the peers call this VIP."""
+        return self.ip + self.zone
 
     def __str__(self) -> str:
         return f"{self.ip}/{self.prefix} dev {self.device}"
@@ -54,7 +60,7 @@ def find_place(address: Address, routes: Sequence[Route], devices: Mapping[str, 
 
     With neither device nor mask given the VIP must lie in a directly connected network. Raises PlaceError.
     """
-    ip = ipaddress.ip_address(address.ip)
+    ip = ipaddress.ip_address(address.bare_ip())
     names = {device.index: device.name for device in devices.values()}
     if address.device is not None and address.device not in devices:
         have = ", ".join(sorted(devices))
@@ -74,7 +80,8 @@ def find_place(address: Address, routes: Sequence[Route], devices: Mapping[str, 
     prefix = address.prefix
     if prefix is None:
         prefix = network[0].prefixlen if network else ip.max_prefixlen
-    return Place(normal(address.ip), prefix, device, _broadcast(address, ip, prefix))
+    zone = address.ip.removeprefix(address.bare_ip())
+    return Place(normal(address.bare_ip()), prefix, device, _broadcast(address, ip, prefix), zone=zone)
 
 
 @lru_cache(maxsize=256)
@@ -133,7 +140,7 @@ def plan(
     present: Sequence[KernelAddress],
 ) -> Plan:
     """Places for all groups, each IPv4 VIP with the next free ``device:N`` label, as ifconfig users expect."""
-    vips = {normal(address.ip) for group in groups for address in group.addresses()}
+    vips = {normal(address.bare_ip()) for group in groups for address in group.addresses()}
     taken: set[str] = {address.label for address in present if address.ip not in vips}
     numbers: dict[str, int] = {}
     places: dict[str, tuple[Place, ...]] = {}
@@ -147,19 +154,19 @@ def plan(
                 errors.append(str(error))
                 continue
             label = "" if ":" in place.ip else _label(place.device, taken, numbers)
-            found.append(Place(place.ip, place.prefix, place.device, place.broadcast, label))
+            found.append(replace(place, label=label))
         places[group.key] = tuple(found)
     return Plan(places, tuple(errors))
 
 
 def located(configuration: Configuration, places: Mapping[str, tuple[Place, ...]]) -> Configuration:
     """The configuration with the device and prefix of each VIP filled in, so that nobody has to ask where it is."""
-    found = {(key, place.ip): place for key, group in places.items() for place in group}
+    found = {(key, place.name()): place for key, group in places.items() for place in group}
 
     def complete(key: str, resource: Resource) -> Resource:
         if not isinstance(resource, Address):
             return resource
-        place = found[key, normal(resource.ip)]
+        place = found[key, normal(resource.bare_ip()) + resource.ip.removeprefix(resource.bare_ip())]
         return replace(resource, device=place.device, prefix=place.prefix)
 
     groups = (

@@ -25,6 +25,7 @@ RTM_NEWLINK, RTM_DELLINK, RTM_GETLINK, RTM_SETLINK = 16, 17, 18, 19
 RTM_NEWADDR, RTM_DELADDR, RTM_GETADDR = 20, 21, 22
 RTM_NEWROUTE, RTM_GETROUTE = 24, 26
 IFA_ADDRESS, IFA_LOCAL, IFA_LABEL, IFA_BROADCAST, IFA_FLAGS, IFA_PROTO = 1, 2, 3, 4, 8, 11
+IFA_CACHEINFO = 6
 IFA_F_NODAD, IFA_F_TENTATIVE, IFA_F_PERMANENT = 0x02, 0x40, 0x80
 IFLA_ADDRESS, IFLA_IFNAME = 1, 3
 RTA_DST, RTA_OIF, RTA_GATEWAY, RTA_PRIORITY, RTA_TABLE = 1, 4, 5, 6, 15
@@ -44,6 +45,8 @@ _IFADDR = struct.Struct("=BBBBI")
 _IFINFO = struct.Struct("=BxHiII")
 _RTMSG = struct.Struct("=BBBBBBBBI")
 _ATTR = struct.Struct("=HH")
+#: struct ifa_cacheinfo: a preferred lifetime of 0, and valid for ever
+_NEVER_PREFERRED = struct.pack("=IIII", 0, 0xFFFFFFFF, 0, 0)
 
 
 @dataclass(frozen=True)
@@ -107,7 +110,9 @@ def address_body(
     index: int, ip: str, prefix: int, broadcast: str | None = None, label: str = "", *, ours: bool = True
 ) -> bytes:
     """Body of RTM_NEWADDR / RTM_DELADDR. IPv6 addresses skip duplicate detection, which would cost a second. On IPv4
-    the flag for that means nothing, but the kernel keeps it: it marks our addresses where OUR_PROTOCOL is dropped."""
+    the flag for that means nothing, but the kernel keeps it: it marks our addresses where OUR_PROTOCOL is dropped.
+
+    An IPv6 address is not preferred, so the machine's own connections do not come from it and survive a move."""
     family = family_of(ip)
     packed = socket.inet_pton(family, ip)
     flags = IFA_F_PERMANENT | IFA_F_NODAD
@@ -117,6 +122,8 @@ def address_body(
         body += pack_attribute(IFA_BROADCAST, socket.inet_pton(family, broadcast))
     if family == socket.AF_INET and label:
         body += pack_attribute(IFA_LABEL, label.encode() + b"\0")
+    if family == socket.AF_INET6:
+        body += pack_attribute(IFA_CACHEINFO, _NEVER_PREFERRED)
     body += pack_attribute(IFA_FLAGS, struct.pack("=I", flags))
     if ours:
         body += bytes(pack_attribute(IFA_PROTO, bytes([OUR_PROTOCOL])))
@@ -157,11 +164,13 @@ def device_attributes(body: bytes) -> dict[int, bytes]:
     return read_attributes(body, _IFINFO.size)
 
 
-def route_request(ip: str) -> bytes:
-    """Asks how this machine would route packets to an address."""
+def route_request(ip: str, index: int = 0) -> bytes:
+    """Asks how this machine would route packets to an address. ``index``: the interface of a link-local address."""
     family = family_of(ip)
     packed = socket.inet_pton(family, ip)
     body = _RTMSG.pack(family, len(packed) * 8, 0, 0, 0, 0, 0, 0, 0) + pack_attribute(RTA_DST, packed)
+    if index:
+        body += pack_attribute(RTA_OIF, struct.pack("=I", index))
     return message(RTM_GETROUTE, NLM_F_REQUEST, body)
 
 

@@ -42,7 +42,7 @@ def converted(resource: Resource) -> Converted:
 
 
 def _address(address: Address) -> Converted:
-    vip: dict[str, Any] = {"address": address.ip}
+    vip: dict[str, Any] = {"address": address.bare_ip()}
     if address.prefix is not None:
         vip["prefix"] = address.prefix
     parameters: dict[str, Any] = {}

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import ipaddress
 import re
+from dataclasses import replace
 from typing import Union
 
 from .diagnostics import shown
@@ -52,7 +53,12 @@ def as_written(address: Address) -> Address:
     """An address as its line has it: without what was worked out on a machine."""
     prefix = f"{address.agent}::"
     spec = address.text[len(prefix) :] if address.text.startswith(prefix) else address.text
-    return parse_address(spec, address.agent, address.text) if spec else address
+    return replace(parse_address(spec, address.agent, address.text), ip=address.ip) if spec else address
+
+
+def is_link_local(ip: str) -> bool:
+    """Tell whether this is an IPv6 address in fe80::/10. Such an address belongs to its link, not to the machine."""
+    return ip[:3] in ("fe8", "fe9", "fea", "feb") and ip[4:5] == ":"
 
 
 def doubts(address: Address, spec: str) -> tuple[str, ...]:

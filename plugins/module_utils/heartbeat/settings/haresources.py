@@ -11,7 +11,7 @@ from __future__ import annotations
 import difflib
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from . import addresses
 from .diagnostics import Diagnostic, Findings, Place, PlaceKey, nearest_node, shown, together
@@ -43,6 +43,8 @@ class _Seen:
     keys: dict[str, Word] = field(default_factory=dict)
     ips: dict[str, Word] = field(default_factory=dict)
     services: dict[str, Word] = field(default_factory=dict)
+    #: link-local address -> the interface of its first word
+    links: dict[str, str | None] = field(default_factory=dict)
 
 
 def parse_haresources(text: str, nodes: Sequence[str], *, file: str = "haresources") -> HaResources:
@@ -140,7 +142,7 @@ def _group(words: list[Word], nodes: Sequence[str], findings: Findings, seen: _S
     resources: list[Resource] = []
     for word in words[1:]:
         try:
-            resource = _resource(word, findings)
+            resource = _add_zone(_resource(word, findings), seen)
         except Invalid as problem:
             findings.error(word, problem.message, problem.nearest)
             continue
@@ -149,6 +151,17 @@ def _group(words: list[Word], nodes: Sequence[str], findings: Findings, seen: _S
         if not repeated:
             _note(resource, word, findings, seen)
     return Group(key.text, preferred, tuple(resources)) if resources else None
+
+
+def _add_zone(resource: Resource, seen: _Seen) -> Resource:
+    """The same link-local address on another interface is another VIP. The first one keeps its plain name, so that
+    nodes recognize it whatever they call the interface."""
+    if not isinstance(resource, Address) or not addresses.is_link_local(resource.ip):
+        return resource
+    first_device = seen.links.setdefault(resource.ip, resource.device)
+    if None in (first_device, resource.device) or first_device == resource.device:
+        return resource
+    return replace(resource, ip=f"{resource.ip}%{resource.device}")
 
 
 def _note(resource: Resource, word: Word, findings: Findings, seen: _Seen) -> None:

@@ -61,13 +61,14 @@ def check_own_addresses(loaded: LoadResult, machine: Machine, severity: Severity
 def _own_addresses(loaded: LoadResult, machine: Machine) -> dict[str, str]:
     """VIPs that are the only IPv4 address of an interface, and its name. What heartbeat adds has an alias as label,
     where the name of the interface leaves room for one."""
-    vips = {vip.ip for _group, vip in _addresses(loaded)}
+    vips = {vip.ip: vip for _group, vip in _addresses(loaded)}
     here = [item for item in machine.addresses() if ":" not in item.ip]
     fixed = {item.label.partition(":")[0] for item in here if item.ip not in vips}
     return {
         item.ip: item.label
         for item in here
         if item.ip in vips and ":" not in item.label and item.label not in fixed and len(item.label) <= _ROOM_FOR_ALIAS
+        if machine.counts_as_holding(vips[item.ip], item.label)
     }
 
 
@@ -90,7 +91,10 @@ def check_machine(
         place = loaded.places["resource", group.key, address.text]
         found.extend(_check_network(address, place, machine))
         if address.ip not in own:
-            found.extend(_check_static(address, place, static, taken) or _check_present(address, place, machine))
+            copies = [item for item in static if item.ip == address.bare_ip()]
+            holding = [item for item in copies if machine.counts_as_holding(address, item.interface)]
+            found.extend(_check_static(address, place, holding, taken) or _check_present(address, place, machine))
+            found.extend(_check_hidden(address, place, copies, machine))
     return tuple(found)
 
 
@@ -219,7 +223,7 @@ def _check_peers(loaded: LoadResult, machine: Machine) -> list[Diagnostic]:
 
 
 def _check_network(address: Address, place: Place, machine: Machine) -> list[Diagnostic]:
-    ip = ipaddress.ip_address(address.ip)
+    ip = ipaddress.ip_address(address.bare_ip())
     device = address.device and (machine.own_name(address.device) or address.device)
     for local in machine.networks():
         network = ipaddress.ip_network(local.network)
@@ -239,22 +243,40 @@ def _check_network(address: Address, place: Place, machine: Machine) -> list[Dia
 
 
 def _check_static(address: Address, place: Place, static: list[StaticAddress], taken: Severity) -> list[Diagnostic]:
-    for item in static:
-        if item.ip == address.ip:
-            alias = f" as {item.interface}" if item.interface else ""
-            message = (
-                f"the VIP {address.ip} is also configured statically{alias} by the operating system ({item.path}:"
-                f"{item.line}): this machine would hold it from boot on, whatever the cluster decides; remove it "
-                "there, heartbeat adds and removes it itself"
-            )
-            return [Diagnostic(taken, *place, message, address.text)]
-    return []
+    if not static:
+        return []
+    item = static[0]
+    alias = f" as {item.interface}" if item.interface else ""
+    message = (
+        f"the VIP {address.ip} is also configured statically{alias} by the operating system ({item.path}:"
+        f"{item.line}): this machine would hold it from boot on, whatever the cluster decides; remove it "
+        "there, heartbeat adds and removes it itself"
+    )
+    return [Diagnostic(taken, *place, message, address.text)]
+
+
+def _check_hidden(address: Address, place: Place, static: list[StaticAddress], machine: Machine) -> list[Diagnostic]:
+    """A real server of LVS has the VIP on a hidden interface. By default, Linux answers ARP for it all the same."""
+    labels = [*machine.list_labels(address.ip), *(item.interface for item in static)]
+    hidden = [label for label in labels if not machine.counts_as_holding(address, label)]
+    if ":" in address.ip or not hidden:
+        return []
+    ip = ipaddress.ip_address(address.ip)
+    connected = (local.device for local in machine.networks() if ip in ipaddress.ip_network(local.network))
+    device = address.device or next(connected, "all")
+    if not machine.answers_arp_for_all(machine.own_name(device) or device):
+        return []
+    message = (
+        f"the VIP {address.ip} is also on {hidden[0]}, and this machine answers ARP for it even as a standby: set "
+        "net.ipv4.conf.all.arp_ignore=1 and net.ipv4.conf.all.arp_announce=2, unless a firewall drops these answers"
+    )
+    return [Diagnostic(Severity.WARNING, *place, message, address.text)]
 
 
 def _check_present(address: Address, place: Place, machine: Machine) -> list[Diagnostic]:
     if machine.runs_daemon():
         return []
-    label = machine.label_of(address.ip)
+    label = machine.label_of(address)
     if label is None:
         return []
     message = (

@@ -9,6 +9,9 @@ from __future__ import annotations
 import abc
 from dataclasses import dataclass
 
+from .addresses import is_link_local
+from .model import Address
+
 
 @dataclass(frozen=True)
 class LocalAddress:
@@ -50,9 +53,30 @@ class Machine(abc.ABC):
     def addresses(self) -> tuple[LocalAddress, ...]:
         """The addresses configured now, IPv4 and IPv6."""
 
-    def label_of(self, ip: str) -> str | None:
-        """The label of an address that is configured now, or None."""
-        return next((address.label for address in self.addresses() if address.ip == ip), None)
+    def list_labels(self, ip: str) -> tuple[str, ...]:
+        """Return the labels under which an address is configured now."""
+        return tuple(address.label for address in self.addresses() if address.ip == ip)
+
+    def label_of(self, vip: Address) -> str | None:
+        """Return the label under which the machine holds a VIP now, or None."""
+        return next((label for label in self.list_labels(vip.bare_ip()) if self.counts_as_holding(vip, label)), None)
+
+    def counts_as_holding(self, vip: Address, label: str) -> bool:
+        """Tell whether the machine holds a VIP if it has the address on this interface or alias (empty: unknown).
+
+        It does not if the interface is hidden, or if the VIP is link-local and belongs to another link."""
+        interface = label.partition(":")[0]
+        if not interface or (vip.device and interface in (vip.device, self.own_name(vip.device))):
+            return True
+        return not self.is_hidden(interface) and not (vip.device and is_link_local(vip.ip))
+
+    @abc.abstractmethod
+    def is_hidden(self, interface: str) -> bool:
+        """Whether no neighbour can find an address on this interface: ``lo``, a dummy or a tunnel (NOARP)."""
+
+    @abc.abstractmethod
+    def answers_arp_for_all(self, interface: str) -> bool:
+        """Whether this interface answers ARP requests also for the addresses of other interfaces."""
 
     @abc.abstractmethod
     def networks(self) -> tuple[LocalNetwork, ...]:

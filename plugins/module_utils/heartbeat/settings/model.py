@@ -231,6 +231,7 @@ class KeyRing:
 class Address:
     """A VIP of a group. Without prefix or device they are worked out from the routes at start."""
 
+    #: Unique in haresources: a link-local address that an earlier word has on another interface is ``fe80::1%eth1``.
     ip: str
     prefix: Optional[int] = None
     device: Optional[str] = None
@@ -238,6 +239,10 @@ class Address:
     agent: str = "IPaddr"
     #: the word as written in haresources, e.g. ``IPaddr::10.0.0.9/24/eth0``
     text: str = ""
+
+    def bare_ip(self) -> str:
+        """Return the address without ``%interface``."""
+        return self.ip.partition("%")[0]
 
 
 @dataclass(frozen=True)

@@ -116,11 +116,20 @@ node2  IPaddr2::10.0.0.10/24/eth0  Filesystem::/dev/drbd0::/data::ext4  \\
   is the broadcast address if it begins with a digit. IPv6 addresses are accepted in every form. The daemon configures
   and announces addresses itself; no script runs.
 * Anything else is a service, with arguments as `NAME::ARGUMENT::ARGUMENT`. It is looked for as
-  `/etc/ha.d/resource.d/NAME`, then `{INIT_D}/NAME` (both must be executable), then as the systemd unit `NAME.service`.
+  `/etc/ha.d/resource.d/NAME`, then as the systemd unit `NAME.service`, then as `{INIT_D}/NAME`. Scripts must be
+  executable.
   `ocf:PROVIDER:TYPE` (in `{OCF_ROOT}`), `systemd:UNIT` and `lsb:SCRIPT` name one of them outright.
   `Filesystem` and the C package's other scripts [work without it](heartbeat-tools.md#resources).
-* One address in two groups is an error. One service in two groups gives a warning: whoever stops first takes it from
-  both.
+* The init script wins over the unit if the service has arguments, or if the unit only groups other units (Debian's
+  `postgresql.service`). If systemd has generated the unit from the script, the script is called and passes `start` and
+  `stop` on, as under Linux-HA. What an earlier daemon started through the script is also stopped through it.
+* One address in two groups is an error. A link-local address may stand once for each interface, if each word names
+  its interface. Write these words in the same order on all nodes. Messages call the second one `fe80::1%eth1`.
+* One service in two groups gives a warning: whoever stops first takes it from both.
+* An IPv6 VIP has a preferred lifetime of 0, so `ip address` shows it as `deprecated`. It answers as usual, but the
+  node's own connections do not come from it. Its announcements have the router flag if the interface forwards.
+* A VIP may also be on `lo`, a dummy or a tunnel, as LVS with direct routing needs it. It stays there, and does not
+  count as held. Set `net.ipv4.conf.all.arp_ignore=1` and `arp_announce=2`.
 
 ## Syslog facilities
 

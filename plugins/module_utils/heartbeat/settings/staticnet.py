@@ -27,6 +27,7 @@ PATTERNS = (
 
 _TOKEN = re.compile(r"[0-9A-Fa-f:.]{3,45}")
 _COMMAND = re.compile(r"\b(ifconfig\s+(?P<alias>\S+)|ip\s+(-\S+\s+)*a(ddr(ess)?)?\s+(add|replace))\s+(?P<value>.*)")
+_DEVICE = re.compile(r"\bdev\s+(?P<name>[\w.:-]+)")
 _IFACE = re.compile(r"\s*(?:iface|auto|allow-hotplug)\s+(?P<name>\S+)")
 _KEYS = (
     # file name pattern, line with an address, line that names the interface
@@ -81,7 +82,9 @@ def _lines(path: str, text: str) -> Iterator[tuple[int, str, str]]:
         content = raw.split("#", 1)[0].rstrip()
         command = _COMMAND.search(content)
         if command is not None:
-            yield number, command.group("value").split(" via ")[0], command.group("alias") or interface
+            device = _DEVICE.search(command.group("value"))
+            name = command.group("alias") or (device.group("name") if device else interface)
+            yield number, command.group("value").split(" via ")[0], name
             continue
         if wanted is None:
             continue

@@ -31,7 +31,8 @@ _UNIT_DIRECTORIES = (
 )
 _AGENT_UNITS = "/run/systemd/transient/heartbeat-agent-*.service"
 _CONTROL_SOCKET = "/run/heartbeat/control.sock"
-_SIOCGIFCONF = 0x8912  # linux/sockios.h
+_SIOCGIFCONF, _SIOCGIFFLAGS = 0x8912, 0x8913  # linux/sockios.h
+_IFF_LOOPBACK, _IFF_NOARP = 0x8, 0x80
 _IFREQ = struct.Struct("16s16s8x") if struct.calcsize("P") == 8 else struct.Struct("16s16s")  # struct ifreq, net/if.h
 _MOST_ADDRESSES = 4096
 _LARGEST_FILE = 1 << 20
@@ -46,7 +47,7 @@ class ThisMachine(Machine):
         """``runs_daemon``: None to find out."""
         self._config_directory = config_directory
         self._addresses: tuple[LocalAddress, ...] | None = None
-        self._labels: dict[str, str] = {}
+        self._labels: dict[str, tuple[str, ...]] = {}
         self._networks: tuple[LocalNetwork, ...] | None = None
         self._runs_daemon = runs_daemon
 
@@ -68,13 +69,28 @@ class ThisMachine(Machine):
             for fields in _rows("/proc/net/if_inet6"):
                 found.append(LocalAddress(str(ipaddress.IPv6Address(int(fields[0], 16))), fields[5]))
             self._addresses = tuple(found)
-            self._labels = {address.ip: address.label for address in reversed(found)}  # the first of two counts
+            for address in found:
+                self._labels[address.ip] = (*self._labels.get(address.ip, ()), address.label)
         return self._addresses
 
-    def label_of(self, ip: str) -> str | None:
+    def list_labels(self, ip: str) -> tuple[str, ...]:
         """As in ``addresses``."""
         self.addresses()
-        return self._labels.get(ip)
+        return self._labels.get(ip, ())
+
+    def is_hidden(self, interface: str) -> bool:
+        """By the flags of the interface."""
+        with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
+            try:
+                answer = fcntl.ioctl(probe.fileno(), _SIOCGIFFLAGS, _IFREQ.pack(os.fsencode(interface), b""))
+            except OSError:
+                return False
+        return bool(struct.unpack_from("H", answer, 16)[0] & (_IFF_LOOPBACK | _IFF_NOARP))
+
+    def answers_arp_for_all(self, interface: str) -> bool:
+        """By ``arp_ignore``; the kernel takes the greater of the two values."""
+        rows = [row for name in ("all", interface) for row in _rows(f"/proc/sys/net/ipv4/conf/{name}/arp_ignore")]
+        return max((int(row[0]) for row in rows), default=0) not in (1, 2, 8)
 
     def networks(self) -> tuple[LocalNetwork, ...]:
         """Routes without a gateway, except default routes."""

@@ -68,7 +68,7 @@ def _is_called(resource: Resource, word: str) -> bool:
 
 def _runs(resource: Resource, tools: Toolbox) -> bool:
     if isinstance(resource, Address):
-        return tools.machine.label_of(resource.ip) is not None
+        return tools.machine.label_of(resource) is not None
     try:
         agent = tools.find(resource)
         task = tools.task(agent, "status", 0)

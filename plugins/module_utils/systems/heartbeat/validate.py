@@ -221,7 +221,8 @@ def _find_reload_reasons(config: Config, unit: systemd.Unit, status: Optional[St
 
 
 def _list_vips(configuration: Optional[Configuration]) -> set[str]:
-    return {address.ip for group in configuration.groups for address in group.addresses()} if configuration else set()
+    groups = configuration.groups if configuration else ()
+    return {address.bare_ip() for group in groups for address in group.addresses()}
 
 
 def _find_former_members(old: Configuration, new: Configuration, status: Optional[Status]) -> dict[str, str]:

@@ -125,6 +125,9 @@ def test_crm_on_is_not_reported_as_kept(pair: Pair, line: str, result: str) -> N
 def test_each_line_is_reported_without_secrets(pair: Pair) -> None:
     more = "use_logd on\nping 192.0.2.1\nrespawn hacluster /x/ipfail\nstonith_host * apc thesecret\nenv A=thesecret\n"
     pair.write("ha.cf", HA_CF + more)
+    for node in pair.views:
+        (pair.folder / node / "resource.d").mkdir()
+        (pair.folder / node / "resource.d" / "shop").touch(0o755)
     report = " ".join(pair.plan().report.split())
     for row in ("both ha.cf:2 bcast lo kept", "on dropped there is no", "ipfail mapped", "apc ... kept", "shop kept"):
         assert row in report

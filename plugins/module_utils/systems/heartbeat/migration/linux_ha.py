@@ -10,8 +10,8 @@ from collections.abc import Container, Mapping, Sequence
 from typing import Optional
 
 from ....heartbeat.settings.model import Configuration, Failback, Group
+from ....heartbeat.settings.this_machine import ThisMachine
 from ....host.files import read_text
-from ....host.network import read_interfaces
 from ....host.process import Run
 from ..config import MARK
 
@@ -64,7 +64,8 @@ def report_takeover() -> None:
 def read_holdings(run: Run, configuration: Configuration, node: str) -> Mapping[str, Optional[bool]]:
     """Return group key -> whether this node holds it; None while that is not clear."""
     rscstatus = run_cl_status(run, "rscstatus")
-    present = {entry["address"] for entries in read_interfaces(run).values() for entry in entries}
+    machine = ThisMachine()
+    present = {vip.ip for group in configuration.groups for vip in group.addresses() if machine.label_of(vip)}
     is_legacy = configuration.settings.auto_failback is Failback.LEGACY
     return {group.key: is_held(group, node, rscstatus, present, is_legacy) for group in configuration.groups}
 

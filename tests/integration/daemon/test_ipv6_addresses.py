@@ -1,0 +1,77 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What an IPv6 VIP does to its holder and to the clients, and a link-local VIP on several links."""
+
+from __future__ import annotations
+
+import pytest
+from netns import VIP6, Cluster, Node, wait_for
+
+ROUTER = "fe80::1"
+
+
+def list_links(node: Node) -> list[str]:
+    """Return the interfaces that have the router's address."""
+    return [line.split()[1] for line in node.ip("-o", "address", "show", "to", ROUTER).splitlines()]
+
+
+def wait_for_links(cluster: Cluster, on_n1: list[str], on_n2: list[str]) -> None:
+    wait_for(lambda: list(map(list_links, cluster.nodes)) == [on_n1, on_n2], f"{on_n1}, {on_n2}", logs=cluster.logs)
+    wait_for(lambda: all(node.hbctl("status").returncode == 0 for node in cluster.nodes), "health", logs=cluster.logs)
+
+
+@pytest.mark.parametrize("forwarding", ["0", "1"])
+def test_an_announcement_tells_whether_the_holder_is_a_router(cluster: Cluster, forwarding: str) -> None:
+    """Clients delete their default route when its router says that it is none. The setting may change at any time."""
+    cluster.configure(f"n1 IPaddr::{ROUTER}/64/eth0\n")
+    cluster.boot()
+    wait_for_links(cluster, ["eth0"], [])
+    cluster.n2.run("sysctl", "-w", f"net.ipv6.conf.all.forwarding={forwarding}", check=True)
+    cluster.client.ip("neighbour", "replace", ROUTER, "dev", "eth0", "lladdr", cluster.mac(cluster.n1), "nud", "stale")
+    cluster.n1.hbctl("standby")
+    wait_for(lambda: cluster.mac(cluster.n2) in cluster.client.ip("neighbour", "show", ROUTER), "the announcement")
+    assert ("router" in cluster.client.ip("neighbour", "show", ROUTER)) == (forwarding == "1")
+
+
+def test_the_connections_of_the_holder_do_not_come_from_the_vip(cluster: Cluster) -> None:
+    cluster.configure(f"n1 IPaddr::{VIP6}/64/eth0\n")
+    cluster.boot()
+    wait_for(lambda: cluster.holders(VIP6) == ["n1"], "n1 holds", logs=cluster.logs)
+    wait_for(lambda: cluster.client.run("ping", "-c1", "-W1", VIP6).returncode == 0, "the VIP answers")
+    assert " src fd77::1 " in cluster.n1.ip("route", "get", "fd77::9")
+    assert cluster.n1.stop() == 0
+    assert not cluster.n1.has(VIP6)
+
+
+def test_one_group_has_a_link_local_address_on_two_links(cluster: Cluster) -> None:
+    cluster.second_network()
+    cluster.configure(f"n1 IPaddr::{ROUTER}/64/eth0 IPaddr::{ROUTER}/64/eth1\n")
+    cluster.boot()
+    wait_for_links(cluster, ["eth0", "eth1"], [])
+    assert cluster.n1.hbctl("standby").returncode == 0
+    wait_for_links(cluster, [], ["eth0", "eth1"])
+
+
+def test_two_groups_have_a_link_local_address_on_two_links(cluster: Cluster) -> None:
+    cluster.second_network()
+    cluster.configure(f"n1 IPaddr::{ROUTER}/64/eth0\nn2 IPaddr::{ROUTER}/64/eth1\n", failback="on")
+    cluster.boot()
+    wait_for_links(cluster, ["eth0"], ["eth1"])
+    cluster.n1.ip("address", "add", f"{ROUTER}/64", "dev", "eth1", "nodad")
+    wait_for(lambda: cluster.n2.hbctl("status").returncode == 4, "a conflict on eth1", logs=cluster.logs)
+    assert {entry["address"] for entry in cluster.n2.status()["duplicates"]} == {f"{ROUTER}%eth1"}
+    cluster.n1.ip("address", "del", f"{ROUTER}/64", "dev", "eth1")
+    assert cluster.n2.stop() == 0
+    wait_for(lambda: list_links(cluster.n1) == ["eth0", "eth1"], "n1 has both", logs=cluster.logs)
+    cluster.n2.start()
+    wait_for_links(cluster, ["eth0"], ["eth1"])
+
+
+def test_the_same_link_local_address_on_another_link_is_no_duplicate(cluster: Cluster) -> None:
+    cluster.second_network()
+    cluster.n2.ip("address", "add", f"{ROUTER}/64", "dev", "eth1", "nodad")
+    cluster.configure(f"n1 IPaddr::{ROUTER}/64/eth0\n")
+    cluster.boot()
+    wait_for_links(cluster, ["eth0"], ["eth1"])
+    assert cluster.n1.hbctl("standby").returncode == 0
+    wait_for_links(cluster, [], ["eth0", "eth1"])
