@@ -44,9 +44,11 @@ class Problem:
     conflict: bool = False
 
     def describe(self) -> dict[str, str | bool]:
-        """As the status report has it: ``code``, ``why``, ``conflict``, and ``group`` (a key, or empty)."""
-        why = sentence(self.code, self.facts)
-        return {"code": self.code, "why": why, "conflict": self.conflict, "group": self.facts.get("group", "")}
+        """As the status report has it: ``code``, ``why``, ``conflict``, ``group`` (a key, or empty), and ``node``
+        (the node that it is about, or empty)."""
+        why, group = sentence(self.code, self.facts), self.facts.get("group", "")
+        node = self.facts.get("peer") or self.facts.get("node") or self.facts.get("at", "")
+        return {"code": self.code, "why": why, "conflict": self.conflict, "group": group, "node": node}
 
 
 def find_problems(desk: Desk, dialect: Dialect, recovery: Recovery) -> list[Problem]:

@@ -263,7 +263,7 @@ class Host:
 
     def _answered(self, ip: str, mac: str, device: str) -> None:
         self._redirects.answered(ip, mac, device)
-        self._probes.note_answer(ip, mac)
+        self._probes.note_answer(self._duplicates.get_name(ip, device), mac)
 
     # --- what the kernel reports --------------------------------------------------------------------------
 

@@ -91,6 +91,10 @@ class Duplicates:
         """The first round."""
         self._round()
 
+    def get_name(self, ip: str, device: str) -> str:
+        """Return what the configuration calls an address on an interface."""
+        return self._names.get((ip, device), ip)
+
     def plan_check(self) -> None:
         """Look at the answers again after ``ANSWER_NS``. Call this when this machine may have taken an address."""
         if self._check_timer is None and self._heard:
@@ -232,7 +236,7 @@ class Duplicates:
         own, wanted = set(self._own.values()), {ip for ip, _name in self._targets}
         self._proxies = {mac for ip, mac, _name in self._heard if ip in own}
         heard = [answer for answer in self._heard if answer[1] not in self._proxies]
-        answers = frozenset((self._names.get((ip, name), ip), mac) for ip, mac, name in heard if ip in wanted)
+        answers = frozenset((self.get_name(ip, name), mac) for ip, mac, name in heard if ip in wanted)
         peers = self._known([answer for answer in heard if answer[0] not in wanted])
         if (answers, peers) != (self.answers, self.peers):
             self.answers, self.peers = answers, peers

@@ -50,12 +50,15 @@ def find_node_problems(status: Status, expected: Expected) -> list[str]:
         elif group["state"] not in ("held", "idle"):
             problems.append(f"{me} is still {group['state']} group {group['key']}")
         elif group["state"] == "held":
-            stopped = [service["name"] for service in group.get("services", ()) if service["state"] == "stopped"]
-            problems += [f"{me} holds group {group['key']}, but {name} does not run" for name in stopped]
+            problems += [
+                f"{me} holds group {group['key']}, but {service['name'].partition('::')[0]} is {service['state']}"
+                for service in group.get("services", ())
+                if service["state"] != "running"
+            ]
     # Not in the middle of a change, because that change may be the one that solves the problem.
     if expected.groups is None:
         problems += [entry["why"] for entry in status.get("duplicates", ()) if entry["at"] not in expected.absent]
-        problems += [entry["why"] for entry in status.get("problems", ()) if entry.get("peer") not in expected.absent]
+        problems += [entry["why"] for entry in status.get("problems", ()) if entry["node"] not in expected.absent]
     return list(dict.fromkeys(problems))
 
 

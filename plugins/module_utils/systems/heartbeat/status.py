@@ -18,6 +18,7 @@ Ask = Callable[[dict[str, str]], Mapping[str, Any]]
 class ServiceStatus(TypedDict):
     """One service on this node."""
 
+    #: with its arguments, which may be passwords
     name: str
     #: running, stopped, changing or unknown
     state: str
@@ -57,8 +58,8 @@ class Problem(TypedDict):
     """One reason why ``hbctl status`` does not exit with 0."""
 
     why: str
-    #: the peer that it is about, or ''
-    peer: str
+    #: the node that it is about, or ''
+    node: str
 
 
 class _NewerKeys(TypedDict, total=False):

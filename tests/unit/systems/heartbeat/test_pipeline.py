@@ -32,7 +32,7 @@ def test_a_vip_that_another_machine_has_too_is_not_healthy() -> None:
 
 
 def test_verify_fails_on_each_problem_that_the_daemon_reports() -> None:
-    problems = [{"why": "eth0 is dead", "peer": "n2"}, {"why": "web also runs here", "peer": ""}]
+    problems = [{"why": "eth0 is dead", "node": "n2"}, {"why": "web also runs here", "node": "n1"}]
     status = {**Pair().states["n1"]["status"], "problems": problems}
     assert health.find_node_problems(status, Expected()) == ["eth0 is dead", "web also runs here"]
     assert health.find_node_problems(status, Expected(absent=["n2"])) == ["web also runs here"]
@@ -41,8 +41,8 @@ def test_verify_fails_on_each_problem_that_the_daemon_reports() -> None:
 
 def test_a_rolling_change_does_not_go_on_after_a_node_whose_service_is_dead() -> None:
     status = Pair().states["n1"]["status"]
-    status["groups"][0]["services"] = [{"name": "web", "state": "stopped"}, {"name": "db", "state": "running"}]
-    assert health.find_node_problems(status, Expected(groups=[KEY])) == [f"n1 holds group {KEY}, but web does not run"]
+    status["groups"][0]["services"] = [{"name": "web::secret", "state": "stopped"}, {"name": "db", "state": "running"}]
+    assert health.find_node_problems(status, Expected(groups=[KEY])) == [f"n1 holds group {KEY}, but web is stopped"]
 
 
 def test_the_holder_is_not_restarted_when_its_group_has_failed_on_the_other_node() -> None:
