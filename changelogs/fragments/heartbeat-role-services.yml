@@ -15,3 +15,7 @@ bugfixes:
   - heartbeat daemon - ``hbctl status`` stops reporting a duplicate address within a second of its removal.
   - heartbeat role - ``heartbeat_verify`` fails on each problem that ``hbctl status`` reports. The metrics have these problems and the
     states of services.
+  - heartbeat daemon - a service no longer runs on two nodes after a slow or failed stop, a reload, or a crash of the daemon. New commands
+    are ``hbctl pause``, ``hbctl resume`` and ``hbctl cleanup``.
+  - heartbeat daemon - a firewall on a standby no longer takes the VIP from its holder.
+  - heartbeat daemon - ``hbctl status`` exits 1 for a dead link or service, and says why a group has no holder.

@@ -54,9 +54,9 @@ class ServiceOracle(Watcher):
 
     def after(self, world: ServiceWorld) -> None:  # type: ignore[override]
         for left, right in combinations(world.machines, 2):
-            if world.paused & {left, right} or not world.list_paths(left, right):
-                if world.machines[left].powered and world.machines[right].powered:
-                    self._apart[frozenset((left, right))] = world.now
+            is_apart = world.paused & {left, right} or not world.list_paths(left, right)
+            if is_apart and world.machines[left].powered and world.machines[right].powered:
+                self._apart[frozenset((left, right))] = world.now
         self._check_once(world)
         self._check_served(world)
         self._check_status(world)

@@ -109,7 +109,7 @@ class Run:
             self.world.at(self.world.now + delay, thaw)
 
     def play(self) -> None:
-        """Bursts of faults. After each the service has to come back, with the faults still there. Then all is healed."""
+        """Bursts of faults. After each, the service has to come back in spite of them. Then all is healed."""
         world = self.world
         for _burst in range(3):
             for _fault in range(self.rng.randint(1, 4)):

@@ -14,6 +14,11 @@ iifname p1eth0 ether daddr 33:33:00:00:00:01 drop
 }}
 }}
 """
+NO_HEARTBEATS_TO_N2 = """table bridge deaf { chain out { type filter hook forward priority 0;
+oifname p2eth0 udp dport 6694 drop
+}
+}
+"""
 
 
 @pytest.mark.fault(
@@ -32,9 +37,9 @@ def test_a_vip_that_is_given_back_is_announced(cluster: Cluster) -> None:
     cluster.switch.run("nft", "-f", "-", input=NO_ANNOUNCEMENTS, check=True)
     for address in (VIP, VIP6):  # the client sends nothing, so only announcements change these
         cluster.client.ip("neigh", "replace", address, "lladdr", cluster.mac(cluster.n1), "nud", "stale", "dev", "eth0")
-    cluster.n2.nft("chain input { type filter hook input priority 0; udp dport 6694 drop; }")
+    cluster.switch.run("nft", "-f", "-", input=NO_HEARTBEATS_TO_N2, check=True)
     wait_for(lambda: clients_go_to("n2"), "n2 has taken the VIPs", logs=cluster.logs)
-    cluster.n2.nft("")
+    cluster.switch.run("nft", "delete", "table", "bridge", "deaf", check=True)
     wait_for(lambda: cluster.holders() == ["n1"] and clients_go_to("n1"), "clients are back", logs=cluster.logs)
 
 

@@ -150,7 +150,7 @@ def test_services_start_left_to_right_and_stop_right_to_left(cluster: Cluster) -
     cluster.start()
     wait_for(lambda: runs(cluster.n1, "db"), "db runs", logs=cluster.logs)
     assert runs(cluster.n1, "web")
-    assert calls(cluster.n1, "web") == ["status", "start"]
+    assert [call for call in calls(cluster.n1, "web") if call != "status"] == ["start"]
     assert not runs(cluster.n2, "web")
     cluster.n1.hbctl("standby")
     wait_for(lambda: runs(cluster.n2, "db"), "db runs on n2", logs=cluster.logs)

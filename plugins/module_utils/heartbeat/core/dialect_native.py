@@ -27,7 +27,7 @@ from .native_clues import ClueKeeper
 from .native_errands import Errands
 from .native_problems import NativeProblems
 from .native_view import Views
-from .own_state import OwnState
+from .own_state import OwnState, compute_haste_ns
 from .ownership import State
 from .problems import Problem
 from .reconcile import Act, Decision, decide
@@ -35,10 +35,6 @@ from .rivals import Rivals
 from .snapshot import rscstatus
 from .tenure import Tenure
 
-#: A hand-over that waits for the other side repeats our status this often at least, so that a lost datagram costs
-#: little.
-HASTE_MAX_NS = 100 * MS
-HASTE_MIN_NS = 10 * MS
 #: The kernel repeats its question for the hardware address of a neighbour this often.
 NEIGHBOUR_NS = SECOND
 
@@ -440,9 +436,6 @@ class NativeDialect:
         for key in self._views.held_in(view) if view is not None else ():
             self._clues.orphaned(key, peer, code)
 
-    def _is_echo_awaited(self) -> bool:
-        return any(not self.is_start_acknowledged(label) for label in self._state.waiting)
-
     def _arm(self) -> None:
         look = self._agenda.next_moment(self._desk.now)
         if look is None:
@@ -450,7 +443,7 @@ class NativeDialect:
         else:
             self._desk.arm("look", look)
         keepalive = self._desk.configuration.settings.keepalive_ms * MS
-        if not self._state.hasty and not self._is_echo_awaited():
+        if not self._state.hasty and all(map(self.is_start_acknowledged, self._state.waiting)):
             self._desk.disarm("haste")
         elif self._desk.armed("haste") is None:
-            self._desk.arm("haste", self._desk.now + max(HASTE_MIN_NS, min(keepalive // 4, HASTE_MAX_NS)))
+            self._desk.arm("haste", self._desk.now + compute_haste_ns(keepalive))

@@ -10,6 +10,7 @@ Source: Linux-HA heartbeat 3.0.6, node status (behaviour, as measured). Differen
 
 from __future__ import annotations
 
+import re
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, field
 
@@ -21,6 +22,14 @@ INIT, UP, ACTIVE, DEAD, PING = "init", "up", "active", "dead", "ping"
 
 #: Statuses a peer may announce (``dead`` is only ever concluded, or said by ``shutdone``).
 ANNOUNCED = frozenset({INIT, UP, ACTIVE})
+
+
+_DEADTIME = re.compile("[0-9a-fA-F]{1,10}")
+
+
+def parse_deadtime(text: str) -> int | None:
+    """The ``dt`` field of a status in ms; None when it is missing or no number of a sensible size."""
+    return int(text, 16) if _DEADTIME.fullmatch(text) else None
 
 
 @dataclass

@@ -12,7 +12,6 @@ reqnodes; active).
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass
@@ -43,7 +42,7 @@ from ..settings.model import Configuration
 from .commands import by_key
 from .desk import FENCING, Desk
 from .fence_results import confirm_off, note_fence_result
-from .membership import ACTIVE, ANNOUNCED, DEAD, INIT, PING, UP
+from .membership import ACTIVE, ANNOUNCED, DEAD, INIT, PING, UP, parse_deadtime
 from .ownership import LOGGED, State, ensure
 from .problems import find_problems
 from .recovery import TIMER as RECOVERY
@@ -52,8 +51,6 @@ from .sightings import OVER
 from .snapshot import snapshot
 from .startup import StartUp
 from .steering import choose_dialect, learn_speech, steer, steering
-
-_DT = re.compile("[0-9a-fA-F]{1,10}")
 
 
 @dataclass(frozen=True)
@@ -246,7 +243,9 @@ class Node:
         first, was_dead = peer.last_status_ns is None, peer.status == DEAD
         desk.fencing.heard(name)
         desk.silent_peers.note_heard(name)
-        before, silence = desk.membership.status(name, status, _hex(message.get("dt")), desk.now, event.restarted)
+        before, silence = desk.membership.status(
+            name, status, parse_deadtime(message.get("dt")), desk.now, event.restarted
+        )
         if learn_speech(desk, name, message):
             self._dialect = steer(desk, self._dialect)
         if event.restarted or was_dead:
@@ -445,8 +444,3 @@ class Node:
         level = Level.WARNING if code == "peer-dead" else Level.INFO
         desk.log(level, code, peer=name, before=before, status=after, **facts)
         desk.effect(PeerStatusChanged(name, after))
-
-
-def _hex(text: str) -> int | None:
-    """A ``dt`` field in ms; None when it is missing or no number of a sensible size."""
-    return int(text, 16) if _DT.fullmatch(text) else None

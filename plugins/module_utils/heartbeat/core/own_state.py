@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Callable
 
+from ..protocol.clock import MS
 from . import gossip
 from .dialect import Pairs
 from .gossip import Entry, Letter, Stamp
@@ -20,6 +21,15 @@ HASTY = frozenset({Letter.FOUND, Letter.CLAIMING, Letter.OFFERED})
 PAUSE_NS_PER_BYTE = 1_000
 #: Shorter ones need no pause, bytes.
 SHORT = 1000
+#: A hand-over that waits for the other side repeats our status this often at least, so that a lost datagram costs
+#: little.
+HASTE_MAX_NS = 100 * MS
+HASTE_MIN_NS = 10 * MS
+
+
+def compute_haste_ns(keepalive_ns: int) -> int:
+    """The time between two statuses while a node waits for the answer of another one."""
+    return max(HASTE_MIN_NS, min(keepalive_ns // 4, HASTE_MAX_NS))
 
 
 class OwnState:

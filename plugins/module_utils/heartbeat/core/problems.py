@@ -92,9 +92,10 @@ def _check_services(desk: Desk, dialect: Dialect, recovery: Recovery) -> Iterato
         peer_states = {peer.name: services.get_peer_state(peer.name, label) for peer in desk.membership.alive()}
         states = {desk.name: own_state, **peer_states}
         keys = services.groups.get(label, [])
+        name = label.partition("::")[0]  # its arguments may have a password
         holders = {dialect.holder(key): key for key in keys}
         for node, state in states.items():
-            facts = {"service": label, "node": node, "group": holders.get(node, keys[0] if keys else "")}
+            facts = {"service": name, "node": node, "group": holders.get(node, keys[0] if keys else "")}
             blocker = recovery.find_blocker(label) if node == desk.name and state is ServiceState.WAITING else None
             if blocker is not None:
                 yield Problem("service-waits", {**facts, "peer": blocker})
@@ -106,7 +107,7 @@ def _check_services(desk: Desk, dialect: Dialect, recovery: Recovery) -> Iterato
         if keys and not services.is_shared(label):
             runners += filter(None, [desk.silent_peers.find_runner(desk.table.groups[keys[0]])])
             if len(runners) > 1:
-                facts = {"group": keys[0], "service": label, "nodes": " and ".join(runners)}
+                facts = {"group": keys[0], "service": name, "nodes": " and ".join(runners)}
                 yield Problem("service-twice", facts, conflict=True)
 
 
