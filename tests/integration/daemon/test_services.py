@@ -146,7 +146,7 @@ def test_a_reload_in_a_hand_over(cluster: Cluster) -> None:
         for node in cluster.nodes:
             (node.config / "haresources").write_text(f"n1 IPaddr::10.77.0.101/24/eth0 IPaddr::{VIP}/24/eth0 app\n")
             node.hbctl("reload")
-        wait_for_problem(cluster, cluster.n2, "no-holder-stopping")
+        wait_for_problem(cluster, cluster.n2, "service-changing")
         assert (list_runners(cluster), cluster.holders()) == (["n1"], ["n1"])
         (cluster.n1.config / "app.hold").unlink()
         assert "moved to n2" in standby.result().stdout

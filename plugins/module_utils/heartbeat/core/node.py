@@ -14,7 +14,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from collections.abc import Set as AbstractSet
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Callable
 
 from ..protocol.clock import MS, earliest, to_ms
@@ -295,8 +295,10 @@ class Node:
 
     def _report(self, event: GroupReport) -> None:
         desk = self._desk
-        if event.key not in desk.table:
+        key = desk.table.find_key(event.key)
+        if key is None:
             return
+        event = replace(event, key=key)
         state = desk.hold(event.key).state
         orders = desk.table.apply(event.key, event.stage, desk.now)
         level, code = LOGGED[event.stage]

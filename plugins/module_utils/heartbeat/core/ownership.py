@@ -208,14 +208,20 @@ class Ownership:
         return (key for key, hold in reversed(self.holds.items()) if hold.state not in _WITHOUT_ADDRESS)
 
     def rename(self, names: Mapping[str, str]) -> tuple[str, ...]:
-        """Old key -> new key of groups whose lines are written differently now. What is held, coming up or offered goes
-        on under its new name; returns the new keys of these groups, which have to be taken again."""
-        renamed = [old for old in names if old in self.holds and self.holds[old].changeable()]
+        """Old key -> new key of groups whose lines are written differently now. What this node holds goes on under its new
+        name. Returns the new keys of the groups that have to be taken again: not those whose services stop."""
+        renamed = [old for old in names if old in self.holds and self.holds[old].holding()]
         for old in renamed:
             hold = self.holds.pop(old)
-            hold.key, hold.formerly = names[old], old
+            hold.key, hold.formerly = names[old], hold.formerly or old
             self.holds[hold.key] = hold
-        return tuple(names[old] for old in renamed)
+        return tuple(names[old] for old in renamed if self.holds[names[old]].changeable())
+
+    def find_key(self, host_key: str) -> str | None:
+        """The key of the group that the host knows by this name; None if there is none."""
+        if host_key in self.holds:
+            return host_key
+        return next((key for key, hold in self.holds.items() if hold.formerly == host_key), None)
 
     def awaits(self, key: str) -> bool:
         """Is something of this group still here under its former name, and on its way down?"""
@@ -270,10 +276,12 @@ class Ownership:
         self.changed[key] = None
         self.check_invariants(key)
         self._forget(key)
-        if order is TakeGroup and hold.formerly:
-            formerly, hold.formerly = hold.formerly, ""
+        formerly = hold.formerly
+        if order is TakeGroup or row.next in _WITHOUT_ADDRESS:
+            hold.formerly = ""
+        if order is TakeGroup:
             return (TakeGroup(key, formerly),)
-        return () if order is None else (order(key),)
+        return () if order is None else (order(formerly or key),)
 
     def check_invariants(self, key: str) -> None:
         """What must be true of a row between any two events; an AssertionError is a defect of this program."""

@@ -86,6 +86,10 @@ class Addresses:
         names = (name for name, device in self._devices.items() if device.index == address.index)
         return self._owners.get((address.ip, next(names, "") if is_link_local(address.ip) else ""))
 
+    def is_up(self, key: str) -> bool:
+        """Were the group's addresses added, and not removed since?"""
+        return key in self._up
+
     def prepare(self, places: Mapping[str, tuple[Place, ...]], devices: Mapping[str, rtnl.Device]) -> None:
         """Build the requests. What is up stays up, also of groups that are no longer there."""
         self._configured, self._devices = dict(places), dict(devices)

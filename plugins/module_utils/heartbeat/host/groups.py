@@ -85,15 +85,15 @@ class Groups:
         self.last_take_us: dict[str, int] = {}
 
     def configure(self, groups: Sequence[Group], ordered: AbstractSet[str] = frozenset()) -> None:
-        """These groups from now on. Groups that vanish now can still be stopped, and so can those for which
-        an order waits."""
+        """These groups from now on. Groups that vanish now can still be stopped, and so can those that
+        are still up or for which an order waits."""
         self._users = {}
         for group in groups:
             for service in group.services():
                 self._users.setdefault(service.label(), []).append(group.key)
         former, self._configured = self._configured, frozenset(group.key for group in groups)
         for key in self._groups.keys() - self._configured - former - ordered:
-            if key not in self._work or self._work[key].procedure is None:
+            if not self._addresses.is_up(key) and (key not in self._work or self._work[key].procedure is None):
                 del self._groups[key]
                 self._work.pop(key, None)
         self._groups.update({group.key: group for group in groups})
