@@ -86,7 +86,7 @@ class Addresses:
         names = (name for name, device in self._devices.items() if device.index == address.index)
         return self._owners.get((address.ip, next(names, "") if is_link_local(address.ip) else ""))
 
-    def is_up(self, key: str) -> bool:
+    def has_group(self, key: str) -> bool:
         """Were the group's addresses added, and not removed since?"""
         return key in self._up
 

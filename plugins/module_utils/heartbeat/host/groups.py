@@ -93,7 +93,7 @@ class Groups:
                 self._users.setdefault(service.label(), []).append(group.key)
         former, self._configured = self._configured, frozenset(group.key for group in groups)
         for key in self._groups.keys() - self._configured - former - ordered:
-            if not self._addresses.is_up(key) and (key not in self._work or self._work[key].procedure is None):
+            if not self._addresses.has_group(key) and (key not in self._work or self._work[key].procedure is None):
                 del self._groups[key]
                 self._work.pop(key, None)
         self._groups.update({group.key: group for group in groups})
