@@ -104,6 +104,7 @@ def test_nginx_stays_in_its_unit_and_moves_no_slower(web_pair: Pair) -> None:
     # The daemon is replaced while nginx runs outside of its unit.
     pair.sh("node1", f"systemctl kill -s STOP heartbeat; systemctl stop nginx; {OLD_START}")
     pair.sh("node1", "systemctl kill -s KILL heartbeat")
+    pair.until(lambda: [] if pair.status("node1").get("state") == "active" else ["the daemon is not back"])
     pair.held_by("node1")
     assert pair.sh("node1", PROCESS).split()[0] == "heartbeat-agent-1-1.service"
     pair.order("node1", "hb_standby", "node2")
