@@ -4,7 +4,7 @@
 
 # Waits until __drill_wait_hosts are healthy by the rules of ha_system: the same that its role and its verify use.
 
-- name: Read the states of {{ ha_system | steadfast.ha.load_system }}, and wait until {{ __drill_wait_for }}
+- name: Read the states, and wait until {{ __drill_wait_for ~ ' (' ~ ha_system | steadfast.ha.load_system ~ ')' }}
   steadfast.ha.cluster_state:
     system: "{{ ha_system }}"
     wait: "{{ __drill_seconds }}"
