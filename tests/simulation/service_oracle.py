@@ -18,11 +18,12 @@ from itertools import combinations
 from service_world import APP, DEADTIME_MS, FIRST, INTERVAL_MS, SECOND_VIP, Script, ServiceWorld
 
 from heartbeat.core.recovery import FAILURE_TIMEOUT_NS, LONGEST_RESTART_PAUSE_NS
+from heartbeat.host.services import STATUS_PATIENCE_NS
 from heartbeat.protocol.clock import MS, SECOND
 from heartbeat.simulator.oracle import Violation
 from heartbeat.simulator.world import Watcher
 
-#: A monitor call and a heartbeat come on top of the interval. A call that hangs is noticed with the next interval.
+#: A monitor call and a heartbeat come on top of the interval. A call that hangs is noticed later.
 STATUS_BOUND_NS = (INTERVAL_MS + 700) * MS
 #: For the end of a conflict: three nodes, each with a slow start and a slow stop.
 CONFLICT_BOUND_NS = 60 * SECOND
@@ -30,6 +31,7 @@ CONFLICT_BOUND_NS = 60 * SECOND
 SERVED_BOUND_NS = 2 * FAILURE_TIMEOUT_NS + LONGEST_RESTART_PAUSE_NS
 
 _STOP_FAULTS = (Script.STOP_FAILS, Script.STOP_LIES, Script.STOP_HANGS)
+_STATUS_FAULTS = (Script.STATUS_SLOW, Script.STATUS_HANGS)
 
 
 class Excuse(enum.Enum):
@@ -46,7 +48,7 @@ class ServiceOracle(Watcher):
     def __init__(self) -> None:
         self.excused: Counter[Excuse] = Counter()
         self._apart: dict[frozenset[str], int] = {}  # two nodes -> when they last had no sign of life of each other
-        self._starts = 0
+        self._starts = self._last_step = 0
         self._doubled_since: int | None = None
         self._wrong_since: int | None = None
         self._unserved_since: int | None = None
@@ -54,16 +56,19 @@ class ServiceOracle(Watcher):
 
     def after(self, world: ServiceWorld) -> None:  # type: ignore[override]
         for left, right in combinations(world.machines, 2):
-            is_apart = world.paused & {left, right} or not world.list_paths(left, right)
+            pair = frozenset((left, right))
+            is_unhealed = pair <= world.firewalls and self._apart.get(pair) == self._last_step
+            is_apart = world.paused & pair or not world.list_paths(left, right) or is_unhealed
             if is_apart and world.machines[left].powered and world.machines[right].powered:
-                self._apart[frozenset((left, right))] = world.now
+                self._apart[pair] = world.now
+        self._last_step = world.now
         self._check_once(world)
         self._check_served(world)
         self._check_status(world)
 
     def note_fault(self) -> None:
         """Bounds count from the last fault."""
-        self._doubled_since = self._unserved_since = None
+        self._doubled_since = self._unserved_since = self._wrong_since = None
 
     def _check_once(self, world: ServiceWorld) -> None:
         for name, _at in world.starts[self._starts :]:
@@ -85,16 +90,12 @@ class ServiceOracle(Watcher):
             return True
         # What an operator starts by hand is known only after a status call, and only if heartbeats can tell it.
         is_told = world.machines[other].running() and name not in world.firewalls
-        is_checked = (
-            world.now > since + STATUS_BOUND_NS + 10 * SECOND and world.scripts[other] is not Script.STATUS_HANGS
-        )
+        is_checked = world.now > since + STATUS_BOUND_NS + 10 * SECOND and world.scripts[other] not in _STATUS_FAULTS
         return other in world.strays and not (is_told and is_checked)
 
     def _list_attended(self, world: ServiceWorld) -> list[bool]:
         return [
-            world.machines[name].running()
-            and name not in world.firewalls
-            and world.scripts[name] is not Script.STATUS_HANGS
+            world.machines[name].running() and name not in world.firewalls and world.scripts[name] not in _STATUS_FAULTS
             for name in world.runners
         ]
 
@@ -124,13 +125,16 @@ class ServiceOracle(Watcher):
             raise Violation("a node can serve, and none does")
 
     def _check_status(self, world: ServiceWorld) -> None:
-        is_blind = any(world.scripts[name] is Script.STATUS_HANGS for name in world.strays)
+        is_blind = any(world.scripts[name] in _STATUS_FAULTS for name in world.strays)
         if is_served(world) and (len(world.runners) < 2 or is_blind):
             self._wrong_since = None
             return
         self._wrong_since = world.now if self._wrong_since is None else self._wrong_since
-        hangs = Script.STATUS_HANGS in world.scripts.values()
-        bound = max(STATUS_BOUND_NS + hangs * INTERVAL_MS * MS, (2 * DEADTIME_MS + 700) * MS * bool(world.firewalls))
+        hangs = any(script in _STATUS_FAULTS for script in world.scripts.values())
+        bound = max(
+            STATUS_BOUND_NS + hangs * (STATUS_PATIENCE_NS + INTERVAL_MS * MS),
+            (2 * DEADTIME_MS + 700) * MS * bool(world.firewalls),
+        )
         if world.now > max(self._wrong_since + bound, self._next_status_check):
             self._next_status_check = world.now + 250 * MS
             for name, problems in list_problems(world).items():
@@ -148,7 +152,9 @@ def is_served(world: ServiceWorld) -> bool:
 def can_serve(world: ServiceWorld) -> bool:
     """Is there a node with a daemon, a way to the clients, and a service that works?"""
     return any(
-        machine.running() and world.is_reachable(name) and world.scripts[name] in (Script.WORKS, Script.SLOW)
+        machine.running()
+        and world.is_reachable(name)
+        and world.scripts[name] in (Script.WORKS, Script.SLOW, Script.STATUS_SLOW)
         for name, machine in world.machines.items()
     )
 

@@ -49,6 +49,7 @@ class Script(enum.Enum):
     STOP_FAILS = "stop-fails"
     STOP_LIES = "stop-lies"  # exit code 0, and the service runs on
     STOP_HANGS = "stop-hangs"
+    STATUS_SLOW = "status-slow"
     STATUS_HANGS = "status-hangs"
     CRASHES = "crashes"  # the service dies a few seconds after each start
 
@@ -86,7 +87,8 @@ class ScriptHost(Host):
         hangs = script is {"stop": Script.STOP_HANGS, "status": Script.STATUS_HANGS}.get(action)
         slow = script is Script.SLOW and action != "status"
         duration = int(task.timeout_s * SECOND) if hangs else world.rng.choice([3000, 9000] if slow else [5, 200]) * MS
-        is_monitor = self.services._records["app"].checking and not self.services._records["app"].busy
+        duration += 7 * SECOND * (script is Script.STATUS_SLOW and action == "status")
+        is_monitor = not self.services._records["app"].busy
         begin = world.now if is_monitor else max(world.now, world.lock_until[name])
         if not is_monitor:
             world.lock_until[name] = begin + duration

@@ -259,3 +259,28 @@ def test_three_nodes_locate_a_cut() -> None:
     run.world.blocked.add(("n1", "eth0"))
     run.wait(5000)
     assert is_served(run.world)
+
+
+def test_a_dead_service_is_restarted_although_its_status_takes_longer_than_the_interval() -> None:
+    run = Run(1)
+    run.world.scripts["n1"] = Script.STATUS_SLOW
+    run.world.stop_service("n1")
+    run.wait(40_000)
+    assert [name for name, _at in run.world.starts] == ["n1", "n1"]
+
+
+@pytest.mark.parametrize(
+    ("target", "result", "violation"),
+    [
+        ("recovery.Recovery.find_blocker", None, "starts the service while it runs"),
+        ("silent_peers.SilentPeers.find_runner", None, "starts the service while it runs"),
+        ("recovery.Recovery._recover", None, "a node can serve, and none does|never: "),
+        ("problems._check_services", (), "the status of .* is 0"),
+    ],
+)
+def test_the_oracle_finds_a_daemon_that_lacks_a_rule(
+    monkeypatch: pytest.MonkeyPatch, target: str, result: object, violation: str
+) -> None:
+    monkeypatch.setattr(f"heartbeat.core.{target}", lambda *_arguments: result)
+    with pytest.raises(pytest.fail.Exception, match=violation):
+        list(map(play_seed, range(48)))

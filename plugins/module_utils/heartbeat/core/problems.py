@@ -135,7 +135,7 @@ def _check_links(desk: Desk) -> Iterator[Problem]:
             if not link.up and device not in desk.carrier_lost:
                 needs_ping = device in vip_devices and not settings.ipfail
                 yield Problem("vip-link-dead" if needs_ping else "link-dead", {"peer": peer.name, "link": device})
-    if any(desk.now >= peer.alive_since_ns + peer.dt_ns for peer in peers):
+    if peers:
         used = {device for peer in desk.membership.peers.values() for device in peer.links}
         for device in sorted({medium.device for medium in settings.media} - used - desk.carrier_lost):
             yield Problem("link-silent", {"link": device})

@@ -30,6 +30,8 @@ STOP_RETRY_NS = 1 * SECOND
 TURN_POLL_NS = 20 * MS
 #: A unit that systemd has been starting or stopping for this long counts as dead: it is in a restart loop.
 CHANGING_LIMIT_NS = 180 * SECOND
+#: While a status call takes longer than this, the state of its service is not known.
+STATUS_PATIENCE_NS = 5 * SECOND
 
 
 @dataclass(frozen=True)
@@ -60,7 +62,7 @@ class _Record:
     operations: int = 0  # counts them, to tell whether a status call is still current
     stop_failed: bool = False  # and it has been running ever since
     changing_since: int | None = None
-    checking: bool = False
+    checking_since: int | None = None  # a status call of the monitor is under way
     timer: Timer | None = None
     on_allowed: Callable[[], None] | None = None
 
@@ -96,8 +98,8 @@ class Services:
         self._interval_ns = settings.monitor_interval_ms * MS
         self._configured = frozenset(self._find_record(service).service.label() for service in services)
         self._changed = True
-        if self._monitoring:
-            self.start_monitoring()
+        for record in self._records.values() if self._monitoring else ():
+            self._schedule_check(record, 0 if record.state is ServiceState.UNCHECKED else self._interval_ns)
 
     def inherit(self, services: Iterable[Service]) -> None:
         """Own these services: an earlier daemon had started them."""
@@ -266,17 +268,22 @@ class Services:
         self._schedule_check(record, self._interval_ns)
         if record.busy:
             return
+        if record.checking_since is not None:
+            is_late = self._loop.now() >= record.checking_since + STATUS_PATIENCE_NS
+            if is_late and record.state not in (ServiceState.MISSING, ServiceState.DEAD):
+                self._note_status(record, Status.UNKNOWN)
+            return
         agent = self._find_agent(record)
-        if agent is None or record.checking:  # the last call has had a whole interval
+        if agent is None:
             self._note_status(record, Status.UNKNOWN)
             return
         self._calls += 1
-        record.checking = True
+        record.checking_since = self._loop.now()
         task = self._toolbox().task(agent, "status", self._calls, monitor=True)
         self._runner.run(task, partial(self._checked, record, agent, record.operations))
 
     def _checked(self, record: _Record, agent: Agent, operations: int, outcome: Outcome) -> None:
-        record.checking = False
+        record.checking_since = None
         if record.operations == operations:
             self._note_status(record, read_status(agent, outcome))
 
