@@ -57,7 +57,7 @@ EVERYTHING := $(QUICK:integration=~sanity integration soak+fuzz plays) $(REST)
 # Only in test-all.
 SELDOM := =scenario:heartbeat_devices =scenario:node =scenario:tutorials
 test: ## What a change must pass, cheap to dear; CI=1 adds the rest of the scenarios, and checks that take long
-	@MINUTES=1 SEED=1 python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
+	@MINUTES=1 SEED=1 WITHOUT=lab python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 
 test-all: ## The same with the slow tests, all drills of every scenario, and on every Debian release
 	@MINUTES=10 MARKS= STEADFAST_RELEASE=all STEADFAST_FULL=1 python3 $(TOOLS)/stages.py $(EVERYTHING) $(SELDOM)
@@ -84,7 +84,10 @@ simulation: setup ## Whole clusters on a virtual clock under seeded faults
 integration: setup ## The real daemon in network namespaces (root)
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider --numprocesses 2 --durations=10 -m "$(MARKS)" tests/integration
 
-soak: setup ## Random operations on live clusters for a time (root): make soak [MINUTES=30] [SEED=n] [WITHOUT=flap,files]
+# In a run of all stages the artefact is built once: to build it anew would take it away from the scenario that runs beside.
+BUILD := $(if $(STEADFAST_BUILT),,build)
+
+soak: setup $(if $(findstring lab,$(WITHOUT))$(PLAY),,$(BUILD)) ## Random operations on live clusters, then in the lab (root): make soak [MINUTES=30] [SEED=n] [WITHOUT=flap,lab]
 	@$(AS_ROOT) $(PYTHON_ENV) tests/soak/soak.py --minutes $(or $(MINUTES),30) $(SEED:%=--seed %) $(WITHOUT:%=--without %) $(PLAY:%=--play %)
 
 fuzz: setup ## Damaged datagrams and files for the daemon's parsers and decisions: make fuzz [MINUTES=30] [SEED=n]
@@ -92,9 +95,6 @@ fuzz: setup ## Damaged datagrams and files for the daemon's parsers and decision
 
 bench: setup ## Tight figures, for a quiet machine: writes the tables of docs/bench (root)
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/bench
-
-# In a run of all stages the artefact is built once: to build it anew would take it away from the scenario that runs beside.
-BUILD := $(if $(STEADFAST_BUILT),,build)
 
 sanity: $(BUILD) ## ansible-test sanity on the built artefact
 	@$(TOOLS)/sanity

@@ -7,14 +7,19 @@ from __future__ import annotations
 import os
 import signal
 import time
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from app import HEALTHY, STOP_FAULTS, App, read_overlaps
 from judge import Stage, View, problems
-from netns import MODULE_UTILS, Cluster, Node
-from setup import FILES, Groups, Setup, addresses, haresources
+from netns import MODULE_UTILS, Cluster, Node, ip
+from service_judge import Instance, StatusWatch, Violated, check_overlap, is_served, list_service_problems
+from setup import FILES, SERVICE, Groups, Setup, addresses, haresources
+from wiring import DEVICES, Cut, Wiring
 
+from heartbeat.cli.status import judge
 from heartbeat.control.client import NotRunning, ask
 
 if TYPE_CHECKING:
@@ -30,17 +35,29 @@ PATIENCE_S, LOOK_S = 120.0, 0.5
 ANSWER_S = 100.0
 
 
-class Violated(Exception):
-    """The cluster did not become what it has to be; the text says how it is."""
-
-
 @dataclass
 class Member:
-    """A node, what has been made of it, and which files it has."""
+    """A node, what has been made of it, and which files it has: a name of FILES, and the group with the service."""
 
     node: Node
     stage: Stage
-    groups: Groups
+    app: App
+    setup: Setup
+    files: str = "same"
+    service_group: int = 0
+    frozen: bool = False
+    firewall: bool = False
+
+    @property
+    def groups(self) -> Groups:
+        """The lines of its haresources."""
+        return FILES[self.files](self.setup.place_service(self.service_group))
+
+    @property
+    def stop_failed(self) -> bool:
+        """Has a stop of the service failed, and can no daemon stop it now?"""
+        is_unstoppable = self.app.mode in STOP_FAULTS or self.stage is Stage.DOWN
+        return is_unstoppable and self.app.stop_failed.exists()
 
     @property
     def name(self) -> str:
@@ -54,15 +71,23 @@ class Estate:
     def __init__(self, directory: Path, setup: Setup) -> None:
         self.setup = setup
         self.cluster = Cluster(directory, len(setup.nodes))
-        self.members = [Member(node, Stage.DOWN, setup.groups) for node in self.cluster.nodes]
+        self.members = [Member(node, Stage.DOWN, App(directory, node.node_name), setup) for node in self.cluster.nodes]
+        self.wiring = Wiring(self.cluster, setup)
+        #: Has nothing been done since the cluster settled?
+        self.settled = False
+        self._status_watch = StatusWatch()
+        self._overlaps = 0
         self.cluster.client.ip("address", "add", "192.168.50.9/24", "dev", "eth0")
         self.cluster.second_network()
         for number, member in enumerate(self.members, start=1):
             member.node.ip("address", "add", f"10.77.0.5{number}/24", "dev", "eth0")
+            member.node.script(f"resource.d/{SERVICE}", member.app.script)
             self.set_clock(member, 0)
 
     def close(self) -> None:
         """Remove everything but the logs."""
+        for member in self.members:
+            self._kill_processes(member)
         self.cluster.close()
 
     # --- daemons ------------------------------------------------------------------------------------------
@@ -70,8 +95,27 @@ class Estate:
     def start(self, member: Member) -> None:
         """Start the daemon, with the files that the node has to have now."""
         if member.node.process is None or member.node.process.poll() is not None:
+            self.wiring.heal(member.name, Cut.POWER, *DEVICES)
+            member.app.stop_failed.unlink(missing_ok=True)
             self.write_files(member)
             member.node.start({"PYTHONPATH": PYTHONPATH, "SOAK_CLOCK": str(self._clock(member))})
+
+    def power_off(self, member: Member) -> None:
+        """End the daemon, its scripts and the service. The machine is silent until the daemon is started."""
+        member.node.kill()
+        self._kill_processes(member)
+        member.app.kill()
+        member.app.stop_failed.unlink(missing_ok=True)
+        self.wiring.cut(member.name, Cut.POWER, *DEVICES)
+
+    def _kill_processes(self, member: Member) -> None:
+        for _attempt in range(10):
+            pids = ip("netns", "pids", member.node.name).split()
+            if not pids:
+                return
+            for pid in pids:
+                with suppress(ProcessLookupError):
+                    os.kill(int(pid), signal.SIGKILL)
 
     def signal(self, member: Member, number: int) -> None:
         """Signal the daemon, as soon as it has come so far that a supervisor would."""
@@ -113,8 +157,7 @@ class Estate:
 
     def reload(self, member: Member, files: str | None = None) -> None:
         """Give a node files (a name of FILES; None: as they are), and let a running daemon read them."""
-        if files is not None:
-            member.groups = FILES[files](self.setup.groups)
+        member.files = files or member.files
         self.write_files(member)
         self.ask(member, command="reload")
 
@@ -138,19 +181,30 @@ class Estate:
         lines = (line.split() for line in member.node.ip("-o", "address", "show").splitlines())
         return frozenset((words[1], words[3]) for words in lines)
 
-    def cable(self, member: Member, state: str, device: str = "eth0") -> None:
-        """Pull (``down``) or plug (``up``) a cable, at the switch."""
-        self.cluster.cable(member.node, state, device=device)
-
     def make_interface_anew(self, member: Member, seconds: float) -> None:
         """eth0 vanishes, and another one comes under its name."""
         number = int(member.name[1:])
         self.cluster.switch.ip("link", "del", f"p{number}eth0")
-        time.sleep(seconds)
+        self.watch(seconds)
         self.cluster.plug(member.node, number)
         self.restore_own(member)
 
     # --- judgement ----------------------------------------------------------------------------------------
+
+    def watch(self, seconds: float) -> None:
+        """Let time pass, and check the service meanwhile. Raises Violated."""
+        end = time.monotonic() + seconds
+        while self.setup.has_service and end - time.monotonic() > LOOK_S:
+            self._observe()
+            time.sleep(0.2)
+        time.sleep(max(0.0, end - time.monotonic()))
+
+    def find_server(self) -> Member | None:
+        """The node on which clients reach the service."""
+        servers = (
+            item for item in self.members if item.app.runs.exists() and self._is_reachable(item, self._view(item))
+        )
+        return next(servers, None)
 
     def settle(self) -> tuple[float, str]:
         """Wait until all is well and stays so; returns how long that took (s), and what came last. Raises Violated."""
@@ -159,7 +213,9 @@ class Estate:
         last = ""
         now, waited = began, 0.0
         while True:
-            found = problems([self._view(member) for member in self.members])
+            views, instances = self._observe()
+            found = problems(views) + list_service_problems(instances, self.wiring.list_apart())
+            self._clean_up(views, instances)
             before, now = now, time.monotonic()
             waited += min(now - before, LOOK_S)
             if found:
@@ -171,9 +227,49 @@ class Estate:
             if waited > PATIENCE_S and found:
                 raise Violated("\n".join(found))
             time.sleep(0.2)
-        for vip in self._unreachable():
+        self.wiring.forget_healed()
+        self.settled = True
+        for vip in () if any(view.stop_failed for view in views) else self._unreachable():
             raise Violated(f"the client does not reach {vip}, which a node has")
         return well_since - began, last
+
+    def _observe(self) -> tuple[list[View], list[Instance]]:
+        """Read the state of all nodes, and check what has to hold at any moment. Raises Violated."""
+        views = [self._view(member) for member in self.members]
+        if not self.setup.has_service:
+            return views, []
+        for overlap in read_overlaps(self.cluster.directory)[self._overlaps :]:
+            check_overlap(overlap, self.wiring.list_apart(overlap.at))
+            self._overlaps += 1
+        instances = [
+            Instance(
+                member.name,
+                member.app.runs.exists(),
+                self._is_reachable(member, view),
+                judge(view.status) if view.status else None,
+                can_serve=member.stage is Stage.UP and member.app.mode in HEALTHY,
+                stop_failed=view.stop_failed,
+            )
+            for member, view in zip(self.members, views)
+        ]
+        self._status_watch.observe(instances, time.monotonic())
+        return views, instances
+
+    def _is_reachable(self, member: Member, view: View) -> bool:
+        # Without heartbeats on the network of the VIPs, no node can notice that the switch forwards nothing there.
+        cuts = [cut for cut in Cut if cut is not Cut.BLOCKED or "eth0" in self.setup.links]
+        vips = addresses((self.setup.groups[member.service_group],))
+        return all(map(view.has, vips)) and not member.firewall and not self.wiring.is_cut(member.name, "eth0", *cuts)
+
+    def _clean_up(self, views: list[View], instances: list[Instance]) -> None:
+        """Run ``hbctl cleanup`` where a group has failed and the script works, as the status asks the operator to.
+
+        Not while another node could serve: the cluster has to do that by itself."""
+        able = [(member, view) for member, view, item in zip(self.members, views, instances) if item.can_serve]
+        failed = [member for member, view in able if any(g["state"] == "failed" for g in view.status.get("groups", ()))]
+        if is_served(instances) or len(failed) == len(able):
+            for member in failed:
+                self.ask(member, command="cleanup")
 
     def _view(self, member: Member) -> View:
         process = member.node.process
@@ -181,8 +277,10 @@ class Estate:
         if member.stage is Stage.UP and process is not None and process.poll() is not None:
             ended = f"exit code {process.returncode}"
         own, vips = frozenset(self.own(member)), addresses(member.groups)
-        status = member.node.status() if member.stage is Stage.UP else {}
-        return View(member.name, member.stage, own, self.present(member), vips, status, ended)
+        status = member.node.status() if member.stage is Stage.UP and not member.frozen else {}
+        is_faulty = member.app.mode not in HEALTHY
+        present = self.present(member)
+        return View(member.name, member.stage, own, present, vips, status, ended, is_faulty, member.stop_failed)
 
     def _unreachable(self) -> Iterator[str]:
         up = [member for member in self.members if member.stage is Stage.UP]

@@ -37,6 +37,8 @@ class View:
     vips: frozenset[str]
     status: dict[str, Any] = field(default_factory=dict)
     ended: str = ""  # why the daemon does not run, though nobody stopped it
+    faulty_script: bool = False
+    stop_failed: bool = False
 
     def has(self, vip: str) -> bool:
         """Is a VIP configured here?"""
@@ -50,13 +52,16 @@ def problems(views: Sequence[View]) -> list[str]:
     for view in views:
         lost = sorted(" ".join(place) for place in view.own - view.present)
         found += [f"{view.name} has lost its own address {place}" for place in lost]
+    if any(view.stop_failed for view in views):
+        return found  # a group is kept; the rules for the service still apply
     for vip in sorted(frozenset[str]().union(*(view.vips for view in views))):
         found += _holders(vip, views, up)
     all_up = len(up) == sum(view.stage is not Stage.OUTSIDE for view in views)
     alike = len({view.status.get("cluster_hash") for view in up}) == 1
+    is_healthy = all_up and alike and not any(view.faulty_script for view in views)
     left = {(view.name, vip) for view in views if view.stage is Stage.CRASHED for vip in view.vips if view.has(vip)}
     for view in up:
-        found += _status(view, up, left, content=all_up and alike)
+        found += _status(view, up, left, content=is_healthy)
     return found
 
 
@@ -87,13 +92,13 @@ def _status(view: View, up: Sequence[View], left: AbstractSet[tuple[str, str]], 
                 found.append(f"{view.name} says that {group['holder'] or 'nobody'} holds {vip}, not {holders[0]}")
     # who has not heard the crashed node since its own start knows only the hardware address that answers
     places = left | {("", vip) for _node, vip in left}
-    strange = [
-        item
+    expected = {
+        item["why"]
         for item in view.status.get("duplicates", ())
-        if ("" if ":" in item["at"] else item["at"], item["address"]) not in places
-    ]
-    code = judge({**view.status, "duplicates": strange})
+        if ("" if ":" in item["at"] else item["at"], item["address"]) in places
+    }
+    unexpected = [problem for problem in view.status["problems"] if problem["why"] not in expected]
+    code = judge({"problems": unexpected})
     if code == CONFLICT or (content and code != OK):
-        why = [item["why"] for item in strange]
-        found.append(f"hbctl status on {view.name} exits {code}: {'; '.join(why) or 'a group or a peer is not well'}")
+        found.append(f"hbctl status on {view.name} exits {code}: {'; '.join(item['why'] for item in unexpected)}")
     return found

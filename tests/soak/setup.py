@@ -20,9 +20,11 @@ auto_failback {failback}
 realtime on
 node {nodes}
 """
+MONITORING = "monitor_interval 500ms\nresource_timeout 3\nservice_restarts {restarts}\n"
 #: In the network of the nodes, with a mask of its own, of IPv6, and two that have a network to themselves.
 POOL = ("10.77.0.100/24", "10.77.0.101/24", "10.77.0.102/32", "fd77::100/64", "192.168.50.100/24", "192.168.50.101/24")
-MORE = "10.77.0.150/24"
+MORE, SPARE, ON_CABLE = "10.77.0.150/24", "10.77.0.110/24", "IPaddr::10.78.0.100/24/eth1"
+SERVICE = "app"
 NETWORKS = {"eth0": "10.77.0", "eth1": "10.78.0"}
 #: The heartbeat shares the interface of the VIPs, has a second one, or has a cable of its own.
 LINKS = (("eth0",), ("eth0", "eth1"), ("eth1",))
@@ -30,14 +32,15 @@ LINKS = (("eth0",), ("eth0", "eth1"), ("eth1",))
 
 @dataclass(frozen=True)
 class Group:
-    """A line of haresources: the preferred node, and VIPs as ``ADDRESS/PREFIX``."""
+    """A line of haresources: the preferred node, VIPs as ``ADDRESS/PREFIX``, and what follows them."""
 
     preferred: str
     vips: tuple[str, ...]
     prefix: str = "IPaddr::"
+    resources: tuple[str, ...] = ()
 
     def __str__(self) -> str:
-        return " ".join([self.preferred, *(f"{self.prefix}{vip}/eth0" for vip in self.vips)])
+        return " ".join([self.preferred, *(f"{self.prefix}{vip}/eth0" for vip in self.vips), *self.resources])
 
 
 Groups = tuple[Group, ...]
@@ -45,35 +48,62 @@ Groups = tuple[Group, ...]
 
 @dataclass(frozen=True)
 class Setup:
-    """A cluster. ``links``: the interfaces of the heartbeat; VIPs are on eth0."""
+    """A cluster. ``links``: the interfaces of the heartbeat; VIPs are on eth0.
+
+    ``restarts``: ``service_restarts`` of ha.cf; None for a cluster without a service. ``direct_cable``: eth1 is one.
+    """
 
     nodes: tuple[str, ...]
     groups: Groups
     failback: str
     links: tuple[str, ...]
     unicast: bool
+    restarts: int | None = None
+    direct_cable: bool = False
+
+    @property
+    def has_service(self) -> bool:
+        """Is there a service in one of the groups?"""
+        return self.restarts is not None
+
+    def place_service(self, index: int) -> Groups:
+        """The groups, with the service in this one."""
+        return tuple(
+            replace(group, resources=(*group.resources, SERVICE)) if self.has_service and number == index else group
+            for number, group in enumerate(self.groups)
+        )
 
     def ha_cf(self, members: tuple[str, ...]) -> str:
         """The file, when these nodes are in the cluster."""
         media = [f"bcast {device}" for device in self.links]
         if self.unicast:
             media = [f"ucast {device} {NETWORKS[device]}.{name[1:]}" for device in self.links for name in members]
-        return HA_CF.format(media="\n".join(media), failback=self.failback, nodes=" ".join(members))
+        text = HA_CF.format(media="\n".join(media), failback=self.failback, nodes=" ".join(members))
+        return text + MONITORING.format(restarts=self.restarts) * self.has_service
 
     def __str__(self) -> str:
         kind = "ucast" if self.unicast else "bcast"
-        lines = "; ".join(str(group) for group in self.groups)
-        return f"{len(self.nodes)} nodes, {kind} {' '.join(self.links)}, auto_failback {self.failback}: {lines}"
+        lines = "; ".join(str(group) for group in self.place_service(0))
+        links = " ".join(self.links) + " (a direct cable)" * self.direct_cable
+        restarts = f", service_restarts {self.restarts}" * self.has_service
+        return f"{len(self.nodes)} nodes, {kind} {links}, auto_failback {self.failback}{restarts}: {lines}"
 
 
 def draw_setup(rng: Random) -> Setup:
-    """Two or three nodes, one to three groups."""
+    """Two or three nodes, one to three groups. Two of three clusters have a service, and a second group for it."""
     nodes = ("n1", "n2", "n3")[: rng.choice([2, 2, 3])]
     vips = rng.sample(POOL, rng.randint(1, 5))
     cuts = sorted(rng.sample(range(1, len(vips)), min(len(vips) - 1, rng.randint(0, 2))))
     parts = [vips[start:end] for start, end in zip([0, *cuts], [*cuts, len(vips)])]
     groups = tuple(Group(rng.choice(nodes[:2]), tuple(part)) for part in parts)
-    return Setup(nodes, groups, rng.choice(["on", "off"]), rng.choice(LINKS), rng.random() < 0.5)
+    failback, links, unicast = rng.choice(["on", "off"]), rng.choice(LINKS), rng.random() < 0.5
+    restarts = rng.choice([None, None, 0, 1, 1, 2])
+    if restarts is not None and len(groups) == 1:
+        groups += (Group("n2", (SPARE,)),)
+    direct_cable = len(nodes) == 2 and "eth1" in links and rng.random() < 0.5
+    if direct_cable and rng.random() < 0.5:
+        groups = (replace(groups[0], resources=(ON_CABLE,)), *groups[1:])
+    return Setup(nodes, groups, failback, links, unicast, restarts, direct_cable)
 
 
 def _mask(vip: str) -> str:

@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""``make soak``: random operations on live clusters, and simulated schedules in between, until the time is over."""
+"""``make soak``: random operations on live clusters, and simulated schedules in between, until the time is over.
+
+A short part on lab nodes with a systemd unit comes last.
+"""
 
 from __future__ import annotations
 
@@ -15,20 +18,30 @@ from pathlib import Path
 from random import Random, SystemRandom
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "integration"))
+sys.path.append(str(Path(__file__).resolve().parents[1] / "simulation"))
 sys.path.append(str(Path(__file__).resolve().parents[2] / "plugins" / "module_utils"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "molecule" / "lab"))
 
-from estate import Estate, Violated
+import pytest
+from app import read_uptime
+from estate import Estate
 from judge import Stage
+from lab_soak import soak_lab
 from netns import usable
 from operations import KINDS, Operation, draw_operations
+from service_judge import Violated
 from setup import draw_setup
+from test_services import play_seed
 
 from heartbeat.settings.model import Failback
 from heartbeat.simulator.campaign import play, shrink, storm
 from heartbeat.simulator.samples import sample
 
-#: Operations on one live cluster, and simulated schedules after it. The next cluster has the next seed.
-OPERATIONS, SCHEDULES = 24, 25
+#: Operations on one live cluster, and simulated schedules after it, without and with a service.
+#: The next cluster has the next seed.
+OPERATIONS, SCHEDULES, SERVICE_SCHEDULES = 24, 15, 8
+#: For --without: the part in the lab.
+LAB_PART = "lab"
 
 
 class Soak:
@@ -37,6 +50,7 @@ class Soak:
     def __init__(self, end: float, without: list[str]) -> None:
         self._end, self._without = end, without
         self.counts: Counter[str] = Counter()
+        self.lab_counts: Counter[str] = Counter()
         self.schedules = 0
         self.clusters = 0
         self.longest = (0.0, "", "")
@@ -49,7 +63,8 @@ class Soak:
         """One cluster; returns what was violated, and what to do with it, or nothing."""
         rng = Random(f"soak {seed}")
         setup = draw_setup(rng)
-        operations = given if given is not None else draw_operations(rng, setup.nodes, OPERATIONS, self._without)
+        drawn = draw_operations(rng, setup.nodes, OPERATIONS, self._without, service=setup.has_service)
+        operations = drawn if given is None else given
         folder = Path(tempfile.mkdtemp(prefix=f"soak-{seed}-"))
         print(f"seed {seed}: {setup}", flush=True)
         estate = Estate(folder, setup)
@@ -80,8 +95,10 @@ class Soak:
         member = next(member for member in estate.members if member.name == operation.node)
         kind = KINDS[operation.kind]
         self.counts[operation.kind] += 1
+        with (estate.cluster.directory / "calls").open("a") as calls:
+            print(read_uptime(), operation, file=calls)
         kind.play(estate, member, operation.value)
-        member.stage = kind.leaves or member.stage
+        member.stage, estate.settled = kind.leaves or member.stage, False
         if not operation.at_once:
             self.longest = max(self.longest, (*estate.settle(), str(operation)))
 
@@ -92,7 +109,7 @@ class Soak:
             [
                 f"VIOLATED: {violated}",
                 f"after these operations: {'; '.join(lines) or 'none, at the start'}",
-                f"logs: {folder}/n*/log",
+                f"logs: {folder}/n*/log; operations and calls of the script by uptime: {folder}/calls",
                 f"repeat it: make soak SEED={seed}{without}",
                 f"with fewer operations: take lines out of {folder}/operations, then",
                 f"  make soak SEED={seed} PLAY={folder}/operations",
@@ -117,12 +134,25 @@ class Soak:
             self.schedules += 1
         return ""
 
+    def simulate_services(self, seed: int) -> str:
+        """Random schedules with a service; returns what was violated, with the last events, or nothing."""
+        for number in range(seed * SERVICE_SCHEDULES, (seed + 1) * SERVICE_SCHEDULES):
+            if self.over():
+                break
+            try:
+                play_seed(number)
+            except pytest.fail.Exception as error:
+                return f"VIOLATED in a simulated schedule: {error}\nrepeat it: play_seed({number}) of tests/simulation"
+            self.schedules += 1
+        return ""
+
     def summary(self) -> str:
         """Counts."""
         kinds = ", ".join(f"{count} {kind}" for kind, count in sorted(self.counts.items()))
         return (
             f"{self.clusters} live clusters, {sum(self.counts.values())} operations ({kinds})\n"
             f"{self.schedules} simulated schedules\n"
+            f"{sum(self.lab_counts.values())} operations in the lab\n"
             f"longest time to settle: {self.longest[0]:.1f} s, after: {self.longest[2]} ({self.longest[1]})"
         )
 
@@ -131,7 +161,7 @@ def kinds(text: str) -> list[str]:
     """Names of operations, separated by commas. Raises ArgumentTypeError with the nearest one."""
     names = [name for name in text.split(",") if name]
     for name in names:
-        if name not in KINDS:
+        if name not in (*KINDS, LAB_PART):
             near = difflib.get_close_matches(name, KINDS, 1)
             hint = f"did you mean {near[0]!r}?" if near else f"there are: {', '.join(KINDS)}"
             raise argparse.ArgumentTypeError(f"unknown operation {name!r}: {hint}")
@@ -151,7 +181,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--minutes", type=float, default=30)
     parser.add_argument("--seed", type=int, help="repeats a run; default: a random one, which is printed")
-    parser.add_argument("--without", type=kinds, default=[], metavar="KIND,…", help="operations to leave out")
+    parser.add_argument("--without", type=kinds, default=[], metavar="KIND,…", help="operations to leave out, or lab")
     parser.add_argument("--play", type=operations, metavar="FILE", help="play these operations once, one a line")
     arguments = parser.parse_args()
     why_not = usable()
@@ -165,8 +195,10 @@ def main() -> int:
         violated = soak.live(seed, arguments.play)
         if arguments.play is not None:
             break
-        violated = violated or soak.simulated(seed)
+        violated = violated or soak.simulated(seed) or soak.simulate_services(seed)
         seed += 1
+    if not violated and arguments.play is None and LAB_PART not in arguments.without:
+        violated = soak_lab(first, soak.lab_counts)
     print(f"{violated}\n\n{soak.summary()}\nfirst seed: {first}".lstrip())
     return 1 if violated else 0
 

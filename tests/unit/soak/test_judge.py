@@ -20,7 +20,12 @@ def status(name: str, holder: str | None = "n1", **peers: str) -> dict[str, Any]
         "state": "active",
         "peers": [{"name": peer, "state": state} for peer, state in peers.items()],
         "groups": [group],
+        "problems": [],
     }
+
+
+def with_duplicate(report: dict[str, Any], duplicate: dict[str, Any]) -> dict[str, Any]:
+    return {**report, "duplicates": [duplicate], "problems": [duplicate]}
 
 
 def view(name: str, *vips: str, stage: Stage = Stage.UP, **facts: Any) -> View:
@@ -63,18 +68,19 @@ def test_what_must_not_be_is_said(views: list[View], said: str) -> None:
 
 def test_the_exit_code_of_status_counts() -> None:
     duplicate = {"conflict": True, "why": "two machines have it", "at": "n1", "address": VIP}
-    told = {**status("n2", n1="active"), "duplicates": [duplicate]}
+    told = with_duplicate(status("n2", n1="active"), duplicate)
     assert problems([N1, replace(N2, status=told)]) == ["hbctl status on n2 exits 4: two machines have it"]
-    quiet = {**status("n2", n1="active"), "duplicates": [{**duplicate, "conflict": False}]}
+    quiet = with_duplicate(status("n2", n1="active"), {**duplicate, "conflict": False})
     assert problems([N1, replace(N2, status=quiet)]) == ["hbctl status on n2 exits 1: two machines have it"]
     differing = replace(N2, status={**quiet, "cluster_hash": "other"})
     assert problems([N1, differing]) == []
+    assert problems([replace(N1, faulty_script=True), replace(N2, status=quiet)]) == []
 
 
 @pytest.mark.parametrize("at", ["n1", "0a:00:00:00:00:01"])
 def test_a_vip_that_a_crash_has_left_is_a_conflict_and_no_fault(at: str) -> None:
     left = {"conflict": True, "why": "still there", "at": at, "address": VIP}
-    told = {**status("n2", "n2", n1="dead"), "duplicates": [left]}
+    told = with_duplicate(status("n2", "n2", n1="dead"), left)
     holder = view("n2", VIP, status=told)
     assert problems([replace(N1, stage=Stage.CRASHED), holder]) == []
     gone = replace(N1, stage=Stage.CRASHED, present=N1.own)

@@ -16,7 +16,7 @@ NODES = ("n1", "n2", "n3")
 
 
 def drawn(seed: int, count: int = 40, without: tuple[str, ...] = ()) -> list[Operation]:
-    return draw_operations(random.Random(seed), NODES, count, without)
+    return draw_operations(random.Random(seed), NODES, count, without, service=seed % 2 == 0)
 
 
 def test_a_seed_repeats_exactly() -> None:
@@ -36,12 +36,26 @@ def test_every_kind_has_its_turn_unless_it_is_left_out() -> None:
 def test_one_node_always_serves_and_all_do_in_the_end(nodes: tuple[str, ...]) -> None:
     for seed in SEEDS:
         stages = dict.fromkeys(nodes, Stage.UP)
-        for operation in draw_operations(random.Random(seed), nodes, 40):
+        for operation in draw_operations(random.Random(seed), nodes, 40, service=seed % 2 == 0):
             kind = KINDS[operation.kind]
             assert stages[operation.node] in kind.needs or operation.kind == "all-files"
             stages[operation.node] = kind.leaves or stages[operation.node]
             assert Stage.UP in stages.values()
         assert set(stages.values()) == {Stage.UP}
+
+
+def test_every_script_works_in_the_end() -> None:
+    for seed in SEEDS:
+        modes = {operation.node: operation.value for operation in drawn(seed) if operation.kind == "script"}
+        assert set(modes.values()) <= {"works"}
+
+
+def test_services_meet_every_wiring() -> None:
+    setups = [draw_setup(random.Random(seed)) for seed in range(200)]
+    assert len({(setup.links, setup.direct_cable, setup.has_service) for setup in setups}) == 10
+    for setup in setups:
+        assert (setup.place_service(0) != setup.place_service(1)) == setup.has_service
+        assert ("service_restarts" in setup.ha_cf(setup.nodes)) == setup.has_service
 
 
 def test_what_is_printed_can_be_played() -> None:
