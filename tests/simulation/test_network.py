@@ -72,6 +72,14 @@ def test_one_way_cut_away_from_the_holder(cluster: Build, vip: str) -> None:
     assert c.moves(vip) == ["n1", "n2"]
 
 
+def test_the_holder_does_not_yield_to_a_third_node_that_hears_no_other(cluster: Build, vip: str) -> None:
+    c = cluster(3, failback=OFF).up().do("cut", "n1", "n3").do("cut", "n2", "n3").run(10_000)
+    assert c.holders(vip) == ("n1", "n3")
+    assert c.moves(vip)[-1] == "n1"
+    c.do("heal").run(5000)
+    assert c.holders(vip) == ("n1",)
+
+
 @pytest.mark.fault("The holder no longer hears the standby, but is heard", "The VIP stays")
 def test_one_way_cut_towards_the_holder(cluster: Build, vip: str) -> None:
     c = cluster(failback=OFF).up().watch_for_holes().do("cut", "n2", "n1").run(5000)

@@ -6,7 +6,8 @@ Safety. Two nodes that hear each other do not both keep a group: once each of th
 other sent while both had the addresses, one of them has to be letting go within a bound. (Addresses on both are right
 for the moment in which a taker has announced and the giver has not heard of it, and unavoidable between nodes that do
 not hear each other or do not run.) When only one of the two hears the other, that one has to let go, once the deaf
-one has had time to declare it dead.
+one has had time to declare it dead. Exception: the deaf one hears no node at all, while the other and a third node
+hear each other. Clients probably do not reach the deaf one then, so the group stays where it is.
 
 In the classic dialect a status says nothing about groups: nodes have to ask, and they name classes, not addresses. So
 there these bounds count from the last status that was lost, and only while both nodes have the same files.
@@ -77,6 +78,7 @@ class Oracle(Watcher):
         self._classic = settings.dialect is DialectChoice.CLASSIC
         self._break_ns = 3 * settings.keepalive_ms * MS // 2 if self._classic else settings.deadtime_ms * MS
         self._overlaps: dict[tuple[str, str, str], _Overlap] = {}
+        self._last_heard: dict[tuple[str, str], int] = {}  # (receiver, sender) -> ns
         self.lossless_from = lossless_from
         self.holes: dict[str, int] = {}  # key -> longest time without any address (ns), from lossless_from on
         self._gone_since: dict[str, int] = {}
@@ -94,6 +96,7 @@ class Oracle(Watcher):
 
     def heard(self, world: World, receiver: str, sender: str, sent_ns: int) -> None:
         """Who has heard whom while both had the addresses?"""
+        self._last_heard[receiver, sender] = world.now
         for (_key, left, right), overlap in self._overlaps.items():
             if {left, right} == {receiver, sender} and sent_ns >= overlap.since_ns:
                 silence = world.now - overlap.last_heard.get(receiver, world.now)
@@ -145,9 +148,19 @@ class Oracle(Watcher):
             if world.now > known + safety_bound_ns(self._settings):
                 raise Violation(f"{left} and {right} hear each other and both keep {key}")
         for name in overlap.first_heard:
+            if self._is_outvoted(world, right if name == left else left, name):
+                overlap.first_heard[name] = world.now
             still_hears = world.now <= overlap.last_heard[name] + 2 * self._settings.keepalive_ms * MS
             if still_hears and world.now > overlap.first_heard[name] + one_way_bound_ns(self._settings):
                 raise Violation(f"{name} hears that both {left} and {right} keep {key}, and does not let go")
+
+    def _is_outvoted(self, world: World, deaf: str, holder: str) -> bool:
+        """Does ``deaf`` hear no node, while ``holder`` and a third node hear each other?"""
+        since = world.now - self._settings.deadtime_ms * MS
+        hearing = {pair for pair, at in self._last_heard.items() if at > since}
+        if self._classic or any(receiver == deaf for receiver, _sender in hearing):
+            return False
+        return any((sender, holder) in hearing for receiver, sender in hearing if receiver == holder)
 
     # --- at the end ---------------------------------------------------------------------------------------
 
