@@ -51,6 +51,7 @@ class ServiceOracle(Watcher):
         self._wrong_since: int | None = None
         self._unserved_since: int | None = None
         self._next_status_check = 0
+        self._not_running: dict[str, int] = {}  # node -> when its daemon was last seen down or frozen
 
     def after(self, world: ServiceWorld) -> None:  # type: ignore[override]
         for left, right in combinations(world.machines, 2):
@@ -124,6 +125,7 @@ class ServiceOracle(Watcher):
             raise Violation("a node can serve, and none does")
 
     def _check_status(self, world: ServiceWorld) -> None:
+        self._not_running.update({name: world.now for name, machine in world.machines.items() if not machine.running()})
         is_blind = any(world.scripts[name] is Script.STATUS_HANGS for name in world.strays)
         if is_served(world) and (len(world.runners) < 2 or is_blind):
             self._wrong_since = None
@@ -134,7 +136,8 @@ class ServiceOracle(Watcher):
         if world.now > max(self._wrong_since + bound, self._next_status_check):
             self._next_status_check = world.now + 250 * MS
             for name, problems in list_problems(world).items():
-                if not problems:
+                # A daemon can notice nothing while it does not run.
+                if not problems and world.now > self._not_running.get(name, 0) + bound:
                     raise Violation(f"the status of {name} is 0, and the service is unserved or doubled")
 
 

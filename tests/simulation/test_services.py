@@ -253,6 +253,40 @@ def test_a_failed_node_is_tried_at_once_when_the_holder_leaves() -> None:
     assert list(run.world.runners) == ["n2"]
 
 
+@pytest.mark.parametrize(("fault", "code"), [("power", "peer-overdue"), ("switch", "vip-link-dead")])
+def test_the_status_does_not_wait_for_a_long_deadtime(fault: str, code: str) -> None:
+    run = Run(1, deadtime_ms=10_000, initdead_ms=20_000)
+    if fault == "power":
+        run.world.power_off("n1")
+    else:
+        run.world.blocked.add(("n1", "eth0"))
+    run.wait(3000)
+    assert code in list_problems(run.world)["n2"]
+
+
+def test_a_link_that_never_worked_is_still_reported_when_the_peer_returns() -> None:
+    run = Run(1)
+    run.world.blocked.add(("n1", "eth0"))
+    run.world.kill("n2")
+    run.world.boot("n2")
+    run.wait(5000)
+    run.world.freeze("n1")
+    run.wait(3000)
+    run.world.thaw("n1")
+    run.wait(1500)
+    assert list_problems(run.world)["n2"] == ["link-silent"]
+
+
+def test_a_machine_that_was_paused_does_not_trust_what_it_heard_before() -> None:
+    run = Run(1, wiring=Wiring.ONE_NETWORK)
+    run.world.freeze("n2")
+    run.world.power_off("n1")
+    run.wait(20_000)
+    run.world.thaw("n2")
+    run.wait(100)
+    assert list_problems(run.world)["n2"] == ["peer-overdue"]
+
+
 @pytest.mark.fault("Of three nodes, the holder's switch port for the VIP forwards nothing", "The group moves")
 def test_three_nodes_locate_a_cut() -> None:
     run = Run(1, nodes=3)

@@ -50,6 +50,7 @@ class Peer:
     status: str = INIT
     speech: Speech = Speech.UNKNOWN
     last_status_ns: int | None = None
+    first_heard_ns: int = 0
     alive_since_ns: int = 0
     active_since_ns: int = 0
     deaths: list[int] = field(default_factory=list)  # when it fell silent, newest last; bounded
@@ -186,6 +187,8 @@ class Membership:
         """A peer's status was processed. Returns its status before, and the silence that ended (ns, 0 if no matter)."""
         peer = self.peers[name]
         before, silence = peer.status, now - peer.base_ns
+        if peer.last_status_ns is None:
+            peer.first_heard_ns = now
         if restarted or not peer.alive():
             peer.alive_since_ns, peer.goodbye, silence = now, False, 0
         if status == ACTIVE and (restarted or before != ACTIVE):

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from ..protocol.clock import MS
 from ..protocol.events import ServiceState
 from ..protocol.reasons import sentence
 from .membership import ACTIVE, DEAD
@@ -22,6 +23,9 @@ if TYPE_CHECKING:
     from .desk import Desk
     from .dialect import Dialect
     from .recovery import Recovery
+
+#: Silence is reported after a monitor interval, but not before so many heartbeats are missing.
+SILENT_KEEPALIVES = 3
 
 _HOLDER_CODES = {
     ServiceState.STOPPED: "service-down",
@@ -120,9 +124,17 @@ def _check_nodes(desk: Desk, dialect: Dialect) -> Iterator[Problem]:
             yield Problem("firewall-drops", {"peer": peer.name})
         elif peer.status != ACTIVE or peer.goodbye:
             yield Problem("node-not-active", {"node": peer.name, "state": "leaving" if peer.goodbye else peer.status})
+        elif peer.last_status_ns is not None and _is_overdue(desk, peer.last_status_ns):
+            yield Problem("peer-overdue", {"peer": peer.name})
     for ping in desk.membership.pings.values():
         if ping.status == DEAD:
             yield Problem("ping-dead", {"ping": ping.name})
+
+
+def _is_overdue(desk: Desk, last_heard_ns: int) -> bool:
+    """The status does not wait for the dead time, which may be much longer than a monitor interval."""
+    settings = desk.configuration.settings
+    return desk.now - last_heard_ns > max(settings.monitor_interval_ms, SILENT_KEEPALIVES * settings.keepalive_ms) * MS
 
 
 def _check_links(desk: Desk) -> Iterator[Problem]:
@@ -132,10 +144,10 @@ def _check_links(desk: Desk) -> Iterator[Problem]:
         yield Problem("carrier-down", {"device": device})
     for peer in peers:
         for device, link in sorted(peer.links.items()):
-            if not link.up and device not in desk.carrier_lost:
+            if (not link.up or _is_overdue(desk, link.last_ns)) and device not in desk.carrier_lost:
                 needs_ping = device in vip_devices and not settings.ipfail
                 yield Problem("vip-link-dead" if needs_ping else "link-dead", {"peer": peer.name, "link": device})
-    if any(desk.now >= peer.alive_since_ns + peer.dt_ns for peer in peers):
+    if any(desk.now >= peer.first_heard_ns + peer.dt_ns or _is_overdue(desk, peer.first_heard_ns) for peer in peers):
         used = {device for peer in desk.membership.peers.values() for device in peer.links}
         for device in sorted({medium.device for medium in settings.media} - used - desk.carrier_lost):
             yield Problem("link-silent", {"link": device})

@@ -119,6 +119,7 @@ CATALOGUE: dict[str, str] = {
     "node-not-active": "{node} is {state}, so no group can move there",
     "firewall-drops": "heartbeats of {peer} arrive at this node, but its firewall drops them. Open the UDP port of"
     " the heartbeat here",
+    "peer-overdue": "{peer} is silent. If it stays silent for its dead time, it counts as dead",
     "peer-deaf": "{peer} does not hear this node. Check the firewall of {peer}, and the network to it",
     "peer-unable": "{peer} cannot serve {group}: its interface has no carrier or no link, or loses its addresses",
     "vip-link-dead": "nothing from {peer} on {link} any more, so clients may not reach the holder. Check cables and"
