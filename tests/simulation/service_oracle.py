@@ -52,7 +52,8 @@ class ServiceOracle(Watcher):
         self._doubled_since: int | None = None
         self._wrong_since: int | None = None
         self._unserved_since: int | None = None
-        self._next_status_check = 0
+        self._next_status_check = self._slow_status_until = 0
+        self._not_running: dict[str, int] = {}  # node -> when its daemon was last seen down or frozen
 
     def after(self, world: ServiceWorld) -> None:  # type: ignore[override]
         for left, right in combinations(world.machines, 2):
@@ -125,12 +126,14 @@ class ServiceOracle(Watcher):
             raise Violation("a node can serve, and none does")
 
     def _check_status(self, world: ServiceWorld) -> None:
-        is_blind = any(world.scripts[name] in _STATUS_FAULTS for name in world.strays)
-        if is_served(world) and (len(world.runners) < 2 or is_blind):
+        if any(script in _STATUS_FAULTS for script in world.scripts.values()):
+            self._slow_status_until = world.now + 20 * SECOND  # a call may have just begun
+        self._not_running.update({name: world.now for name, machine in world.machines.items() if not machine.running()})
+        if is_served(world) and len(world.runners) < 2:
             self._wrong_since = None
             return
         self._wrong_since = world.now if self._wrong_since is None else self._wrong_since
-        hangs = any(script in _STATUS_FAULTS for script in world.scripts.values())
+        hangs = world.now < self._slow_status_until
         bound = max(
             STATUS_BOUND_NS + hangs * (STATUS_PATIENCE_NS + INTERVAL_MS * MS),
             (2 * DEADTIME_MS + 700) * MS * bool(world.firewalls),
@@ -138,7 +141,8 @@ class ServiceOracle(Watcher):
         if world.now > max(self._wrong_since + bound, self._next_status_check):
             self._next_status_check = world.now + 250 * MS
             for name, problems in list_problems(world).items():
-                if not problems:
+                # A daemon can notice nothing while it does not run.
+                if not problems and world.now > self._not_running.get(name, 0) + bound:
                     raise Violation(f"the status of {name} is 0, and the service is unserved or doubled")
 
 

@@ -149,7 +149,7 @@ def play_seed(seed: int) -> Run:
     "Random faults of a service, its script, the daemon and the cables, with reloads and moves at any moment",
     "The service runs once. It is served if a node can serve it. `hbctl status` exits 0 only then",
 )
-@pytest.mark.parametrize("seeds", [range(48), pytest.param(range(48, 1000), marks=pytest.mark.slow)], ids=str)
+@pytest.mark.parametrize("seeds", [range(32), pytest.param(range(32, 1000), marks=pytest.mark.slow)], ids=str)
 def test_a_service_runs_once_and_the_status_tells(seeds: Iterable[int]) -> None:
     excused = {excuse for seed in seeds for excuse in play_seed(seed).oracle.excused}
     assert excused == set(Excuse), "the faults of the three exceptions have to stay in the schedules"
@@ -253,6 +253,40 @@ def test_a_failed_node_is_tried_at_once_when_the_holder_leaves() -> None:
     assert list(run.world.runners) == ["n2"]
 
 
+@pytest.mark.parametrize(("fault", "code"), [("power", "peer-overdue"), ("switch", "vip-link-dead")])
+def test_the_status_does_not_wait_for_a_long_deadtime(fault: str, code: str) -> None:
+    run = Run(1, deadtime_ms=10_000, initdead_ms=20_000)
+    if fault == "power":
+        run.world.power_off("n1")
+    else:
+        run.world.blocked.add(("n1", "eth0"))
+    run.wait(3000)
+    assert code in list_problems(run.world)["n2"]
+
+
+def test_a_link_that_never_worked_is_still_reported_when_the_peer_returns() -> None:
+    run = Run(1)
+    run.world.blocked.add(("n1", "eth0"))
+    run.world.kill("n2")
+    run.world.boot("n2")
+    run.wait(5000)
+    run.world.freeze("n1")
+    run.wait(3000)
+    run.world.thaw("n1")
+    run.wait(1500)
+    assert list_problems(run.world)["n2"] == ["link-silent"]
+
+
+def test_a_machine_that_was_paused_does_not_trust_what_it_heard_before() -> None:
+    run = Run(1, wiring=Wiring.ONE_NETWORK)
+    run.world.freeze("n2")
+    run.world.power_off("n1")
+    run.wait(20_000)
+    run.world.thaw("n2")
+    run.wait(100)
+    assert list_problems(run.world)["n2"] == ["peer-overdue"]
+
+
 @pytest.mark.fault("Of three nodes, the holder's switch port for the VIP forwards nothing", "The group moves")
 def test_three_nodes_locate_a_cut() -> None:
     run = Run(1, nodes=3)
@@ -269,6 +303,7 @@ def test_a_dead_service_is_restarted_although_its_status_takes_longer_than_the_i
     assert [name for name, _at in run.world.starts] == ["n1", "n1"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("target", "result", "violation"),
     [

@@ -19,6 +19,7 @@ from ..settings.model import Group
 OWNED = frozenset(ServiceState) - {
     ServiceState.STOPPED,
     ServiceState.UNCHECKED,
+    ServiceState.UNANSWERED,
     ServiceState.STRAY,
     ServiceState.WAITING,
 }

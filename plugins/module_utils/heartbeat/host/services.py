@@ -359,4 +359,4 @@ def _judge_unowned(record: _Record, status: Status) -> ServiceState:
     is_stray = status in (Status.RUNNING, Status.CHANGING)
     if is_stray or (status is Status.UNKNOWN and record.state is ServiceState.STRAY):
         return ServiceState.STRAY
-    return ServiceState.STOPPED
+    return ServiceState.UNANSWERED if status is Status.UNKNOWN else ServiceState.STOPPED

@@ -97,8 +97,8 @@ CATALOGUE: dict[str, str] = {
     # services
     "service-down": "{service} does not run on {node}, which holds its group. See the log of the service there",
     "service-changing": "{service} is starting or stopping on {node}",
-    "service-unknown": "it is not known whether {service} runs on {node}: its status call hangs or gives no answer."
-    " Run that call by hand there",
+    "service-unknown": "it is not known whether {service} runs on {node}: its script or unit is missing there, or its"
+    " status call hangs or gives no answer. Run that call by hand there",
     "service-stray": "{service} runs on {node}, which does not hold its group. Stop it there, and make sure that it"
     " does not start at boot",
     "service-stuck": "{service} does not stop on {node}, so no other node starts it. Stop it by hand there",
@@ -119,6 +119,7 @@ CATALOGUE: dict[str, str] = {
     "node-not-active": "{node} is {state}, so no group can move there",
     "firewall-drops": "heartbeats of {peer} arrive at this node, but its firewall drops them. Open the UDP port of"
     " the heartbeat here",
+    "peer-overdue": "{peer} is silent. If it stays silent for its dead time, it counts as dead",
     "peer-deaf": "{peer} does not hear this node. Check the firewall of {peer}, and the network to it",
     "peer-unable": "{peer} cannot serve {group}: its interface has no carrier or no link, or loses its addresses",
     "vip-link-dead": "nothing from {peer} on {link} any more, so clients may not reach the holder. Check cables and"
