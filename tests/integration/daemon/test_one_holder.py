@@ -308,8 +308,8 @@ def test_two_versions_that_were_apart_agree_on_one_holder(cluster: Cluster, last
     cluster.n2.start()
     active(cluster)
     one_holder_for(cluster, 0.5)
-    cluster.n1.nft("chain i { type filter hook input priority 0; udp dport 6694 drop; }")
-    cluster.n2.nft("chain i { type filter hook input priority 0; udp dport 6694 drop; }")
+    for node in cluster.nodes:
+        node.nft("chain out { type filter hook output priority 0; udp dport 6694 drop; }")
     wait_for(lambda: len(cluster.holders()) == 2, "each thinks it is alone", logs=cluster.logs)
     for node in cluster.nodes:
         node.nft("")
