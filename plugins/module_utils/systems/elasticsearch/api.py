@@ -46,6 +46,20 @@ class Credentials:
     password: str = ""
 
 
+def _open_url(url: str, *, validate_certs: bool, **options: object) -> Any:
+    """open_url parses all CAs of the machine for each request, even for HTTP. Hide them if none is needed."""
+    before = os.environ.get("SSL_CERT_FILE")
+    if not validate_certs:
+        os.environ["SSL_CERT_FILE"] = os.devnull
+    try:
+        return open_url(url, validate_certs=validate_certs, **options)
+    finally:
+        if before is None:
+            os.environ.pop("SSL_CERT_FILE", None)
+        else:
+            os.environ["SSL_CERT_FILE"] = before
+
+
 class Client:
     """The client of one node. Each call has its own connection, because nodes restart between calls."""
 
@@ -82,7 +96,7 @@ class Client:
             raise Untrusted(f"{credentials.ca_file} does not exist")
         try:
             try:
-                response = open_url(
+                response = _open_url(
                     url + (f"?{urlencode(query)}" if query else ""),
                     method=method,
                     data=None if body is None else json.dumps(body),
