@@ -276,7 +276,7 @@ class Estate:
         ended = ""
         if member.stage is Stage.UP and process is not None and process.poll() is not None:
             ended = f"exit code {process.returncode}"
-        own, vips = frozenset(self.own(member)), addresses(member.groups)
+        own, vips = frozenset(self.own(member)), addresses(member.groups) | self.setup.cable_vips
         status = member.node.status() if member.stage is Stage.UP and not member.frozen else {}
         is_faulty = member.app.mode not in HEALTHY
         present = self.present(member)

@@ -23,7 +23,8 @@ node {nodes}
 MONITORING = "monitor_interval 500ms\nresource_timeout 3\nservice_restarts {restarts}\n"
 #: In the network of the nodes, with a mask of its own, of IPv6, and two that have a network to themselves.
 POOL = ("10.77.0.100/24", "10.77.0.101/24", "10.77.0.102/32", "fd77::100/64", "192.168.50.100/24", "192.168.50.101/24")
-MORE, SPARE, ON_CABLE = "10.77.0.150/24", "10.77.0.110/24", "IPaddr::10.78.0.100/24/eth1"
+MORE, SPARE, CABLE_VIP = "10.77.0.150/24", "10.77.0.110/24", "10.78.0.100"
+ON_CABLE = f"IPaddr::{CABLE_VIP}/24/eth1"
 SERVICE = "app"
 NETWORKS = {"eth0": "10.77.0", "eth1": "10.78.0"}
 #: The heartbeat shares the interface of the VIPs, has a second one, or has a cable of its own.
@@ -65,6 +66,11 @@ class Setup:
     def has_service(self) -> bool:
         """Is there a service in one of the groups?"""
         return self.restarts is not None
+
+    @property
+    def cable_vips(self) -> frozenset[str]:
+        """The VIPs on the direct cable. Clients cannot reach them."""
+        return frozenset(CABLE_VIP for group in self.groups if ON_CABLE in group.resources)
 
     def place_service(self, index: int) -> Groups:
         """The groups, with the service in this one."""
