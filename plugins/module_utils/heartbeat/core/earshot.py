@@ -74,13 +74,22 @@ class Earshot:
 
     def cut_off(self, group: Group) -> bool:
         """The same as :meth:`is_cut_off`, for a decision: it also logs when the ping nodes become the reason."""
-        before, self._dark = self._dark, bool(self._list_missing()) and self.in_the_dark()
+        if not self._list_missing():
+            self._dark = False
+            return self._has_fault(group)
+        if self._has_fault(group):
+            return True
+        before, self._dark = self._dark, self.in_the_dark()
         if self._dark and not before:
             self._desk.log(Level.WARNING, "cut-off")
-        return self.is_cut_off(group)
+        return self._dark
 
     def is_cut_off(self, group: Group) -> bool:
         """Is a peer silent that this node may only be unable to hear?"""
+        return self._has_fault(group) or (bool(self._list_missing()) and self.in_the_dark())
+
+    def _has_fault(self, group: Group) -> bool:
+        """All reasons but the ping nodes."""
         desk = self._desk
         if desk.stands_back():
             return True
@@ -96,9 +105,7 @@ class Earshot:
             if device in desk.carrier_lost or (missing - self._known_silent(device) and not self._returned(device))
         }
         # One working interface is enough, if the peers would be heard there: the other may be a cable to a dead peer.
-        if doubtful and not any(self._would_hear(device, missing) for device in used - doubtful):
-            return True
-        return self.in_the_dark()
+        return bool(doubtful) and not any(self._would_hear(device, missing) for device in used - doubtful)
 
     def in_the_dark(self) -> bool:
         """Does no ping node answer? Whoever is cut off loses them and the peers at the same moment. If a peer was heard
