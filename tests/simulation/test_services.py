@@ -264,6 +264,21 @@ def test_the_status_does_not_wait_for_a_long_deadtime(fault: str, code: str) -> 
     assert code in list_problems(run.world)["n2"]
 
 
+def test_a_vip_that_no_longer_answers_does_not_prove_that_the_service_has_stopped() -> None:
+    run = Run(1)
+    run.world.firewalls.add("n2")
+    run.world.kill("n2")
+    run.world.boot("n2")  # it never hears what runs on n1
+    run.wait(10_000)
+    run.world.kill("n1")
+    run.world.blocked.add(("n1", "eth0"))
+    run.wait(30_000)
+    assert list(run.world.runners) == ["n1"]
+    run.world.power_off("n1")
+    run.wait(5000)
+    assert list(run.world.runners) == ["n2"]
+
+
 def test_a_link_that_never_worked_is_still_reported_when_the_peer_returns() -> None:
     run = Run(1)
     run.world.blocked.add(("n1", "eth0"))

@@ -46,6 +46,8 @@ class SilentPeers:
         self._desk = desk
         self._answers: dict[tuple[str, str], int] = {}  # (peer, address) -> when its machine answered for it
         self._dropped: dict[str, int] = {}  # peer -> when the firewall dropped a heartbeat of it
+        # An address that stops answering proves no stop: these are kept as long as the machine gives any sign of life.
+        self._seen_addresses: set[tuple[str, str]] = set()
         self._next_probe = 0
         self._probed: tuple[str, ...] = ()
 
@@ -58,6 +60,7 @@ class SilentPeers:
         if isinstance(event, MachineAnswered):
             is_new = (peer, event.ip) not in self._answers
             self._answers[peer, event.ip] = desk.now
+            self._seen_addresses.add((peer, event.ip))
             return is_new
         is_new = peer not in self._dropped
         self._dropped[peer] = desk.now
@@ -68,6 +71,7 @@ class SilentPeers:
         if self._answers or self._dropped:
             self._answers = {sign: at for sign, at in self._answers.items() if sign[0] != peer}
             self._dropped.pop(peer, None)
+            self._forget_addresses()
 
     def restart_clocks(self) -> None:
         """This process was not run, so it could not ask: every sign counts from now."""
@@ -93,6 +97,7 @@ class SilentPeers:
         count = len(self._answers) + len(self._dropped)
         self._answers = {sign: at for sign, at in self._answers.items() if at > desk.now - deadtime_ns}
         self._dropped = {peer: at for peer, at in self._dropped.items() if at > desk.now - deadtime_ns}
+        self._forget_addresses()
         return count != len(self._answers) + len(self._dropped)
 
     def list_filtered(self) -> list[str]:
@@ -114,14 +119,22 @@ class SilentPeers:
         """A dead peer whose machine is alive, and may still run a service of the group."""
         services = self._desk.services
         labels = services.list_exclusive(group)
-        alive = {peer for peer, _ip in self._answers}.union(self._dropped)
+        alive = self._list_alive()
         for peer in self._desk.membership.dead() if labels else ():
             if peer.name not in alive or self._desk.fencing.is_confirmed(peer.name):
                 continue
             states = {services.get_peer_state(peer.name, label) for label in labels}
-            if states & (OWNED | {ServiceState.WAITING}) or self._has_address(peer.name, group):
+            had_address = any((peer.name, address.ip) in self._seen_addresses for address in group.addresses())
+            if states & (OWNED | {ServiceState.WAITING}) or had_address:
                 return peer.name
         return None
+
+    def _list_alive(self) -> set[str]:
+        return {peer for peer, _ip in self._answers}.union(self._dropped)
+
+    def _forget_addresses(self) -> None:
+        alive = self._list_alive()
+        self._seen_addresses = {(peer, ip) for peer, ip in self._seen_addresses if peer in alive}
 
     def _has_address(self, peer: str, group: Group) -> bool:
         return any((peer, address.ip) in self._answers for address in group.addresses())
