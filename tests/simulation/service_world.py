@@ -15,7 +15,7 @@ from hosted import Host, HostedWorld
 
 from heartbeat.host.worker import Outcome, Task
 from heartbeat.protocol.clock import MS, SECOND
-from heartbeat.protocol.effects import ProbeMachines
+from heartbeat.protocol.effects import ProbeMachines, ResetMachine
 from heartbeat.protocol.events import AddressesSeen, CarrierChanged, HeartbeatsDropped, MachineAnswered
 from heartbeat.settings.model import Address, Bcast, Configuration, Group, Service
 from heartbeat.simulator.samples import sample
@@ -215,6 +215,8 @@ class ServiceWorld(HostedWorld):
     def _carry_out(self, machine: Machine, effect: Effect) -> None:
         if isinstance(effect, ProbeMachines):
             self.at(self.now + MS, lambda: self._answer_probe(machine, effect.peers))
+        elif isinstance(effect, ResetMachine):
+            self.at(self.now + SECOND, lambda: self.power_off(machine.name))
         else:
             super()._carry_out(machine, effect)
 

@@ -334,3 +334,19 @@ def test_the_oracle_finds_a_daemon_that_lacks_a_rule(
     monkeypatch.setattr(f"heartbeat.core.{target}", lambda *_arguments: result)
     with pytest.raises(pytest.fail.Exception, match=violation):
         list(map(play_seed, range(48)))
+
+
+@pytest.mark.fault(
+    "A service does not stop, and `ha.cf` has `on_stop_failure reset`", "The node reboots, and its peer takes over"
+)
+@pytest.mark.parametrize(("reset", "runner"), [(False, "n1"), (True, "n2")])
+@pytest.mark.parametrize("script", [Script.STOP_FAILS, Script.STOP_LIES])
+def test_after_a_failed_stop_the_node_keeps_the_group_or_is_reset(script: Script, reset: bool, runner: str) -> None:
+    run = Run(1, reset_on_stop_failure=reset)
+    run.world.scripts["n1"] = script
+    run.world.ask("n1", Command(Verb.STANDBY))
+    run.wait(40_000)
+    assert list(run.world.runners) == run.world.holding(FIRST) == [runner]
+    if not reset:
+        assert run.world.asked[0].answers[0].text == f"{FIRST}: a service does not stop, so it stays here. See the log"
+        assert run.world.machines["n1"].node.snapshot(run.world.now)["last_move"]["to"] == "n1"

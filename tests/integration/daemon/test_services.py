@@ -164,3 +164,28 @@ def test_a_reload_moves_a_service_to_another_group(cluster: Cluster) -> None:
         node.hbctl("reload")
     wait_until_healthy(cluster, "n1")
     assert (cluster.n1.config / "app.starts").read_text() == starts
+
+
+@pytest.mark.fault(
+    "The daemon of a holder with a service crashes, and its files are broken when it starts again",
+    "The service and its VIP stay, and clients are served. Other VIPs move",
+)
+def test_a_daemon_that_cannot_start_again_leaves_a_service_its_address(cluster: Cluster) -> None:
+    serve(cluster, f"{GROUP} app\nn1 IPaddr::10.77.0.101/24/eth0\n")
+    assert cluster.n1.hbctl("takeover").returncode == 0
+    cluster.n1.kill()
+    (cluster.n1.config / "ha.cf").write_text("broken\n")
+    cluster.n1.start()
+    assert cluster.n1.wait() == 6
+    wait_for(lambda: cluster.holders("10.77.0.101") == ["n2"], "the other VIP moves", logs=cluster.logs)
+    assert (list_runners(cluster), cluster.holders()) == (["n1"], ["n1"])
+
+
+@pytest.mark.fault("The script or unit of a service is missing on the standby", "`hbctl standby` is refused")
+def test_a_group_is_not_given_to_a_node_that_lacks_its_service(cluster: Cluster) -> None:
+    serve(cluster, extra=RECOVERY)
+    (cluster.n2.config / "resource.d/app").unlink()
+    wait_for_problem(cluster, cluster.n1, "service-absent")
+    starts = (cluster.n1.config / "app.starts").read_text()
+    assert cluster.n1.hbctl("standby").returncode == 1
+    assert (list_runners(cluster), (cluster.n1.config / "app.starts").read_text()) == (["n1"], starts)

@@ -18,7 +18,7 @@ from ..host.loading import load
 from ..host.logs import Log
 from ..host.loop import Loop
 from ..host.sdnotify import Notifier
-from ..host.state import AlreadyRunning, Lock, make_directories, next_generation, node_uuid
+from ..host.state import AlreadyRunning, Lock, load_services, make_directories, next_generation, node_uuid
 from ..host.sweep import sweep_marked_addresses
 from ..host.workerclient import WorkerClient
 from ..protocol.effects import Level
@@ -100,14 +100,15 @@ def run(args: argparse.Namespace) -> int:
 
 def _cannot_serve(runtime_directory: str, name: str, notifier: Notifier) -> None:
     """What a crash has left here is taken down, because a peer holds it by now, or will after its dead time, and two
-    nodes must not. Not while another daemon runs here: then it is that one's."""
+    nodes must not. Not while another daemon runs here: then it is that one's. And not the addresses of a
+    service that still runs here: no peer takes its group while this machine answers."""
     try:
         make_directories([runtime_directory])
         lock = Lock(os.path.join(runtime_directory, "lock"), name)
     except (AlreadyRunning, OSError):
         return
     try:
-        gone = sweep_marked_addresses()
+        gone = sweep_marked_addresses(keep=load_services(runtime_directory).addresses)
     except OSError as error:
         say(f"heartbeat: what a crash may have left here cannot be removed: {error.strerror or error}", ok=False)
     else:

@@ -20,7 +20,7 @@ class Party:
     long it had held the group when it noticed the other holder; None until it has said so. ``old``: of version 0.1,
     which settles conflicts by claims, and by its own file. ``agrees``: its file says the same about the group; else
     moves that nobody needs could go on for ever. ``isolated``: it hears no node at all, while others hear each other.
-    ``unstoppable``: a stop of one of the group's services has failed there. ``broken``: one of them is dead there.
+    ``unstoppable``: a stop of one of the group's services has failed there. ``broken``: one is dead or absent there.
     """
 
     name: str
@@ -86,7 +86,7 @@ def target(others: Iterable[Party], *, willing: bool) -> Party | None:
         party
         for party in others
         if party.reachable
-        and not (party.deaf or party.holds() or party.entry.unable or (willing and party.entry.standby))
+        and not (party.deaf or party.holds() or party.broken or party.entry.unable or (willing and party.entry.standby))
     )
 
 

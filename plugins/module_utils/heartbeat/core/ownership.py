@@ -208,8 +208,9 @@ class Ownership:
         return (key for key, hold in reversed(self.holds.items()) if hold.state not in _WITHOUT_ADDRESS)
 
     def rename(self, names: Mapping[str, str]) -> tuple[str, ...]:
-        """Old key -> new key of groups whose lines are written differently now. What this node holds goes on under its new
-        name. Returns the new keys of those that have to be taken again: not those whose services stop."""
+        """Old key -> new key of groups whose lines are written differently now. What this node holds is renamed.
+
+        Returns the new keys of those that have to be taken again: not those whose services stop."""
         renamed = [old for old in names if old in self.holds and self.holds[old].holding()]
         for old in renamed:
             hold = self.holds.pop(old)

@@ -103,8 +103,8 @@ def _check_services(desk: Desk, dialect: Dialect, recovery: Recovery) -> Iterato
             blocker = recovery.find_blocker(label) if node == desk.name and state is ServiceState.WAITING else None
             if blocker is not None:
                 yield Problem("service-waits", {**facts, "peer": blocker})
-            elif state is ServiceState.UNANSWERED:
-                yield Problem("service-unknown", facts)
+            elif state in (ServiceState.UNANSWERED, ServiceState.ABSENT):
+                yield Problem("service-absent" if state is ServiceState.ABSENT else "service-unknown", facts)
             elif node in holders and state in _HOLDER_CODES:
                 yield Problem(_HOLDER_CODES[state], facts)
             elif node not in holders and (state in OWNED or state is ServiceState.STRAY):

@@ -34,7 +34,7 @@ LONGEST_RESTART_PAUSE_NS = 60 * SECOND
 #: The pause between two tries to stop what no group needs here.
 STOP_PAUSE_NS = 10 * SECOND
 
-_NOT_RUNNING = frozenset({ServiceState.DEAD, ServiceState.STOPPED, ServiceState.UNANSWERED})
+_NOT_RUNNING = frozenset({ServiceState.DEAD, ServiceState.STOPPED, ServiceState.UNANSWERED, ServiceState.ABSENT})
 _GROUP_ABSENT = frozenset({State.IDLE, State.FAILED})
 _LOGGED = {
     ServiceState.MISSING: (Level.WARNING, "service-down"),

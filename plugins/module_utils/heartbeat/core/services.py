@@ -20,6 +20,7 @@ OWNED = frozenset(ServiceState) - {
     ServiceState.STOPPED,
     ServiceState.UNCHECKED,
     ServiceState.UNANSWERED,
+    ServiceState.ABSENT,
     ServiceState.STRAY,
     ServiceState.WAITING,
 }
@@ -29,6 +30,7 @@ SERVING = frozenset({ServiceState.RUNNING, ServiceState.KEPT, ServiceState.STRAY
 UNSTOPPABLE = frozenset({ServiceState.STUCK, ServiceState.KEPT})
 #: The last status call found the service running, or a start or stop of it has not ended.
 PRESENT = SERVING | {ServiceState.STUCK, ServiceState.CHANGING}
+_BROKEN = frozenset({ServiceState.DEAD, ServiceState.ABSENT})
 
 
 @lru_cache(maxsize=4096)
@@ -39,7 +41,7 @@ def make_service_id(label: str) -> str:
 
 
 class GroupCondition(TypedDict):
-    """``unstoppable``: a stop of a service of the group has failed. ``broken``: one of them is dead."""
+    """``unstoppable``: a stop of a service of the group has failed. ``broken``: one of them is dead or absent."""
 
     unstoppable: bool
     broken: bool
@@ -91,7 +93,7 @@ class ServiceTable:
         """The condition of a group's services here, or on a peer."""
         labels = [service.label() for service in group.services()] if self.here else []
         states = {self.here.get(label) if peer is None else self.get_peer_state(peer, label) for label in labels}
-        return {"unstoppable": bool(states & UNSTOPPABLE), "broken": ServiceState.DEAD in states}
+        return {"unstoppable": bool(states & UNSTOPPABLE), "broken": bool(states & _BROKEN)}
 
     def encode(self) -> dict[str, ServiceState]:
         """Service id -> state, for our heartbeats. Stopped services are left out."""

@@ -22,7 +22,10 @@ Json = dict[str, object]
 _WORDS = {State.FOUND: "wanting", State.CLAIMING: "wanting", State.STUCK: "failed", State.FAILING: "releasing"}
 _SERVICE_WORDS = {
     **dict.fromkeys((*SERVING, ServiceState.STUCK), "running"),
-    **dict.fromkeys((ServiceState.STOPPED, ServiceState.WAITING, ServiceState.MISSING, ServiceState.DEAD), "stopped"),
+    **dict.fromkeys(
+        (ServiceState.STOPPED, ServiceState.WAITING, ServiceState.MISSING, ServiceState.DEAD, ServiceState.ABSENT),
+        "stopped",
+    ),
     ServiceState.CHANGING: "changing",
 }
 

@@ -32,13 +32,13 @@ from .rtnl import ARPHRD_ETHER, Device, KernelAddress, Spot
 from .serial_lines import SerialLines
 from .services import Services
 from .sources import Own
-from .state import load_services
+from .state import SavedServices, load_services
 from .survey import is_own, ours
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-    from ..settings.model import Configuration, Medium
+    from ..settings.model import Configuration, Medium, Service
     from .logs import Log
     from .loop import Loop
     from .receiver import Foretell
@@ -106,8 +106,7 @@ class Host:
         self._foreign: dict[Spot, KernelAddress] = {}  # what the daemon did not add
         self._speaking: frozenset[str] = frozenset()  # the interfaces of the heartbeat links
         self._spare: tuple[Medium, ...] = ()
-        save = partial(worker.save_services, runtime_directory)
-        self.services = Services(loop, worker, report=feed, save=save, log=log.emit)
+        self.services = Services(loop, worker, report=feed, save=partial(self._save_services, worker), log=log.emit)
         self.groups = Groups(loop, worker, self._addresses, self.announcer, self.services, report=feed, log=log.emit)
         self.orders = Orders(loop, self.groups, self.announcer)
         self.clients = Clients(loop, worker, log.emit)
@@ -164,7 +163,7 @@ class Host:
 
     def leftovers(self, configuration: Configuration) -> frozenset[str]:
         """Groups of which an earlier daemon has left addresses or services on this machine."""
-        return self.groups.inherit(configuration.groups, load_services(self._runtime_directory))
+        return self.groups.inherit(configuration.groups, load_services(self._runtime_directory).services)
 
     def watch(self) -> None:
         """Begin to look for addresses of groups where they should not be, and to monitor services."""
@@ -203,6 +202,11 @@ class Host:
             self.fencer.fence(effect.peer)
         elif isinstance(effect, fx.ResetMachine):
             self.clients.reboot(systemd=self._systemd)
+
+    def _save_services(self, worker: WorkerClient, services: tuple[Service, ...]) -> None:
+        keys = [key for service in services for key in self.groups.list_users(service)]
+        addresses = tuple(ip.partition("%")[0] for key in keys for ip, _device in self._list_targets(key))
+        worker.save_services(self._runtime_directory, SavedServices(services, addresses))
 
     def _list_targets(self, key: str) -> list[tuple[str, str]]:
         return [(place.ip, place.device) for place in self._plan.places.get(key, ())]

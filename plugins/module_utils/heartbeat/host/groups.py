@@ -101,12 +101,16 @@ class Groups:
     def inherit(self, groups: Sequence[Group], services: Sequence[Service]) -> frozenset[str]:
         """At the start: the keys of the groups of which an earlier daemon has left addresses, or one of these
         ``services``. All services of such groups count as ours until they are stopped."""
-        users = (self._users.get(service.label(), ()) for service in services)
+        users = map(self.list_users, services)
         keys = self._addresses.leftovers().union(*(keys for keys in users if len(keys) == 1))
         self._services.inherit(
             [*services, *(item for group in groups if group.key in keys for item in group.services())]
         )
         return keys
+
+    def list_users(self, service: Service) -> Sequence[str]:
+        """The keys of the configured groups that have this service."""
+        return self._users.get(service.label(), ())
 
     def size(self, key: str) -> int:
         """How many addresses a group has."""
@@ -266,7 +270,7 @@ class Groups:
 
     def _stop_service(self, key: str, service: Service) -> Operation:
         def is_needed() -> bool:
-            others = (other for other in self._users.get(service.label(), ()) if other != key)
+            others = (other for other in self.list_users(service) if other != key)
             return any(other in self._work and self._work[other].wanted for other in others)
 
         return self._services.stop(key, service, is_needed)

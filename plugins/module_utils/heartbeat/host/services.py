@@ -191,6 +191,7 @@ class Services:
         try:
             agent = self._toolbox().find(record.service)
         except AgentNotFoundError as error:
+            self._set_state(record, ServiceState.DEAD if record.owned else ServiceState.ABSENT)
             return str(error)
         status = read_status(agent, (yield from self._call(agent, "status")))
         if status is Status.RUNNING:
@@ -275,7 +276,8 @@ class Services:
             return
         agent = self._find_agent(record)
         if agent is None:
-            self._note_status(record, Status.UNKNOWN)
+            self._set_state(record, _judge_owned(record, Status.UNKNOWN) if record.owned else ServiceState.ABSENT)
+            self.publish()
             return
         self._calls += 1
         record.checking_since = self._loop.now()

@@ -15,12 +15,13 @@ import hashlib
 import json
 import os
 import socket
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from ..settings.model import Service
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Mapping
 
 #: A file with a larger number is damaged: on the wire there is place for 16 hexadecimal digits.
 _LARGEST = 1 << 62
@@ -102,22 +103,33 @@ def keep_machines(directory: str, machines: Mapping[str, frozenset[str]]) -> Non
         _replace(os.path.join(directory, MACHINES), f"{text}\n".encode())
 
 
-def load_services(directory: str) -> tuple[Service, ...]:
-    """The services that an earlier daemon has left running since the last boot; empty if that is not known."""
+@dataclass(frozen=True)
+class SavedServices:
+    """The services that a daemon has started and not stopped, and the addresses of their groups."""
+
+    services: tuple[Service, ...] = ()
+    addresses: tuple[str, ...] = ()
+
+
+def load_services(directory: str) -> SavedServices:
+    """What an earlier daemon has left running since the last boot; empty if that is not known."""
     try:
         with open(os.path.join(directory, SERVICES), encoding="utf-8") as stream:
-            rows = json.load(stream)
-        return tuple(Service(str(name), tuple(map(str, arguments)), str(text)) for name, arguments, text in rows)
+            rows, addresses = json.load(stream)
+        services = tuple(Service(str(name), tuple(map(str, arguments)), str(text)) for name, arguments, text in rows)
+        return SavedServices(services, tuple(map(str, addresses)))
     except (OSError, ValueError, TypeError):
-        return ()
+        return SavedServices()
 
 
-def save_services(directory: str, services: Iterable[Service]) -> None:
+def save_services(directory: str, saved: SavedServices) -> None:
     """Write them. Without the file, the next daemon knows only the services of groups whose addresses are here."""
     path = os.path.join(directory, SERVICES)
     with contextlib.suppress(OSError):
-        with open(f"{path}.new", "w", encoding="utf-8") as stream:
-            json.dump([(service.name, service.arguments, service.text) for service in services], stream)
+        # The arguments of a service may have a password.
+        descriptor = os.open(f"{path}.new", os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
+        with open(descriptor, "w", encoding="utf-8") as stream:
+            json.dump(([(item.name, item.arguments, item.text) for item in saved.services], saved.addresses), stream)
         os.replace(f"{path}.new", path)
 
 

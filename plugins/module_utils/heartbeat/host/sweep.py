@@ -7,16 +7,21 @@ The kernel does (Linux 5.18 and later): our addresses carry a mark. Older kernel
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
 from . import rtnl
 from .deletion import delete
 from .netlink import Netlink
 
 
-def sweep_marked_addresses() -> list[str]:
-    """Remove every address that a daemon of this kind has put here; returns those that are gone. Raises OSError."""
+def sweep_marked_addresses(keep: Collection[str] = ()) -> list[str]:
+    """Remove every address that a daemon of this kind has put here, but those in ``keep``.
+
+    Returns those that are gone. Raises OSError.
+    """
     netlink = Netlink()
     try:
-        found = [address for address in netlink.addresses() if address.protocol == rtnl.OUR_PROTOCOL]
+        found = [item for item in netlink.addresses() if item.protocol == rtnl.OUR_PROTOCOL and item.ip not in keep]
         results = delete(netlink, [item.spot for item in found])
     finally:
         netlink.close()

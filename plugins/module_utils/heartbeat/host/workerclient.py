@@ -21,8 +21,8 @@ from .worker import Outcome, Task, Worker, frame, unframe
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ..settings.model import Service
     from .loop import Loop
+    from .state import SavedServices
 
 _LOG_BUFFER = 1 << 20
 _SIGNALS = (signal.SIGTERM, signal.SIGINT, signal.SIGHUP, signal.SIGUSR1, signal.SIGUSR2)
@@ -76,7 +76,7 @@ class WorkerClient:
         """Save the hardware addresses of the peers for the next start."""
         self._write(frame(("keep", 0, (directory, dict(machines)))))
 
-    def save_services(self, directory: str, services: tuple[Service, ...]) -> None:
+    def save_services(self, directory: str, services: SavedServices) -> None:
         """Save which services the daemon has started, before any task that is asked for later runs."""
         self._write(frame(("save-services", 0, (directory, services))))
 

@@ -86,6 +86,7 @@ class ServiceState(enum.Enum):
     STOPPED = "-"  # it does not run, and need not
     UNCHECKED = "p"  # its status was not asked for yet
     UNANSWERED = "n"  # it need not run, and its status call gives no answer
+    ABSENT = "a"  # this machine has no script or unit of that name
     STRAY = "s"  # it runs, but the daemon did not start it
     WAITING = "w"  # it is to be started, as soon as the core allows that
     CHANGING = "c"  # it is being started or stopped, by the daemon or by systemd
