@@ -279,6 +279,16 @@ def test_a_vip_that_no_longer_answers_does_not_prove_that_the_service_has_stoppe
     assert list(run.world.runners) == ["n2"]
 
 
+def test_a_node_behind_a_firewall_takes_no_service_that_it_cannot_see() -> None:
+    run = Run(1)
+    run.world.firewalls.add("n2")
+    run.world.blocked.add(("n1", "eth0"))
+    run.world.kill("n2")
+    run.world.boot("n2")
+    run.wait(30_000)
+    assert [name for name, _at in run.world.starts] == ["n1"]
+
+
 def test_a_link_that_never_worked_is_still_reported_when_the_peer_returns() -> None:
     run = Run(1)
     run.world.blocked.add(("n1", "eth0"))

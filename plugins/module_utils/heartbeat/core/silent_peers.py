@@ -8,7 +8,7 @@ they cost the failover after a power loss nothing.
 * The machine answers, and a service may still run there (its daemon crashed, hangs, or ended after a failed stop):
   the group stays there. With fence devices the machine is reset instead.
 * Its heartbeats arrive, but the firewall of this node drops them: this node is the broken one, and takes nothing
-  that the peer serves.
+  that the peer serves. It cannot know where a service runs, so it takes no group with one.
 """
 
 from __future__ import annotations
@@ -110,7 +110,7 @@ class SilentPeers:
             return None
         for peer in self.list_filtered():
             is_held = group.key not in self._probed or self._has_address(peer, group)
-            if is_held and not self._desk.fencing.is_confirmed(peer):
+            if (is_held or self._desk.services.list_exclusive(group)) and not self._desk.fencing.is_confirmed(peer):
                 return Obstacle("heartbeats-dropped", peer)
         runner = None if self._desk.configuration.settings.fences else self.find_runner(group)
         return None if runner is None else Obstacle("machine-alive", runner)
