@@ -4,16 +4,17 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from random import Random
 from typing import TYPE_CHECKING, Any
 
 import pytest
 from service_oracle import SERVED_BOUND_NS, Excuse, ServiceOracle, can_serve, is_served, list_problems
-from service_world import FIRST, Script, ServiceWorld, Wiring, build_configuration, list_devices
+from service_world import APP, FIRST, Script, ServiceWorld, Wiring, build_configuration, list_devices
 
 from heartbeat.protocol.clock import MS, SECOND
 from heartbeat.protocol.events import Command, Verb
-from heartbeat.settings.model import Failback
+from heartbeat.settings.model import Failback, Group
 from heartbeat.simulator.campaign import timeline
 from heartbeat.simulator.oracle import Violation
 
@@ -204,6 +205,10 @@ def test_a_pause_holds_for_all_nodes_and_outlives_a_restart() -> None:
     run.wait(60_000)
     assert not run.world.runners
     assert list_problems(run.world) == {"n1": ["service-down"], "n2": ["service-down"]}
+    run.world.kill("n1")
+    run.world.boot("n1")
+    run.wait(10_000)
+    assert not run.world.runners
     run.world.ask("n2", Command(Verb.RESUME))
     run.wait(2000)
     assert list(run.world.runners) == ["n1"]
@@ -360,3 +365,17 @@ def test_after_a_failed_stop_the_node_keeps_the_group_or_is_reset(script: Script
     if not reset:
         assert run.world.asked[0].answers[0].text == f"{FIRST}: a service does not stop, so it stays here. See the log"
         assert run.world.machines["n1"].node.snapshot(run.world.now)["last_move"]["to"] == "n1"
+
+
+def test_a_group_without_addresses_is_not_taken_from_a_live_machine_that_was_never_heard() -> None:
+    run = Run(1)
+    configuration = replace(run.build(0), groups=(Group("app", "n1", (APP,)),))
+    for name in run.world.machines:
+        run.world.reload(name, configuration)
+    run.wait(10_000)
+    assert list(run.world.runners) == ["n1"]
+    run.world.kill("n1")
+    run.world.kill("n2")
+    run.world.boot("n2")
+    run.wait(30_000)
+    assert list(run.world.runners) == ["n1"]

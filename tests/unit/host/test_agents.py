@@ -48,9 +48,8 @@ def test_a_script_s_status_is_read_by_its_words(output: str, running: bool) -> N
     assert _is_running(agent, Outcome(3, output)) is running  # the exit code says nothing
 
 
-@pytest.mark.parametrize("kind", [Kind.OCF, Kind.SYSTEMD])
-def test_agents_and_units_are_read_by_their_exit_code(kind: Kind) -> None:
-    agent = Agent(WEB, kind, "/x")
+def test_agents_are_read_by_their_exit_code() -> None:
+    agent = Agent(WEB, Kind.OCF, "/x")
     assert _is_running(agent, Outcome(0, ""))
     assert not _is_running(agent, Outcome(7, "running"))
     assert not _is_running(agent, Outcome(None, "running", timed_out=True))
@@ -75,7 +74,7 @@ def test_ocf_agents_get_parameters_in_the_environment_and_monitor_for_status() -
 def test_units_are_asked_for_by_systemctl() -> None:
     agent = tools().find(Service("nginx"))
     assert tools().task(agent, "start", 1).argv == ("systemctl", "start", "nginx.service")
-    assert tools(systemd=True).task(agent, "status", 1).argv == ("systemctl", "is-active", "nginx.service")
+    assert tools(systemd=True).task(agent, "status", 1).argv[:2] == ("systemctl", "show")
 
 
 def test_under_systemd_scripts_run_outside_the_daemon_s_sandbox_and_can_be_killed_whole() -> None:
@@ -140,9 +139,13 @@ def _is_running(agent: Agent, outcome: Outcome) -> bool:
 @pytest.mark.parametrize(
     ("kind", "outcome", "status"),
     [
-        (Kind.SYSTEMD, Outcome(3, "deactivating\n"), Status.CHANGING),
-        (Kind.SYSTEMD, Outcome(3, "activating\n"), Status.CHANGING),
-        (Kind.SYSTEMD, Outcome(3, "failed\n"), Status.STOPPED),
+        (Kind.SYSTEMD, Outcome(0, "ActiveState=active\n"), Status.RUNNING),
+        (Kind.SYSTEMD, Outcome(0, "ActiveState=deactivating\n"), Status.CHANGING),
+        (Kind.SYSTEMD, Outcome(0, "ActiveState=activating\n"), Status.CHANGING),
+        (Kind.SYSTEMD, Outcome(0, "ActiveState=failed\nResult=timeout\nControlGroup=\n"), Status.STOPPED),
+        (Kind.SYSTEMD, Outcome(0, "ActiveState=failed\nResult=timeout\nControlGroup=/db\n"), Status.LEFTOVER),
+        (Kind.SYSTEMD, Outcome(0, "ActiveState=failed\nSendSIGKILL=no\nControlGroup=/db\n"), Status.LEFTOVER),
+        (Kind.SYSTEMD, Outcome(0, "ActiveState=failed\nKillMode=process\nControlGroup=/ssh\n"), Status.STOPPED),
         (Kind.SYSTEMD, Outcome(1, "Failed to retrieve unit state: Connection timed out\n"), Status.UNKNOWN),
         (Kind.INIT_D, Outcome(3, "db.service\n  Active: deactivating (stop)\nlog: shut down OK"), Status.CHANGING),
         (Kind.INIT_D, Outcome(3, "db.service\n  Active: inactive (dead)\nlog: running"), Status.STOPPED),

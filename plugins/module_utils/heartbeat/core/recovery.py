@@ -59,6 +59,7 @@ class Recovery:
         self._desk = desk
         self._failures: dict[str, _Failures] = {}
         self._next_stop: dict[str, int] = {}  # label of a service, or key of a removed group -> ns
+        self._restarting: set[str] = set()  # services that wait for their start, and should have been running
         self._resetting = False
 
     def note_states(self, event: ServicesSeen) -> None:
@@ -68,6 +69,8 @@ class Recovery:
         for label, state in event.states.items():
             if state is before.get(label):
                 continue
+            is_restart = state is ServiceState.WAITING and before.get(label) in OWNED
+            (self._restarting.add if is_restart else self._restarting.discard)(label)
             if state in _LOGGED:
                 desk.log(*_LOGGED[state], service=label, node=desk.name)
             elif state is ServiceState.STUCK:
@@ -133,6 +136,8 @@ class Recovery:
 
     def _decide_start(self, label: str, dialect: Dialect) -> None:
         desk = self._desk
+        if desk.services.is_paused() and label in self._restarting:
+            return  # the operator has stopped it, and then the daemon was restarted or reloaded
         blocker = self.find_blocker(label)
         if blocker is None:
             if desk.services.is_shared(label) or dialect.is_start_acknowledged(label):

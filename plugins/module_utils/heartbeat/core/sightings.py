@@ -188,8 +188,8 @@ class Sightings:
 
 
 def _left_behind(group: Group, dialect: Dialect, left: Sequence[tuple[str, frozenset[str]]]) -> Iterable[Finding]:
-    """Addresses on machines whose daemon is dead."""
-    for peer, ips in left:
+    """Addresses on machines whose daemon is dead. Those of a service that stays there are where they belong."""
+    for peer, ips in left if not group.services() or dialect.holder(group.key) is not None else ():
         for address in group.addresses():
             if address.ip in ips:
                 yield Finding("address-left", group.key, address.ip, peer, dialect.holder(group.key) is not None)

@@ -125,7 +125,9 @@ class SilentPeers:
                 continue
             states = {services.get_peer_state(peer.name, label) for label in labels}
             had_address = any((peer.name, address.ip) in self._seen_addresses for address in group.addresses())
-            if states & (OWNED | {ServiceState.WAITING}) or had_address:
+            # Without an address, nothing shows where a service runs whose daemon was never heard.
+            is_unknown = not group.addresses() and None in states and not peer.goodbye
+            if states & (OWNED | {ServiceState.WAITING}) or had_address or is_unknown:
                 return peer.name
         return None
 

@@ -46,15 +46,18 @@ class Status(enum.Enum):
     ASSUMED = "assumed"  # exit code 0 without a word: it runs by LSB, but the script may know no status at all
     CHANGING = "changing"  # systemd is starting or stopping it
     FAILED = "failed"  # it does not work, and parts of it may be left
+    LEFTOVER = "leftover"  # systemd has given up stopping it, and its processes still run
     STOPPED = "stopped"
     UNKNOWN = "unknown"
 
 
 #: Exit codes of ``monitor``: success, not installed, not running, promoted, degraded, degraded and promoted.
 _OCF_STATUS = {5: Status.STOPPED, 7: Status.STOPPED, **dict.fromkeys((0, 8, 190, 191), Status.RUNNING)}
+_UNIT_PROPERTIES = "ActiveState,Result,ControlGroup,TasksCurrent,KillMode,SendSIGKILL"
 _UNIT_STATUS = {
+    **dict.fromkeys(("active", "reloading", "refreshing"), Status.RUNNING),
     **dict.fromkeys(("activating", "deactivating", "maintenance"), Status.CHANGING),
-    **dict.fromkeys(("inactive", "failed", "unknown"), Status.STOPPED),
+    **dict.fromkeys(("inactive", "failed"), Status.STOPPED),
 }
 _ACTIVE_LINE = re.compile(r"^\s*Active: (\w+)", re.MULTILINE)
 _STOPPED_WORDS = re.compile(r"stopped|dead|down|inactive|unused", re.IGNORECASE)
@@ -113,8 +116,8 @@ class Toolbox:
         environment = {"PATH": PATH, "LC_ALL": "C", "OCF_ROOT": OCF_ROOT, **dict(self.environment)}
         timeout_s = self._timeout(agent, action)
         if agent.kind is Kind.SYSTEMD:
-            verb = "is-active" if action == "status" else action
-            argv: tuple[str, ...] = ("systemctl", verb, agent.path)
+            verb = ("show", f"--property={_UNIT_PROPERTIES}") if action == "status" else (action,)
+            argv: tuple[str, ...] = ("systemctl", *verb, agent.path)
             return Task(argv, tuple(sorted(environment.items())), timeout_s)
         if agent.kind is Kind.OCF:
             environment.update(_ocf_environment(agent))
@@ -159,10 +162,10 @@ def read_status(agent: Agent, outcome: Outcome) -> Status:
     if agent.kind is Kind.OCF:
         return _OCF_STATUS.get(outcome.code, Status.FAILED)
     if agent.is_unit():
-        return Status.RUNNING if outcome.ok else _UNIT_STATUS.get(text.strip().rpartition("\n")[2], Status.UNKNOWN)
+        return _read_unit_status(dict(line.partition("=")[::2] for line in text.splitlines()))
     unit_state = _ACTIVE_LINE.search(text)  # an init script that has passed the call on to systemctl
     if unit_state:
-        return _UNIT_STATUS.get(unit_state[1], Status.RUNNING)
+        return _UNIT_STATUS.get(unit_state[1], Status.UNKNOWN)
     if "not running" in text.lower():
         return Status.STOPPED
     if any(word in text for word in ("Running", "running", "OK")):
@@ -170,6 +173,15 @@ def read_status(agent: Agent, outcome: Outcome) -> Status:
     if "usage" in text.lower():
         return Status.UNKNOWN
     return Status.ASSUMED if outcome.ok and not _STOPPED_WORDS.search(text) else Status.STOPPED
+
+
+def _read_unit_status(unit: Mapping[str, str]) -> Status:
+    """``systemctl stop`` also succeeds when the stop has timed out, and the unit may not kill (systemd.kill(5))."""
+    has_processes = bool(unit.get("ControlGroup")) and unit.get("TasksCurrent") != "0"
+    may_survive = unit.get("Result") == "timeout" or unit.get("SendSIGKILL") == "no" or unit.get("KillMode") == "none"
+    if unit.get("ActiveState") == "failed" and has_processes and may_survive:
+        return Status.LEFTOVER
+    return _UNIT_STATUS.get(unit.get("ActiveState", ""), Status.UNKNOWN)
 
 
 def was_called(outcome: Outcome) -> bool:

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, Callable
 from ..protocol import effects as fx
 from ..protocol.effects import Level
 from ..protocol.events import AddressesSeen, CarrierChanged, Event, GroupReport, Stage, Unmanaged
+from ..settings.model import Ucast
 from ..settings.this_machine import first_name
 from .addresses import Addresses
 from .agents import Toolbox, script_environment
@@ -147,7 +148,12 @@ class Host:
         services = [service for group in configuration.groups for service in group.services()]
         self.services.configure(services, replace(tools, lock_directory=self._runtime_directory), settings)
         self.groups.configure(configuration.groups, self.orders.waiting())
-        self._probes.configure({medium.device: medium.port for medium in (*self._spare, *settings.media)})
+        ucast = {
+            names.get(item.address, item.address).partition("%")[0]
+            for item in settings.media
+            if isinstance(item, Ucast)
+        }
+        self._probes.configure({medium.device: medium.port for medium in (*self._spare, *settings.media)}, ucast - own)
         self.hooks.configure(env, configuration, systemd=tools.systemd)
         self._systemd = tools.systemd
         self.fencer.configure(settings.fences_of(node_name), systemd=tools.systemd)
@@ -262,7 +268,7 @@ class Host:
         speaker = self._take(data, link, source)
         if speaker is not None:
             self._duplicates.spoke(speaker, source)
-        self._probes.note_datagram(speaker, source, link)
+        self._probes.note_datagram(speaker, source)
         return speaker
 
     def _answered(self, ip: str, mac: str, device: str) -> None:

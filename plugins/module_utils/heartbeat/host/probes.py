@@ -53,23 +53,25 @@ class Probes:
     ) -> None:
         self._loop, self._ask, self._feed = loop, ask, feed
         self._ports: dict[str, int] = {}
-        self._sources: dict[str, set[Target]] = {}  # peer -> the addresses that it has sent from, and on which link
+        self._ucast_addresses: frozenset[str] = frozenset()
+        self._sources: dict[str, set[str]] = {}  # peer -> the addresses that it has sent from
         self._received: set[str] = set()  # source addresses that reached the UDP sockets since the last probe
         self._taps: dict[tuple[str, bool], socket.socket] = {}
         self._timer: Timer | None = None
 
-    def configure(self, ports: Mapping[str, int]) -> None:
-        """Heartbeats arrive on these interfaces, at these UDP ports."""
-        self._ports = dict(ports)
+    def configure(self, ports: Mapping[str, int], ucast_addresses: Iterable[str]) -> None:
+        """Heartbeats arrive on these interfaces, at these UDP ports. Peers that were never heard may have these
+        addresses."""
+        self._ports, self._ucast_addresses = dict(ports), frozenset(ucast_addresses)
         self.close()
 
-    def note_datagram(self, peer: str | None, source: str, link: str) -> None:
+    def note_datagram(self, peer: str | None, source: str) -> None:
         """A datagram has reached a UDP socket. ``peer``: its sender, if it was authentic."""
         source = source.partition("%")[0]
         if self._taps and (peer is not None or len(self._received) < FRAMES_PER_PROBE):
             self._received.add(source)
         if peer is not None:
-            self._sources.setdefault(peer, set()).add((source, link))
+            self._sources.setdefault(peer, set()).add(source)
 
     def note_answer(self, ip: str, mac: str) -> None:
         """A machine has answered for an address."""
@@ -81,7 +83,7 @@ class Probes:
         if self._timer is not None:
             self._timer.cancel()
         self._timer = self._loop.call_at(self._loop.now() + IDLE_NS, self.close)
-        addresses = {ip for peer in peers for ip, _link in self._sources.get(peer, ())}
+        addresses = {ip for peer in peers for ip in self._sources.get(peer, self._ucast_addresses)}
         for ip, device in (*vips, *((ip, device) for ip in sorted(addresses) for device in self._ports)):
             self._ask(ip, device)
         received, self._received = self._received, set()

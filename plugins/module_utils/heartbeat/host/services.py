@@ -33,6 +33,8 @@ CHANGING_LIMIT_NS = 180 * SECOND
 #: While a status call takes longer than this, the state of its service is not known.
 STATUS_PATIENCE_NS = 5 * SECOND
 
+_PRESENT = (Status.RUNNING, Status.CHANGING, Status.LEFTOVER)
+
 
 @dataclass(frozen=True)
 class Pause:
@@ -232,7 +234,7 @@ class Services:
         while attempts < STOP_RETRIES:
             outcome = yield from self._call(agent, "stop")
             # Some scripts of Linux-HA installations always say "running", so only recovery checks a successful stop.
-            is_trusted = outcome.ok and (agent.is_unit() or not self.recovery_enabled)
+            is_trusted = outcome.ok and not agent.is_unit() and not self.recovery_enabled
             status = Status.STOPPED if is_trusted else read_status(agent, (yield from self._call(agent, "status")))
             if _has_stopped(outcome, status, owned=record.owned):
                 self._mark_stopped(record)
@@ -244,7 +246,7 @@ class Services:
             record.owned = True
             # systemd limits the time of a stop itself, so waiting for it is no failed attempt.
             attempts += status is not Status.CHANGING
-            detail = "exit code 0, but its status says that it runs" if outcome.ok else outcome.describe()
+            detail = "exit code 0, but it still runs" if outcome.ok else outcome.describe()
             self._log(Level.WARNING, "service-stop-retry", {**facts, "attempt": str(attempts), "detail": detail})
             yield Pause(STOP_RETRY_NS)
         self._mark_stuck(record)
@@ -338,7 +340,7 @@ class Services:
 
 def _has_stopped(stop: Outcome, status: Status, *, owned: bool) -> bool:
     """Is the service known to have stopped? A stop that was killed proves nothing, whatever the status says then."""
-    if status in (Status.RUNNING, Status.CHANGING):
+    if status in _PRESENT:
         return False
     if stop.ok or not owned:
         return True
@@ -348,7 +350,7 @@ def _has_stopped(stop: Outcome, status: Status, *, owned: bool) -> bool:
 def _judge_owned(record: _Record, status: Status) -> ServiceState:
     if record.stop_failed:
         return record.state
-    if status in (Status.STOPPED, Status.FAILED):
+    if status in (Status.STOPPED, Status.FAILED, Status.LEFTOVER):
         # Once may be a restart by the operator: only the second time in a row is a failure.
         is_repeated = record.state in (ServiceState.MISSING, ServiceState.DEAD)
         return ServiceState.DEAD if is_repeated else ServiceState.MISSING
@@ -358,7 +360,7 @@ def _judge_owned(record: _Record, status: Status) -> ServiceState:
 
 
 def _judge_unowned(record: _Record, status: Status) -> ServiceState:
-    is_stray = status in (Status.RUNNING, Status.CHANGING)
+    is_stray = status in _PRESENT
     if is_stray or (status is Status.UNKNOWN and record.state is ServiceState.STRAY):
         return ServiceState.STRAY
     return ServiceState.UNANSWERED if status is Status.UNKNOWN else ServiceState.STOPPED
