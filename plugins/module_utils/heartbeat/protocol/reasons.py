@@ -127,7 +127,7 @@ CATALOGUE: dict[str, str] = {
     "link-silent": "no peer was ever heard on {link}. Check its cable, the firewalls, and ha.cf on all nodes",
     "machine-alive": "{group} is not taken: heartbeat on {peer} is silent, but that machine answers, so its services"
     " may still run. Start heartbeat on {peer}. Or stop the services there, then run here: hbctl confirm-off {peer}",
-    "heartbeats-dropped": "{group} is not taken: {peer} serves it, and only the firewall of this node drops its"
+    "heartbeats-dropped": "{group} is not taken: {peer} may serve it, and only the firewall of this node drops its"
     " heartbeats",
     "no-holder": "{group} has no holder yet: the nodes are starting, or are agreeing on one",
     "no-holder-stopping": "{group} has no holder: it is still stopping on {peer}",
