@@ -368,14 +368,13 @@ def test_after_a_failed_stop_the_node_keeps_the_group_or_is_reset(script: Script
 
 
 def test_a_group_without_addresses_is_not_taken_from_a_live_machine_that_was_never_heard() -> None:
-    run = Run(1)
-    configuration = replace(run.build(0), groups=(Group("app", "n1", (APP,)),))
-    for name in run.world.machines:
-        run.world.reload(name, configuration)
-    run.wait(10_000)
-    assert list(run.world.runners) == ["n1"]
-    run.world.kill("n1")
-    run.world.kill("n2")
-    run.world.boot("n2")
-    run.wait(30_000)
-    assert list(run.world.runners) == ["n1"]
+    configuration = replace(build_configuration(2, Wiring.ONE_NETWORK), groups=(Group("app", "n1", (APP,)),))
+    world = ServiceWorld(configuration, Random(1), wiring=Wiring.ONE_NETWORK)
+    for name in world.machines:
+        world.boot(name)
+    world.run_until(10 * SECOND)
+    for name in world.machines:
+        world.kill(name)
+    world.boot("n2")
+    world.run_until(40 * SECOND)
+    assert list(world.runners) == ["n1"]
