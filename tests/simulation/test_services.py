@@ -294,6 +294,16 @@ def test_a_node_behind_a_firewall_takes_no_service_that_it_cannot_see() -> None:
     assert [name for name, _at in run.world.starts] == ["n1"]
 
 
+def test_a_restarted_daemon_reports_the_one_peer_that_it_never_hears_on_the_network_of_the_vips() -> None:
+    run = Run(1, nodes=3)
+    run.world.blocked.add(("n2", "eth0"))
+    run.wait(5000)
+    run.world.kill("n3")
+    run.world.boot("n3")
+    run.wait(5000)
+    assert "vip-link-dead" in list_problems(run.world)["n3"]
+
+
 def test_a_link_that_never_worked_is_still_reported_when_the_peer_returns() -> None:
     run = Run(1)
     run.world.blocked.add(("n1", "eth0"))

@@ -144,12 +144,14 @@ def _check_links(desk: Desk) -> Iterator[Problem]:
     vip_devices = {address.device for group in desk.table.groups.values() for address in group.addresses()}
     for device in sorted(desk.carrier_lost):
         yield Problem("carrier-down", {"device": device})
+    used = {device for peer in desk.membership.peers.values() for device in peer.links}
     for peer in peers:
-        for device, link in sorted(peer.links.items()):
-            if (not link.up or _is_overdue(desk, link.last_ns)) and device not in desk.carrier_lost:
-                needs_ping = device in vip_devices and not settings.ipfail
-                yield Problem("vip-link-dead" if needs_ping else "link-dead", {"peer": peer.name, "link": device})
+        dead = {device for device, link in peer.links.items() if not link.up or _is_overdue(desk, link.last_ns)}
+        # All nodes are on the network of the VIPs, so a peer that was never heard there is cut off.
+        dead |= {device for device in used if device in vip_devices and device not in peer.links}
+        for device in sorted(dead - desk.carrier_lost):
+            needs_ping = device in vip_devices and not settings.ipfail
+            yield Problem("vip-link-dead" if needs_ping else "link-dead", {"peer": peer.name, "link": device})
     if peers:
-        used = {device for peer in desk.membership.peers.values() for device in peer.links}
         for device in sorted({medium.device for medium in settings.media} - used - desk.carrier_lost):
             yield Problem("link-silent", {"link": device})
