@@ -304,6 +304,16 @@ def test_a_restarted_daemon_reports_the_one_peer_that_it_never_hears_on_the_netw
     assert "vip-link-dead" in list_problems(run.world)["n3"]
 
 
+def test_a_node_that_starts_while_it_is_cut_off_gets_no_group_back() -> None:
+    run = Run(1, nodes=3, auto_failback=Failback.ON)
+    run.world.blocked.add(("n1", "eth0"))
+    run.wait(8000)
+    run.world.kill("n1")
+    run.world.boot("n1")
+    run.wait(30_000)
+    assert is_served(run.world)
+
+
 def test_a_link_that_never_worked_is_still_reported_when_the_peer_returns() -> None:
     run = Run(1)
     run.world.blocked.add(("n1", "eth0"))

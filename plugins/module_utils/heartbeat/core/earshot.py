@@ -138,15 +138,15 @@ class Earshot:
         return self._due(max(self._lost.get(device, 0) for device in used) + self._deadtime())
 
     def is_unlinked(self, group: Group) -> bool:
-        """Are several live peers heard no more on an interface of the group? Then this node is the one that is cut off.
+        """Are several live peers not heard on a heartbeat interface of the group? Then this node is cut off.
 
         With a single peer, neither node can tell."""
         peers = self._desk.membership.alive()
         if len(peers) < 2:
             return False
-        return any(
-            all(device in peer.links and not peer.links[device].up for peer in peers) for device in devices(group)
-        )
+        heard = {device for peer in peers for device, link in peer.links.items() if link.up}
+        media = {medium.device for medium in self._desk.configuration.settings.media}
+        return bool((devices(group) & media) - heard)
 
     def doubts(self) -> tuple[str, ...]:
         """The reason, where an operator has to mend something."""
