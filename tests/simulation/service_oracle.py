@@ -103,7 +103,9 @@ class ServiceOracle(Watcher):
     def _find_excuse_for_double(self, world: ServiceWorld) -> Excuse | None:
         if any(self._apart.get(frozenset(pair)) == world.now for pair in combinations(world.runners, 2)):
             return Excuse.PARTITION
-        is_stuck = [world.scripts[name] in _STOP_FAULTS for name in world.runners]
+        is_stuck = [
+            world.scripts[name] in _STOP_FAULTS or world.now < world.stop_hangs_until[name] for name in world.runners
+        ]
         return Excuse.FAILED_STOP if any(is_stuck) else None
 
     def find_excuse_for_outage(self, world: ServiceWorld) -> Excuse | None:

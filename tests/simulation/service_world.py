@@ -92,6 +92,8 @@ class ScriptHost(Host):
         begin = world.now if is_monitor else max(world.now, world.lock_until[name])
         if not is_monitor:
             world.lock_until[name] = begin + duration
+        if hangs and action == "stop":
+            world.stop_hangs_until[name] = begin + duration
 
         def start() -> None:
             if world.boots[name] == boots and script is not Script.START_FAILS:
@@ -124,6 +126,7 @@ class ServiceWorld(HostedWorld):
         self.scripts = dict.fromkeys(self.machines, Script.WORKS)
         self.boots = dict.fromkeys(self.machines, 0)
         self.lock_until = dict.fromkeys(self.machines, 0)
+        self.stop_hangs_until = dict.fromkeys(self.machines, 0)  # a repair does not end a call that hangs already
         self.runners: dict[str, int] = {}
         self.strays: set[str] = set()
         self.starts: list[tuple[str, int]] = []
@@ -155,7 +158,7 @@ class ServiceWorld(HostedWorld):
         super().power_off(name)
         self.stop_service(name)
         self.boots[name] += 1
-        self.lock_until[name] = 0
+        self.lock_until[name] = self.stop_hangs_until[name] = 0
         self.paused.discard(name)
         self.tell_carriers()
 
