@@ -179,6 +179,7 @@ class Ownership:
     def __init__(self, groups: Iterable[Group], now: int) -> None:
         self.groups: dict[str, Group] = {}
         self.holds: dict[str, Hold] = {}
+        self._host_keys: dict[str, str] = {}  # ``formerly`` of a row -> its key
         self._removed: dict[str, frozenset[str]] = {}  # key of a group that a reload removed -> its identity
         self._awaited: dict[str, set[str]] = {}  # key -> the removed groups that share an address with it
         #: Keys whose row has changed, in that order; whoever acts on it clears it.
@@ -211,22 +212,23 @@ class Ownership:
         """Old key -> new key of groups whose lines are written differently now. What this node holds is renamed.
 
         Returns the new keys of those that have to be taken again: not those whose services stop."""
-        renamed = [old for old in names if old in self.holds and self.holds[old].holding()]
+        held = [old for old in names if old in self.holds and self.holds[old].holding()]
+        # The host may still know another group by the new name. Then this one is released and taken later.
+        renamed = [old for old in held if self._host_keys.get(names[old], old) == old]
         for old in renamed:
             hold = self.holds.pop(old)
             hold.key, hold.formerly = names[old], hold.formerly or old
-            self.holds[hold.key] = hold
+            self.holds[hold.key], self._host_keys[hold.formerly] = hold, hold.key
         return tuple(names[old] for old in renamed if self.holds[names[old]].changeable())
 
     def find_key(self, host_key: str) -> str | None:
         """The key of the group that the host knows by this name; None if there is none."""
-        if host_key in self.holds:
-            return host_key
-        return next((key for key, hold in self.holds.items() if hold.formerly == host_key), None)
+        return self._host_keys.get(host_key, host_key if host_key in self.holds else None)
 
     def awaits(self, key: str) -> bool:
         """Is something of this group still here under its former name, and on its way down?"""
-        return any(former in self._removed for former in self._awaited.get(key, ()))
+        is_name_in_use = self._host_keys.get(key, key) != key
+        return is_name_in_use or any(former in self._removed for former in self._awaited.get(key, ()))
 
     def list_removed(self) -> tuple[str, ...]:
         """Keys of the groups that are no longer configured, and have not stopped yet."""
@@ -278,8 +280,11 @@ class Ownership:
         self.check_invariants(key)
         self._forget(key)
         formerly = hold.formerly
-        if order is TakeGroup or row.next in _WITHOUT_ADDRESS:
+        if formerly and (order is TakeGroup or row.next in _WITHOUT_ADDRESS):
             hold.formerly = ""
+            self._host_keys.pop(formerly, None)
+            if formerly in self.groups:
+                self.changed[formerly] = None
         if order is TakeGroup:
             return (TakeGroup(key, formerly),)
         return () if order is None else (order(formerly or key),)
