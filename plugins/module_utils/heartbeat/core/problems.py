@@ -16,7 +16,7 @@ from ..protocol.events import ServiceState
 from ..protocol.reasons import sentence
 from .membership import ACTIVE, DEAD
 from .ownership import State
-from .services import OWNED, PRESENT
+from .services import OWNED, PRESENT, strip_arguments
 
 if TYPE_CHECKING:
     from ..settings.model import Group
@@ -96,7 +96,7 @@ def _check_services(desk: Desk, dialect: Dialect, recovery: Recovery) -> Iterato
         peer_states = {peer.name: services.get_peer_state(peer.name, label) for peer in desk.membership.alive()}
         states = {desk.name: own_state, **peer_states}
         keys = services.groups.get(label, [])
-        name = label.partition("::")[0]  # its arguments may have a password
+        name = strip_arguments(label)
         holders = {dialect.holder(key): key for key in keys}
         for node, state in states.items():
             facts = {"service": name, "node": node, "group": holders.get(node, keys[0] if keys else "")}

@@ -19,7 +19,7 @@ from ..protocol.clock import MS, SECOND
 from ..protocol.effects import AllowStart, ForgetMissingServices, Level, ResetMachine, StopService
 from ..protocol.events import Command, GroupReport, ServicesSeen, ServiceState, Stage, Verb
 from .ownership import State
-from .services import OWNED, UNSTOPPABLE
+from .services import OWNED, UNSTOPPABLE, strip_arguments
 
 if TYPE_CHECKING:
     from ..settings.model import Group
@@ -72,7 +72,7 @@ class Recovery:
             is_restart = state is ServiceState.WAITING and before.get(label) in OWNED
             (self._restarting.add if is_restart else self._restarting.discard)(label)
             if state in _LOGGED:
-                desk.log(*_LOGGED[state], service=label, node=desk.name)
+                desk.log(*_LOGGED[state], service=strip_arguments(label), node=desk.name)
             elif state is ServiceState.STUCK:
                 self._reset_machine(label)
 
@@ -109,7 +109,7 @@ class Recovery:
             if state is ServiceState.WAITING:
                 self._decide_start(label, dialect)
             elif self._is_unwanted(label, state, dialect) and self._is_stop_due(label):
-                desk.log(Level.WARNING, "service-unwanted", service=label)
+                desk.log(Level.WARNING, "service-unwanted", service=strip_arguments(label))
                 desk.effect(StopService(label))
         for label, keys in desk.services.groups.items():
             for key in keys if desk.services.here.get(label) in _NOT_RUNNING else ():
@@ -147,7 +147,7 @@ class Recovery:
         elif desk.membership.peers[blocker].alive() and desk.services.get_peer_state(blocker, label) in UNSTOPPABLE:
             for group in self._list_groups(label):  # it keeps running there, so the group has to go there
                 if dialect.has_target(group.key):
-                    desk.abandon(group.key, "service-stuck-at-peer", service=label, peer=blocker)
+                    desk.abandon(group.key, "service-stuck-at-peer", service=strip_arguments(label), peer=blocker)
 
     def _recover(self, key: str, label: str, dialect: Dialect) -> None:
         desk, settings = self._desk, self._desk.configuration.settings
@@ -159,7 +159,7 @@ class Recovery:
         if desk.services.is_paused() and not failures.start_error:
             return
         if (failures.start_error or count >= settings.service_restarts) and dialect.has_target(key):
-            detail = failures.start_error or f"{label} is dead, after {count} restarts"
+            detail = failures.start_error or f"{strip_arguments(label)} is dead, after {count} restarts"
             desk.abandon(key, "service-gave-up", detail=detail)
         elif desk.now < failures.next_restart:
             self._arm(failures.next_restart)
@@ -168,7 +168,7 @@ class Recovery:
             pause_ns = min(settings.monitor_interval_ms * MS << doublings, LONGEST_RESTART_PAUSE_NS)
             failures.restarts.append(desk.now)
             failures.next_restart = desk.now + pause_ns
-            desk.keep(key, "service-restart", service=label, count=str(count + 1))
+            desk.keep(key, "service-restart", service=strip_arguments(label), count=str(count + 1))
 
     def _is_unwanted(self, label: str, state: ServiceState, dialect: Dialect) -> bool:
         """Is the service to be stopped, although no group is being stopped?"""
@@ -190,7 +190,7 @@ class Recovery:
     def _reset_machine(self, label: str) -> None:
         if self._desk.configuration.settings.reset_on_stop_failure and not self._resetting:
             self._resetting = True
-            self._desk.log(Level.CRITICAL, "stop-failed-reset", service=label)
+            self._desk.log(Level.CRITICAL, "stop-failed-reset", service=strip_arguments(label))
             self._desk.effect(ResetMachine())
 
     def _list_groups(self, label: str) -> list[Group]:

@@ -33,6 +33,11 @@ PRESENT = SERVING | {ServiceState.STUCK, ServiceState.CHANGING}
 _BROKEN = frozenset({ServiceState.DEAD, ServiceState.ABSENT})
 
 
+def strip_arguments(label: str) -> str:
+    """The name of a service for messages. Its arguments may have a password."""
+    return label.partition("::")[0]
+
+
 @lru_cache(maxsize=4096)
 def make_service_id(label: str) -> str:
     """The name of a service on the wire: 8 hexadecimal digits, the same for ``nginx`` and ``systemd:nginx.service``."""
