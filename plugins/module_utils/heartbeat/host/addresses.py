@@ -221,13 +221,13 @@ class Addresses:
         self._surprised = False
         wanted = [(key, place, self._spot(place)) for key, places in self._up.items() for place in places]
         undecided = {spot for spots in self._strays.values() for spot in spots}
-        found = survey(present, {ip for ip, _device in self._owners}, wanted, undecided)
-        self.unmanaged = tuple(filter(self.find_owner, found.unmanaged))
-        if found.leftover:
-            self._delete([address.spot for address in found.leftover])
-            for address in found.leftover:
+        comparison = survey(present, {ip for ip, _device in self._owners}, wanted, undecided)
+        self.unmanaged = tuple(filter(self.find_owner, comparison.unmanaged))
+        if comparison.leftover:
+            self._delete([address.spot for address in comparison.leftover])
+            for address in comparison.leftover:
                 self._on_leftover(f"{address.ip}/{address.prefix}")
-        for key, place in found.missing:
+        for key, place in comparison.missing:
             self._on_lost(key, *self._why(place))
 
     def _why(self, place: Place) -> tuple[str, str]:

@@ -104,10 +104,10 @@ class Toolbox:
 
     def find(self, service: Service) -> Agent:
         """The agent of a service; raises AgentNotFoundError. A few stat calls, only when a service is to be run."""
-        found = resolve_service(service.name, self.machine, self.config_directory, service.arguments)
-        if found is None:
+        resolution = resolve_service(service.name, self.machine, self.config_directory, service.arguments)
+        if resolution is None:
             raise AgentNotFoundError(f"'{service.name}' is no service of this machine")
-        return Agent(service, found.kind, found.target, found.launcher)
+        return Agent(service, resolution.kind, resolution.target, resolution.launcher)
 
     def task(self, agent: Agent, action: str, number: int, *, monitor: bool = False) -> Task:
         """The call for start, stop or status. ``number`` makes the transient unit's name unique.

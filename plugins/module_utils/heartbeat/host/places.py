@@ -161,12 +161,12 @@ def plan(
 
 def located(configuration: Configuration, places: Mapping[str, tuple[Place, ...]]) -> Configuration:
     """The configuration with the device and prefix of each VIP filled in, so that nobody has to ask where it is."""
-    found = {(key, place.name()): place for key, group in places.items() for place in group}
+    by_name = {(key, place.name()): place for key, group in places.items() for place in group}
 
     def complete(key: str, resource: Resource) -> Resource:
         if not isinstance(resource, Address):
             return resource
-        place = found[key, normal(resource.bare_ip()) + resource.ip.removeprefix(resource.bare_ip())]
+        place = by_name[key, normal(resource.bare_ip()) + resource.ip.removeprefix(resource.bare_ip())]
         return replace(resource, device=place.device, prefix=place.prefix)
 
     groups = (

@@ -21,8 +21,8 @@ def sweep_marked_addresses(keep: Collection[str] = ()) -> list[str]:
     """
     netlink = Netlink()
     try:
-        found = [item for item in netlink.addresses() if item.protocol == rtnl.OUR_PROTOCOL and item.ip not in keep]
-        results = delete(netlink, [item.spot for item in found])
+        marked = [item for item in netlink.addresses() if item.protocol == rtnl.OUR_PROTOCOL and item.ip not in keep]
+        results = delete(netlink, [item.spot for item in marked])
     finally:
         netlink.close()
-    return [f"{item.ip}/{item.prefix}" for item, result in zip(found, results) if result == 0]
+    return [f"{item.ip}/{item.prefix}" for item, result in zip(marked, results) if result == 0]
