@@ -22,6 +22,9 @@ Unit = Mapping[str, str]
 #: interrupted run has written, and that the process has not loaded.
 REVISION = "STEADFAST_REVISION"
 
+#: ``systemctl enable`` puts its links here, wherever the unit is.
+ADMIN_DIR = "/etc/systemd/system"
+
 _RUNNING_STATES = ("active", "reloading")
 #: what systemd says about a setting that it applies nevertheless
 _IS_ADVICE = re.compile(r"obsolete|deprecated|legacy|not safe|unsafe")

@@ -41,6 +41,8 @@ keepalived_config_template: keepalived.conf.j2
 keepalived_unit_template: steadfast.conf.j2
 keepalived_sysctl_template: sysctl.conf.j2
 keepalived_service_name: keepalived
+keepalived_binary: /usr/sbin/keepalived
+keepalived_runtime_dir: /run/steadfast-keepalived
 keepalived_unit_dir: /etc/systemd/system
 keepalived_sysctl_path: /etc/sysctl.d/60-steadfast-keepalived.conf
 keepalived_tmpfiles_path: /etc/tmpfiles.d/steadfast-keepalived.conf

@@ -602,6 +602,14 @@ argument_specs:
         type: str
         default: keepalived
         description: Name of the systemd unit, without C(.service).
+      keepalived_binary:
+        type: path
+        default: /usr/sbin/keepalived
+        description: The program. If it exists, the role installs no package for it.
+      keepalived_runtime_dir:
+        type: path
+        default: /run/steadfast-keepalived
+        description: Directory in which checks ask for the restart of a service. It belongs to O(keepalived_script_user).
       keepalived_unit_dir:
         type: path
         default: /etc/systemd/system

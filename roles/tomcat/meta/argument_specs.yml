@@ -299,6 +299,10 @@ argument_specs:
         type: str
         default: steadfast-tomcat
         description: Name of the template unit, without C(@). Do not change it while instances run.
+      tomcat_unit_dir:
+        type: path
+        default: /etc/systemd/system
+        description: Directory of the template unit. Do not change it while instances run.
       tomcat_config_template:
         type: str
         default: server.xml.j2

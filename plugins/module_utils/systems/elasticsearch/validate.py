@@ -143,7 +143,7 @@ def _check_machine(node: Node, config: Config) -> list[str]:
 
 def _check_other_units(node: Node, config: Config) -> list[str]:
     """After a change of the unit's name or directory, the old unit would start a second server on the same files."""
-    service, admin_dir = node.service, Service().unit_dir
+    service, admin_dir = node.service, systemd.ADMIN_DIR
     patterns = (f"{service.unit_dir}/*.service", f"{admin_dir}/*.service", f"{admin_dir}/*.wants/*.service")
     paths = {path for pattern in patterns for path in glob.glob(pattern)} | {node.unit.get("FragmentPath", "")}
     own_words = {f"ES_PATH_CONF={config['config_dir']}", *config["data_dir"]}

@@ -42,6 +42,8 @@ def render_config(host: KeepalivedHost, render: Render) -> Config:
         "drop_in": {"path": [drop_in["path"]], "content": add_revision(drop_in["content"])},
         "support_files": _list_support_files(params, render),
         "service_name": params["service_name"],
+        "binary": params["binary"],
+        "runtime_dir": params["runtime_dir"],
         "sysctl": params["sysctl"],
         "restart_units": [f"steadfast-keepalived-restart@{name}.path" for name in sorted(services)],
         "services": params["services"],

@@ -48,7 +48,7 @@ def run_config_test(run: Run, config: Config, config_id: str) -> list[str]:
         path.touch(0o600)
         path.write_text(text, encoding="utf-8")
         code, output, error_output = run(
-            ["keepalived", "--config-test", f"--config-id={config_id}", f"--use-file={path}"]
+            [config["binary"], "--config-test", f"--config-id={config_id}", f"--use-file={path}"]
         )
     return parse_test_output(code, (output + error_output).replace(str(path), "keepalived.conf"))
 

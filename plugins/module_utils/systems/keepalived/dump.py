@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 import time
 from collections.abc import Mapping
 from typing import Any, Optional
@@ -22,7 +23,7 @@ _DUMP_PATHS = ("tmp/keepalived.json", "run/keepalived/keepalived.json", "run/kee
 
 def request_dump(run: Run, pid: int, timeout_s: float) -> Optional[dict[str, InstanceState]]:
     """Return the instances by name, or None if the daemon writes no dump in time. Raises HostError and OSError."""
-    code, output, error_output = run(["keepalived", "--signum=JSON"])
+    code, output, error_output = run([shutil.which("keepalived") or f"/proc/{pid}/exe", "--signum=JSON"])
     if code or not output.strip().isdigit():
         raise HostError(f"this keepalived has no JSON dump: {error_output.strip() or output.strip()}")
     versions = {path: _read_version(path) for path in (f"/proc/{pid}/root/{name}" for name in _DUMP_PATHS)}

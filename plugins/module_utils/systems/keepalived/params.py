@@ -33,7 +33,8 @@ def parse_params(host_input: HostInput) -> Params:
     errors = check_members("keepalived", host_input)
     for name in _WRITTEN:
         errors += _check_text(f"keepalived_{name}", name, variables[name], is_keyword_value=False)
-    errors += check_single_line("keepalived_sysctl", variables["sysctl"])
+    for name in ("sysctl", "binary", "runtime_dir"):
+        errors += check_single_line(f"keepalived_{name}", variables[name])
     errors += [error for name in ("packages", "script_user") if not variables[name] for error in _report_empty(name)]
     raise_errors(errors)
     instances = [parse_instance(instance) for instance in variables["instances"]]

@@ -36,6 +36,8 @@ class RoleParams(CommonParams):
     script_dir: str
     config_dir: str
     service_name: str
+    binary: str
+    runtime_dir: str
     unit_dir: str
     sysctl_path: str
     tmpfiles_path: str
@@ -171,6 +173,8 @@ class Config(TypedDict):
     drop_in: FileEntry
     support_files: list[FileEntry]
     service_name: str
+    binary: str
+    runtime_dir: str
     sysctl: dict[str, str]
     #: the path units that restart a service when its check asks for that
     restart_units: list[str]

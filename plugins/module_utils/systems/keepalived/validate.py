@@ -32,7 +32,6 @@ from .routers import list_passwords, list_vips, read_routers
 from .state import Options, read_options
 from .types import Config, FileSummary, Validation
 
-_RUNTIME_DIR = "/run/steadfast-keepalived"
 _PROPERTIES = ("LoadState", "ActiveState", "MainPID", "UnitFileState", "NeedDaemonReload", "StateChangeTimestamp")
 #: errors of keepalived's test that may go away when the node has its interfaces and packages
 _IS_MISSING = re.compile(r"(?i)not found|n.t exist|non-existent|unable to access|cannot find|no such file")
@@ -52,12 +51,11 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
     present_routers = read_routers(present)[0]
     change = decide_change(_read_running(run, config, unit, options, present), wanted)
 
-    is_installed, is_changing = (
-        shutil.which("keepalived", path="/usr/sbin:/usr/bin") is not None,
-        change["action"] != "none",
-    )
+    is_installed, is_changing = os.path.exists(config["binary"]), change["action"] != "none"
     test_errors = run_config_test(run, config, options.config_id) if is_installed and is_changing else []
     errors, unmet = _describe_test_errors(config, test_errors)
+    if not is_installed and (other_binary := shutil.which("keepalived")):
+        errors.append(f"keepalived_binary: {config['binary']} does not exist. Set it to {other_binary}")
     errors += find_id_conflicts(routers, present_routers, config["member_addresses"], config["listen_seconds"])
     new_addresses = network.probe_addresses(run, set(list_vips(routers)) - set(list_vips(present_routers)))
     warnings = [
@@ -177,8 +175,8 @@ def _list_missing(run: Run, config: Config, unit: systemd.Unit) -> list[str]:
     """Return what has to be there beside the daemon, and is not."""
     missing = [] if has_user(config["user"]) else [f"user {config['user']}"]
     missing += [f"file {path}" for path in find_differing(config["support_files"])]
-    if not os.path.isdir(_RUNTIME_DIR):
-        missing.append(f"directory {_RUNTIME_DIR}")
+    if not os.path.isdir(config["runtime_dir"]):
+        missing.append(f"directory {config['runtime_dir']}")
     for name, value in config["sysctl"].items():
         path = "/proc/sys/" + (name if "/" in name else name.replace(".", "/"))
         if os.path.exists(path) and read_text(path).split() != value.split():

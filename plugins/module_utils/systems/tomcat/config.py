@@ -38,7 +38,7 @@ def render_config(host: Host[Params, State, Values], render: Render) -> Config:
 
 def _render_tomcat(host: Host[Params, State, Values], tomcat: TomcatParams, render: Render) -> TomcatConfig:
     params, values = host.params, host.values
-    unit_path = f"/etc/systemd/system/{params['service_name']}@.service"
+    unit_path = f"{params['unit_dir']}/{params['service_name']}@.service"
     unit = render(catalina.UNIT, catalina.UnitValues(home=tomcat["home"]), unit_path)
     instances = {}
     for instance in values["instances"]:

@@ -51,6 +51,7 @@ def parse_params(host_input: HostInput) -> Params:
         quiet_seconds=variables["quiet_seconds"],
         status_url=variables["status_url"],
         service_name=variables["service_name"],
+        unit_dir=variables["unit_dir"],
         record_file=variables["record_file"],
         declared_secrets={
             "tomcat_ajp_secret": variables["ajp_secret"] or "",

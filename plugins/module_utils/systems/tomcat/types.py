@@ -34,6 +34,7 @@ class Params(CommonParams):
     quiet_seconds: int
     status_url: str
     service_name: str
+    unit_dir: str
     record_file: str
     #: variable -> the AJP secret that it sets, or ''
     declared_secrets: dict[str, str]

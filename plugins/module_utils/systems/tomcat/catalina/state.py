@@ -60,7 +60,7 @@ def read_units(run: Run, unit_names: Sequence[str]) -> dict[str, InstanceUnit]:
 def find_instances(run: Run, service_name: str) -> dict[str, InstanceUnit]:
     """Return the instances that run, or that start at boot."""
     pattern = format_unit(service_name, "*")
-    enabled = [os.path.basename(path) for path in glob.glob(f"/etc/systemd/system/*.wants/{pattern}")]
+    enabled = [os.path.basename(path) for path in glob.glob(f"{systemd.ADMIN_DIR}/*.wants/{pattern}")]
     units = read_units(run, [pattern, *enabled])
     return {name: unit for name, unit in units.items() if unit.is_enabled or not unit.is_inactive}
 

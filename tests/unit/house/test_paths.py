@@ -1,0 +1,46 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A cluster that others built has other paths. So a path is a variable or a default, unless a program fixes it."""
+
+from __future__ import annotations
+
+import re
+
+from staged import ROOT
+
+PATH = re.compile(r"(?<![\w.}/])/(?:etc|opt|run|srv|usr|var)/[\w./-]*")
+#: Paths that the operating system fixes, and those at which programs of Linux-HA look for heartbeat.
+FIXED = re.compile(r"/etc/(apt/|shadow|$)|/run/systemd/|/usr/s?bin/(nologin|env)|.*/(heartbeat|cl_\w+|ha\.d)\b")
+#: file -> why it has paths
+EXCEPTIONS = {
+    "pacemaker/layout.py": "defaults of variables",
+    "pacemaker/packages.py": "default of pacemaker_environment_file",
+    "elasticsearch/local.py": "defaults for modules that run without the role, and the layout of the package",
+    "elasticsearch/params.py": "names the default in a message",
+    "keepalived/state.py": "default for drills, which run without the role",
+    "tomcat/record.py": "default for modules that run without the role",
+    "tomcat/mod_jk/layout.py": "defaults of mod_jk_layout",
+    "tomcat/catalina/params.py": "default of tomcat_home",
+    "tomcat/catalina/config.py": "a program of a package that the role installs",
+    "mod_jk/tasks/build.yml": "a program of a package that the role installs",
+    "elasticsearch/templates/elasticsearch.service.j2": "the package's JVM options write there",
+    "tomcat/catalina/files.py": "recognises libraries of the distribution",
+    "tomcat/mod_jk/rules.py": "recognises directories that the distribution's Apache serves",
+    "redis_cluster/params.py": "systemd puts RuntimeDirectory= below /run",
+    "redis_cluster/rules.py": "systemd puts RuntimeDirectory= and LogsDirectory= below /run and /var/log",
+    "redis_cluster/templates/steadfast-redis@.service.j2": "systemd puts RuntimeDirectory= below /run",
+}
+
+
+def test_no_system_has_a_constant_path() -> None:
+    patterns = {"plugins/module_utils/systems": ["**/*.py"], "roles": ["*/tasks/*.yml", "*/templates/*"]}
+    paths_by_file = {}
+    for directory, globs in patterns.items():
+        for file in (file for pattern in globs for file in (ROOT / directory).glob(pattern)):
+            name = str(file.relative_to(ROOT / directory))
+            code = re.sub(r'(?ms)""".*?"""|\{#.*?#\}|^ *#[^\n]*', "", file.read_text(encoding="utf-8"))
+            paths = [path for path in PATH.findall(code) if not FIXED.match(path)]
+            if paths and not name.startswith(("node/", "drill/")):
+                paths_by_file[name] = paths
+    assert {name: paths for name, paths in paths_by_file.items() if name not in EXCEPTIONS} == {}
+    assert set(paths_by_file) == set(EXCEPTIONS)
