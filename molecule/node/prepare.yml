@@ -13,3 +13,30 @@
       ansible.builtin.script:
         cmd: machine {{ inventory_hostname }} {{ lab_addresses.service }}/24
         creates: /etc/lab-prepared
+
+- name: See that keepalived refuses its file before the network, the name or the time server change
+  hosts: keepalived
+  gather_facts: false
+  pre_tasks:
+    - name: Read the machine
+      ansible.builtin.shell: &read ip -4 -brief address; uname -n; cat /etc/hosts; command -v chronyc || true
+      changed_when: false
+      register: before
+  tasks:
+    - name: Run the playbook with a keyword that only keepalived refuses
+      ansible.builtin.command:
+        argv: "{{ ['ansible-playbook', 'steadfast.ha.keepalived', '-e', 'keepalived_global_extra=nonsense'] + inventory_options }}"
+      vars:
+        inventory_options: "{{ ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}"
+      delegate_to: localhost
+      run_once: true
+      changed_when: true
+      register: refused
+      failed_when: >-
+        refused.stdout.split() | join(' ') is not search('has done only this. (\w+. install keepalived[;.] ?)+.{0,4}- .*nonsense')
+
+    - name: Fail if the machine has changed
+      ansible.builtin.shell: *read
+      changed_when: false
+      register: after
+      failed_when: after.stdout != before.stdout

@@ -35,7 +35,10 @@ class DryRunResult(TypedDict):
 
     details: object
     install_tasks: list[str]
+    #: for the task file try_install
+    tried_tasks: list[str]
     package_steps: list[dict[str, str]]
+    changes_so_far: str
     performed: list[str]
     #: the name of the play, so that the next plan of this system takes over what was installed
     dry_run_play: str
@@ -127,18 +130,23 @@ class ActionModule(StepAction):
     def _list_installed(self) -> list[str]:
         """Return the steps that this system has carried out in this play before the present plan."""
         if first_plan := self._plan_before_install:
-            steps = _describe_steps(first_plan["package_steps"] or first_plan["install_steps"])
-            return [*first_plan["installed"], *(steps or ["the first steps of the plan above"])]
+            tried_hosts = self.task_vars["ansible_play_batch"] if first_plan.get("tried_tasks") else []
+            failed = [host for host in tried_hosts if self.task_vars["hostvars"][host]["__cluster_install_failed"]]
+            steps = [
+                {**step, "action": f"try to {step['action']}"} if step["node"] in failed else step
+                for step in first_plan["package_steps"] or first_plan["install_steps"]
+            ]
+            return [*first_plan["installed"], *_describe_steps(steps)]
         last_plan = self.get_result("plan")
         return list(last_plan["installed"]) if last_plan.get("dry_run_play") == self._play_id else []
 
-    def _describe_changes(self) -> str:
-        """Return the headline of a refusal: what this play has changed so far."""
+    def _describe_changes(self, later_steps: Sequence[str] = ()) -> str:
+        """Return the headline of a refusal: what this play has changed so far, or will have after ``later_steps``."""
         other_plans = [self.task_vars.get(f"__{other}_plan") or {} for other in SYSTEMS if other != self.system.name]
         # In a dry run, the other roles have not carried out their plans yet.
         key = "installed" if prerequisites.is_dry_run(self.task_vars) else "performed"
         done = [step for plan in other_plans if plan.get("play") == self._play_id for step in plan[key]]
-        done += self._list_installed()
+        done += [*self._list_installed(), *later_steps]
         if not done:
             return "No configuration was changed on any node."
         return f"This check came after other changes. The run has done only this: {'; '.join(done)}."
@@ -181,12 +189,18 @@ class ActionModule(StepAction):
             Display().display(mask_secrets(text, self._secrets))
 
     def _to_dry_run_result(self, plan: Plan) -> DryRunResult:
-        """Return a plan that installs only the packages, and only if they need nothing of the role node."""
+        """Return a plan that installs only what the program needs to test the files."""
         installs = prerequisites.can_install_first(self) and not self._plan_before_install
         self._print_steps(plan.package_steps if installs else ())
+        tasks, tried_tasks = list(plan.package_tasks) if installs else [], []
+        if tasks and "network" in prerequisites.list_pending(self):
+            # Only the new network may reach the package archive.
+            tasks, tried_tasks = ["try_install", tasks[-1]], tasks[:-1]
         return {
             "details": to_builtin(plan.details),
-            "install_tasks": list(plan.package_tasks) if installs else [],
+            "install_tasks": tasks,
+            "tried_tasks": tried_tasks,
+            "changes_so_far": self._describe_changes(),
             "package_steps": [dataclasses.asdict(step) for step in plan.package_steps],
             "performed": self._list_installed(),
             "dry_run_play": self._play_id,
@@ -206,4 +220,5 @@ class ActionModule(StepAction):
         # What later roles of this play name in a refusal, since it will have been done by then.
         performed = [*installed, *self._plan_before_install.get("performed", [])]
         performed += _describe_steps([*result["install_steps"], *(result["steps"] if is_configuring else ())])
+        result["changes_so_far"] = self._describe_changes(_describe_steps(result["install_steps"]))
         return {**result, "performed": list(dict.fromkeys(performed))}

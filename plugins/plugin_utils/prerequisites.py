@@ -29,7 +29,7 @@ def _is_applied(action: StepAction) -> bool:
 
 
 def _get_pending(action: StepAction) -> Details:
-    nothing: Details = {"pending": [], "new_networks": {}}
+    nothing: Details = {"pending": [], "new_networks": {}, "lacks_user_packages": False}
     return nothing if _is_applied(action) else to_builtin(_get_node_plan(action).get("details", nothing))
 
 
@@ -43,14 +43,9 @@ def list_pending(action: StepAction) -> list[str]:
 def can_install_first(action: StepAction) -> bool:
     """Tell whether a dry run may install the system's packages, so that the program tests the files before a change.
 
-    The packages may need the new network or disks, the packages of the role node, or what other roles do before.
+    The program may need ``node_packages``, such as a repository or Java, or what other roles do before.
     """
-    return not (
-        action._task.check_mode
-        or _get_node_plan(action).get("install_tasks")
-        or {"network", "disks"} & set(_get_pending(action)["pending"])
-        or _has_roles_between(action)
-    )
+    return not (action._task.check_mode or _get_pending(action)["lacks_user_packages"] or _has_roles_between(action))
 
 
 def _has_roles_between(action: StepAction) -> bool:

@@ -45,8 +45,8 @@ class Plan:
     #: Tag install: what a running daemon does not notice. A later refusal names these steps as already done.
     install_steps: Sequence[Step] = ()
     install_tasks: Sequence[str] = ()
-    #: Those of the two above that install the program, so that it can test the new files. The tasks end with a replan.
-    #: They run before all other changes, also before the role node configures the nodes.
+    #: What it takes to let the program test the new files: mostly its installation, and then a replan. It comes before
+    #: all other changes, also before those of the role node. A refusal in a replan names these steps as done.
     package_steps: Sequence[Step] = ()
     package_tasks: Sequence[str] = ()
     #: Tag config: all other steps, in their order.

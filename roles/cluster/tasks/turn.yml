@@ -15,16 +15,13 @@
   rescue:
     - name: Record why this turn has failed
       ansible.builtin.set_fact:
-        __cluster_turn_error: >-
+        __cluster_failure: >-
           at the task '{{ ansible_failed_task.name | default('unknown') }}': {{ ansible_failed_result.msg | default('no message') }}
 
 # Every host fails. If only one did, and the caller rescued it, the others would go on to the next turn.
 - name: Stop the rolling change
   ansible.builtin.fail:
-    msg: >-
-      STOPPED: the change of {{ __cluster_turn.name }}
-      {{ 'failed ' ~ __cluster_errors | join('; ') ~ ' --' if __cluster_errors else 'did not finish, because a host failed or is unreachable.' }}
-      {{ __cluster_progress }}
+    msg: "STOPPED: the change of {{ __cluster_turn.name }} failed {{ __cluster_failures | join('; ') }} -- {{ __cluster_progress }}"
   vars:
-    __cluster_errors: "{{ ansible_play_batch | map('extract', hostvars, '__cluster_turn_error') | select | unique | list }}"
-  when: __cluster_errors | length > 0 or __cluster_turn.hosts | reject('in', ansible_play_hosts) | list | length > 0
+    __cluster_failures: "{{ __cluster_turn.hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) }}"
+  when: __cluster_failures | length > 0

@@ -13,8 +13,8 @@
     fail_on_problems: true
 
 - name: Change these nodes at the same time
-  ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/apply.yml"
-  when: inventory_hostname in __elasticsearch_plan.details.together
-
-- name: Stop if a node has failed
-  ansible.builtin.import_tasks: assert_all_present.yml
+  ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/together.yml"
+  vars:
+    cluster_file: "{{ __cluster_system_tasks }}/apply.yml"
+    cluster_hosts: "{{ __elasticsearch_plan.details.together }}"
+    cluster_note: Fix the cause and run this again.

@@ -2,17 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Stage the program, configuration, keystore and plugins
-  steadfast.ha.elasticsearch_instance:
-    config: "{{ __elasticsearch_config }}"
-    step: stage
-  when: inventory_hostname in __elasticsearch_plan.details.changing
-
-- name: Start a test node with the new configuration
-  steadfast.ha.elasticsearch_instance:
-    config: "{{ __elasticsearch_config }}"
-    step: test
-  when: inventory_hostname in __elasticsearch_plan.details.tested
-
-- name: Stop if a node has failed
-  ansible.builtin.import_tasks: assert_all_present.yml
+- name: Stage and test the new files on all nodes
+  ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/together.yml"
+  vars:
+    cluster_file: "{{ __cluster_system_tasks }}/stage_node.yml"
+    cluster_hosts: "{{ __elasticsearch_staged | default(__elasticsearch_plan.details.changing) }}"
+    cluster_note: "{{ __elasticsearch_plan.changes_so_far }}"

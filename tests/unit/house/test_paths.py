@@ -10,7 +10,7 @@ from staged import ROOT
 
 PATH = re.compile(r"(?<![\w.}/])/(?:etc|opt|run|srv|usr|var)/[\w./-]*")
 #: Paths that the operating system fixes, and those at which programs of Linux-HA look for heartbeat.
-FIXED = re.compile(r"/etc/(apt/|shadow|$)|/run/systemd/|/usr/s?bin/(nologin|env)|.*/(heartbeat|cl_\w+|ha\.d)\b")
+FIXED = re.compile(r"/etc/(apt/|shadow|$)|/run/systemd/|/usr/s?bin($|/nologin|/env)|.*/(heartbeat|cl_\w+|ha\.d)\b")
 #: file -> why it has paths
 EXCEPTIONS = {
     "pacemaker/layout.py": "defaults of variables",

@@ -251,3 +251,19 @@ def test_the_checks_cannot_be_skipped(tmp_path: Path) -> None:
     output = copy.run([{"hosts": "n1", "roles": ["steadfast.ha.keepalived"]}], "--skip-tags=always")
     assert "Remove always from --skip-tags" in " ".join(output.split())
     assert not (copy.etc / "keepalived.conf").exists()
+
+
+@pytest.mark.parametrize(("is_reachable", "action"), [(True, "install"), (False, "try to install")])
+def test_the_program_is_tried_before_the_network_changes(tmp_path: Path, is_reachable: bool, action: str) -> None:
+    copy = Copy(tmp_path, "keepalived")
+    is_replan = f"__import__('os').path.exists({str(tmp_path / 'tried')!r})"
+    copy.append("rules.py", f"def check_configs(cluster):\n    return Findings(errors=['new rule'] * {is_replan})\n")
+    copy.append("validate.py", "shutil.which = lambda _name: None\n")
+    tasks = [{"copy": {"dest": str(tmp_path / "tried"), "content": ""}}, {"fail": {}, "when": not is_reachable}]
+    (copy.root / "roles/keepalived/tasks/packages.yml").write_text(json.dumps(tasks))
+    details = {"pending": ["network", "disks"], "new_networks": {}, "lacks_user_packages": False}
+    node_plan = {"details": details, "install_tasks": ["install"]}
+    variables = {"__node_is_checking": True, "__node_plan": node_plan, "keepalived_binary": "/nonexistent"}
+    output = " ".join(copy.run([{**copy.role("main"), "vars": variables}]).split())
+    assert f"The run has done only this: n1: {action} keepalived." in output
+    assert not (copy.etc / "steadfast-check").exists()

@@ -71,3 +71,16 @@ def test_a_failure_stops_all_hosts_also_if_the_caller_rescues_them(tmp_path: Pat
 def test_a_lost_connection_stops_all_hosts(tmp_path: Path) -> None:
     code, output, messages = roll(tmp_path, losing="alpha")
     assert (code != 0, messages) == (True, list_messages("gamma", "alpha")[:-1]), output
+
+
+def test_hosts_that_change_together_all_finish_and_then_all_stop_also_in_a_rescue(tmp_path: Path) -> None:
+    (tmp_path / "second.yml").write_text(json.dumps(TASKS["second"]))
+    together = {"include_role": {"name": "steadfast.ha.cluster", "tasks_from": "together"}}
+    rescue = [{"debug": {"msg": "rescued {{ inventory_hostname }} {{ ansible_failed_result.msg }}"}}]
+    block = {"block": [together, {"debug": {"msg": "went on"}}], "rescue": rescue, "any_errors_fatal": True}
+    variables = {"cluster_file": str(tmp_path / "second.yml"), "cluster_hosts": ["alpha", "beta"], "cluster_note": "!"}
+    play = {"hosts": "all", "gather_facts": False, "vars": {**variables, "failing": "alpha", "losing": ""}}
+    (tmp_path / "play.json").write_text(json.dumps([{**play, "tasks": [block]}]))
+    output = " ".join(conftest.ansible_playbook("-i", ",".join(ORDER), "play.json", cwd=tmp_path).stdout.split())
+    assert ("end beta" in output, "end gamma" in output, "went on" in output) == (True, False, False), output
+    assert all(f"rescued {host} STOPPED: the change failed on alpha: on purpose -- !" in output for host in ORDER)

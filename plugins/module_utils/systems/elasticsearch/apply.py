@@ -138,8 +138,8 @@ def run_test_node(node: Node, config: Config) -> None:
             time.sleep(0.5)
             if is_over:
                 raise ValidationError(
-                    "No node was stopped, and no configuration was changed. A test node does not start with the new "
-                    f"configuration: {test_node.read_log(started)}. See 'journalctl -u {test_unit}'"
+                    "No node was stopped. A test node does not start with the new configuration: "
+                    f"{test_node.read_log(started)}. See 'journalctl -u {test_unit}'"
                 )
     finally:
         node.run(["systemctl", "stop", test_unit])

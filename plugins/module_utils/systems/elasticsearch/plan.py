@@ -87,9 +87,13 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         "remove_nodes": leaving,
     }
     has_votes = parse_version(params["version"]) >= (7, 0, 0)
+    tested = [host for host in running if validations[host]["is_different"]]
+    # A test node may need a new address, or what the task file install brings.
+    tested_first = [host for host in tested if host not in installing and "network" not in cluster.pending_prerequisites]
     return Plan(
         install_steps=[Step(host, "prepare", shorten_reasons(validations[host]["install"])) for host in installing],
         install_tasks=["install"] if installing else [],
+        package_tasks=["test_first"] if tested_first else [],
         steps=steps,
         tasks=[name for name, is_needed in tasks.items() if is_needed],
         turns=[
@@ -101,7 +105,8 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             "changing": changing,
             "finishing": finishing,
             "together": together,
-            "tested": [host for host in running if validations[host]["is_different"]],
+            "tested": tested,
+            "tested_first": tested_first,
             "outside": [] if params["allow_unsafe_change"] else [host for host in running if host in together],
             "wiped": wiped,
             "first": next(host for host in [*joined, *together, *staying] if host in staying),

@@ -4,13 +4,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import TypedDict
 
 from ...pipeline.plan import Plan, Step, shorten_reasons
 from . import health
 from .prerequisites.clock import compare_clocks
 from .prerequisites.table import UNRECORDED
-from .types import Network, NodeCluster
+from .types import Network, NodeCluster, PlannedChange
 
 #: A change of these needs no health check afterwards.
 _WITHOUT_HEALTH_CHECK = (*UNRECORDED, "hostname", "hosts", "ssh")
@@ -23,19 +24,14 @@ class Details(TypedDict):
     pending: list[str]
     #: each host whose network changes -> its new networks
     new_networks: dict[str, list[Network]]
+    #: whether one of ``node_packages`` is not installed yet
+    lacks_user_packages: bool
 
 
 def plan_change(cluster: NodeCluster) -> Plan:
     """Return what the run does on the hosts of this play."""
     configs = cluster.configs
     pending = sorted({name for config in configs.values() for name in config["changes"]})
-    steps = [
-        Step(host, change["action"], shorten_reasons(change["reasons"]), change["clients"])
-        for host, config in configs.items()
-        for change in sorted(
-            config["changes"].values(), key=lambda change: (not change["guard"], not change["is_early"])
-        )
-    ]
     install_steps = [
         Step(host, f"install {', '.join(config['packages'])}", "needed by the steps below")
         for host, config in configs.items()
@@ -43,8 +39,9 @@ def plan_change(cluster: NodeCluster) -> Plan:
     ]
     # A package can bring files that the other steps change, so the nodes are read again.
     install_tasks = ["install", "replan"] if install_steps else []
-    tasks = []
+    tasks, steps_before_replan = [], install_steps or _list_steps(cluster, lambda change: change["is_early"])
     if "network" in pending:
+        steps_before_replan = [*_list_steps(cluster, lambda change: bool(change["guard"])), *steps_before_replan]
         # The package archive may be reached by the new network only.
         tasks, install_steps, install_tasks = ["network", *install_tasks], [], []
     if any(config["early"] for config in configs.values()):
@@ -62,9 +59,25 @@ def plan_change(cluster: NodeCluster) -> Plan:
     return Plan(
         install_steps=install_steps,
         install_tasks=install_tasks,
-        steps=steps,
+        package_steps=steps_before_replan,
+        steps=_list_steps(cluster, lambda _change: True),
         tasks=tasks,
-        details=Details(pending=pending, new_networks={host: new["guard"]["coming"] for host, new in changes.items()}),
+        details=Details(
+            pending=pending,
+            new_networks={host: change["guard"]["coming"] for host, change in changes.items()},
+            lacks_user_packages=any("packages" in config["install"] for config in configs.values()),
+        ),
         warnings=[] if "check_health" in tasks else compare_clocks(states) if tasks else health.find_problems(states),
         ends_with_health=False,
     )
+
+
+def _list_steps(cluster: NodeCluster, is_included: Callable[[PlannedChange], bool]) -> list[Step]:
+    return [
+        Step(host, change["action"], shorten_reasons(change["reasons"]), change["clients"])
+        for host, config in cluster.configs.items()
+        for change in sorted(
+            config["changes"].values(), key=lambda change: (not change["guard"], not change["is_early"])
+        )
+        if is_included(change)
+    ]

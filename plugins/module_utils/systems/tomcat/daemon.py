@@ -5,7 +5,9 @@
 from __future__ import annotations
 
 import contextlib
+import grp
 import os
+import pwd
 import signal
 import subprocess
 from collections.abc import Mapping, Sequence
@@ -15,6 +17,14 @@ from ...host.files import read_text
 from ...host.process import poll
 
 _START_TIMEOUT_S = 120
+
+
+def find_group_id(user: str) -> int:
+    """Return the group that has the user's name, or else the user's primary group. Raises KeyError."""
+    try:
+        return grp.getgrnam(user).gr_gid
+    except KeyError:
+        return pwd.getpwnam(user).pw_gid
 
 
 def try_start(
@@ -31,7 +41,7 @@ def try_start(
             cwd=os.path.dirname(log),
             env=environment,
             user=user or None,
-            group=user or None,
+            group=find_group_id(user) if user else None,
             extra_groups=[] if user else None,
         )
     with process:

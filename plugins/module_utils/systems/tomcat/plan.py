@@ -8,25 +8,28 @@ from ...pipeline.plan import Plan, Step
 from .rolling import RollingChange
 from .types import TomcatCluster
 
+#: what the checks of the files need
+_PACKAGES = ("Tomcat", "Apache", "mod_jk", "applications")
+
 
 def plan_change(cluster: TomcatCluster) -> Plan:
     """Return what the run does. Raises ValidationError if users would lose the service without consent."""
     change = RollingChange(cluster)
     change.plan()
-    install_steps = [
-        Step(host, f"install {', '.join(validation['missing'])}", "missing")
-        for host, validation in cluster.validations.items()
-        if validation["missing"]
-    ]
+    package_steps, other_steps = (_list_install_steps(cluster, is_package) for is_package in (True, False))
+    package_tasks = ["packages", "replan_both_roles"] if package_steps else []
+    install_tasks = [*package_tasks, "install"] if package_steps or other_steps else []
+    # Until Tomcat is installed, it is not known whether its test needs the user and the directories.
+    if any(entry["needs_second_test"] or "Tomcat" in entry["missing"] for entry in cluster.validations.values()):
+        install_tasks.append("replan_both_roles")
     tasks = ["rolling"] if change.turns else []
     if not all(validation["is_recorded"] for validation in cluster.validations.values()):
         tasks.append("record")
-    install_tasks = ["install", "replan_both_roles"] if install_steps else []
     return Plan(
-        install_steps=install_steps,
+        install_steps=[*package_steps, *other_steps],
         install_tasks=install_tasks,
-        package_steps=install_steps,
-        package_tasks=install_tasks,
+        package_steps=package_steps,
+        package_tasks=package_tasks,
         steps=change.steps,
         tasks=tasks,
         turns=change.turns,
@@ -36,6 +39,14 @@ def plan_change(cluster: TomcatCluster) -> Plan:
             for host, config in cluster.configs.items()
         },
     )
+
+
+def _list_install_steps(cluster: TomcatCluster, is_package: bool) -> list[Step]:
+    missing_by_host = {
+        host: [name for name in validation["missing"] if (name in _PACKAGES) == is_package]
+        for host, validation in cluster.validations.items()
+    }
+    return [Step(host, f"install {', '.join(names)}", "missing") for host, names in missing_by_host.items() if names]
 
 
 def _list_warnings(cluster: TomcatCluster, change: RollingChange) -> list[str]:

@@ -136,6 +136,8 @@ class Validation(CommonValidation):
     units: list[str]
     #: applications without ``<distributable/>``
     not_replicated: list[str]
+    #: whether the test of an instance has to wait for the user or the directories
+    needs_second_test: bool
     #: each instance that has to start or restart -> the reasons
     instances: dict[str, list[str]]
     apache_action: ApacheAction

@@ -28,6 +28,9 @@ from .mod_jk.types import BalancerConfig
 from .record import read_record
 from .types import Config, Validation
 
+#: errors of the test start that may go away when the user and the directories exist
+_IS_ABOUT_FILES = re.compile(r"(?i)permission denied|AccessDenied|no such file|NoSuchFile|FileNotFound|director(y|ies)")
+
 
 def validate(run: Run, config: Config) -> Validation:
     """Return what the rendered files take on this node, and why they would not work. Changes nothing."""
@@ -42,6 +45,7 @@ def validate(run: Run, config: Config) -> Validation:
         applications=[],
         units=[],
         not_replicated=[],
+        needs_second_test=False,
         instances={},
         apache_action="none",
         apache_reasons=[],
@@ -79,7 +83,7 @@ def _check_installation(config: TomcatConfig, validation: Validation) -> None:
         missing.append("directories")
     for name, archive in installation["archives"].items():
         is_present = hash_file(archive["path"]) == archive["sha256"] and os.path.exists(archive["deployed"])
-        if not is_present or "directories" in missing:
+        if not is_present:
             validation["applications"].append(name)
         elif not war.inspect(archive["path"], is_thorough=False).is_distributable:
             validation["not_replicated"].append(name)
@@ -127,8 +131,8 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
             for listener in listeners
             if listener.port < 1024 and "CAP_NET_BIND_SERVICE" not in config["unit"]["text"]
         ]
-        if not errors and not unmet and {"Tomcat", "user", "group"}.isdisjoint(validation["missing"]):
-            errors = _check_applications(config, instance) or _try_if_changed(config, instance)
+        if not errors and not unmet and "Tomcat" not in validation["missing"]:
+            errors = _check_applications(config, instance) or _try_if_changed(config, instance, validation)
         validation["errors"] += [f"instance {name}: {error}" for error in errors]
         validation["unmet"] += [{**entry, "message": f"instance {name}: {entry['message']}"} for entry in unmet]
 
@@ -163,11 +167,17 @@ def _check_applications(config: TomcatConfig, instance: InstanceConfig) -> list[
     ]
 
 
-def _try_if_changed(config: TomcatConfig, instance: InstanceConfig) -> list[str]:
+def _try_if_changed(config: TomcatConfig, instance: InstanceConfig, validation: Validation) -> list[str]:
     server_xml = instance["server_xml"]
     if read_path(server_xml["path"]) == server_xml["content"] and files.has_same_environment(instance):
         return []
-    return try_instance(instance, config["installation"]["home"], config["user"])
+    has_user = {"user", "group"}.isdisjoint(validation["missing"])
+    errors = try_instance(instance, config["installation"]["home"], config["user"] if has_user else "nobody")
+    is_complete = has_user and "directories" not in validation["missing"]
+    if not is_complete and any(_IS_ABOUT_FILES.search(error) for error in errors):
+        validation["needs_second_test"] = True
+        return []
+    return errors
 
 
 def _check_apache(run: Run, config: BalancerConfig, validation: Validation) -> None:

@@ -401,3 +401,11 @@ def test_an_interrupted_change_is_repeated(
     with pytest.raises(HostError, match="failed: no"):
         apply.apply_change(lambda _command: (1, "", "no"), {**change, "files": {}})
     assert "apply" in planned({**state, "record": apply.read_record()}, stagger_updates=True).tasks
+
+
+def test_a_refusal_after_the_network_change_names_it_and_no_later_step(state: dict[str, Any]) -> None:
+    plan = planned(state, **SECOND, manage_hosts=True, manage_ssh_trust=True)
+    assert plan.tasks[0] == "network"
+    assert "replan" in plan.tasks
+    assert plan.package_steps[0] == plan.steps[0]
+    assert len(plan.package_steps) < len(plan.steps)

@@ -103,6 +103,7 @@ class World:
             validations[host] = {
                 "instances": {name: ["differs"] for name in changing},
                 "missing": [],
+                "needs_second_test": False,
                 "not_replicated": [],
                 "is_recorded": self.recorded == config["expected"]["tomcats"],
                 "apache_action": "reload" if differs else "none",

@@ -14,7 +14,7 @@ import tempfile
 from xml.etree import ElementTree
 
 from ....host.files import read_text
-from ..daemon import try_start
+from ..daemon import find_group_id, try_start
 from ..ports import find_free_port
 from .parser import parse_environment, parse_xml
 from .types import CONTEXTS, InstanceConfig
@@ -74,7 +74,7 @@ def try_instance(instance: InstanceConfig, home: str, user: str) -> list[str]:
                 file.write(text)
         for directory, _directories, names in os.walk(base):
             for path in (directory, *(f"{directory}/{name}" for name in names)):
-                shutil.chown(path, user, user)
+                shutil.chown(path, user, find_group_id(user))
         # A server.xml may name files that the operator has put beside it, such as a key store.
         live_files = os.listdir(f"{instance['base']}/conf") if os.path.isdir(f"{instance['base']}/conf") else []
         links = {path: f"{instance['base']}/{path}" for path in ("lib", *(f"conf/{name}" for name in live_files))}

@@ -1,0 +1,64 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The filter cluster_failures."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Mapping
+
+DOCUMENTATION = r"""
+name: cluster_failures
+short_description: List why hosts have not finished their part of a change
+version_added: 0.2.0
+author: the steadfast.ha authors (@steadfast-ha)
+description:
+  - Internal. A rescue of the role C(cluster) records the failure of a host. An unreachable host leaves the play.
+positional: play_hosts, hostvars
+options:
+  _input:
+    description: The hosts that take part.
+    type: list
+    elements: str
+    required: true
+  play_hosts:
+    description: The variable C(ansible_play_hosts).
+    type: list
+    elements: str
+    required: true
+  hostvars:
+    description: The variable C(hostvars).
+    type: dict
+    required: true
+"""
+
+EXAMPLES = r"""
+- name: Stop if a host has failed
+  ansible.builtin.fail:
+  when: cluster_hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) | length > 0
+"""
+
+RETURN = r"""
+_value:
+  description: The reasons, each once. Each goes on from "The change failed".
+  type: list
+  elements: str
+"""
+
+
+def list_failures(
+    hosts: Iterable[str], play_hosts: Collection[str], hostvars: Mapping[str, Mapping[str, str]]
+) -> list[str]:
+    """Return the reasons, each once."""
+    reasons = (
+        hostvars[host]["__cluster_failure"] if host in play_hosts else f"because {host} is unreachable or has failed"
+        for host in hosts
+    )
+    return list(dict.fromkeys(filter(None, reasons)))
+
+
+class FilterModule:
+    """The filters of this file."""
+
+    def filters(self) -> dict[str, Callable[..., list[str]]]:
+        """Return each filter by its name."""
+        return {"cluster_failures": list_failures}

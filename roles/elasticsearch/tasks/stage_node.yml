@@ -1,0 +1,14 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Stage the program, configuration, keystore and plugins
+  steadfast.ha.elasticsearch_instance:
+    config: "{{ __elasticsearch_config }}"
+    step: stage
+
+- name: Start a test node with the new configuration
+  steadfast.ha.elasticsearch_instance:
+    config: "{{ __elasticsearch_config }}"
+    step: test
+  when: inventory_hostname in __elasticsearch_plan.details.tested

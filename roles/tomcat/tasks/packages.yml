@@ -1,0 +1,66 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# What the checks of the files need. Nothing here affects a running Tomcat or Apache.
+- name: Install packages
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    tasks_from: install
+  vars:
+    cluster_packages: "{{ __tomcat_validation.validation.packages }}"
+    cluster_os_family: "{{ __tomcat_state.os_family }}"
+  when: __tomcat_validation.validation.packages | length > 0
+
+- name: Install Tomcat from its archive
+  ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/install_archive.yml"
+  when: "'Tomcat' in __tomcat_missing and tomcat_archive | length > 0"
+
+- name: Build mod_jk
+  ansible.builtin.include_role:
+    name: steadfast.ha.mod_jk
+    tasks_from: build
+  vars:
+    __mod_jk_module_file: "{{ __tomcat_config.balancer.module_file }}"
+  when: "'mod_jk' in __tomcat_missing"
+
+- name: Store the archives of the applications
+  vars:
+    __tomcat_archive: "{{ __tomcat_installation.archives[item] }}"
+  when: "'applications' in __tomcat_missing"
+  block:
+    # The user of Tomcat may not exist yet. install.yml opens the directory to its group, and to no others.
+    - name: Create the directory of the archives
+      ansible.builtin.command:
+        argv: [install, --directory, --mode=0700, "{{ tomcat_application_dir }}"]
+        creates: "{{ tomcat_application_dir }}"
+
+    - name: Copy applications from the controller
+      ansible.builtin.copy:
+        src: "{{ __tomcat_archive.file }}"
+        dest: "{{ __tomcat_archive.path }}"
+        mode: "0644"
+      loop: "{{ __tomcat_validation.validation.applications }}"
+      when: __tomcat_archive.file | length > 0
+
+    - name: Download applications
+      ansible.builtin.get_url:
+        url: "{{ __tomcat_archive.url }}"
+        dest: "{{ __tomcat_archive.path }}"
+        checksum: sha256:{{ __tomcat_archive.sha256 }}
+        mode: "0644"
+      loop: "{{ __tomcat_validation.validation.applications }}"
+      when: __tomcat_archive.url | length > 0
+
+    - name: Convert applications from javax to jakarta
+      ansible.builtin.command:
+        argv:
+          - sh
+          - -ec
+          - '"$0" "$1" "$1.war"; chmod 644 "$1.war"; mv "$1.war" "$2"'
+          - "{{ __tomcat_installation.converter }}"
+          - "{{ __tomcat_archive.path }}"
+          - "{{ __tomcat_archive.deployed }}"
+      changed_when: true
+      loop: "{{ __tomcat_validation.validation.applications }}"
+      when: __tomcat_archive.deployed != __tomcat_archive.path
