@@ -16,7 +16,6 @@ from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.templates import mask_secrets
 from ..module_utils.pipeline.types import Host
 from ..plugin_utils import prerequisites
-from ..plugin_utils.secrets import find_secrets
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.templates import Renderer
 from ..plugin_utils.variables import Option, to_builtin
@@ -34,10 +33,7 @@ class ActionModule(StepAction):
         state = prerequisites.predict_state(self, self.host, to_builtin(self.get_result("state")))
         host = Host(params["params"], state, to_builtin(values[self.host]))
         variables = params["variables"]
-        secrets = [
-            *self.system.list_secrets(host),
-            *find_secrets(" ".join(variables), self._templar, variables),
-        ]
+        secrets = self.system.list_secrets(host)
         render = Renderer(self._loader, self._templar, self.task_vars, variables, self._task.get_search_path())
         try:
             config = self.system.render_config(host, render)

@@ -9,6 +9,7 @@ from typing import Optional
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.pipeline.errors import ValidationError
+from ..module_utils.pipeline.templates import mask_secrets
 from ..module_utils.pipeline.types import Variables
 from ..plugin_utils.no_log import Result, run_hidden
 from ..plugin_utils.pacemaker import convert_configuration
@@ -22,4 +23,10 @@ class ActionModule(ActionBase):
         except ValidationError as error:
             return {**result, "failed": True, "msg": f"Nothing was changed. {error}"}
         arguments = {**self._task.args, "configuration": configuration}
-        return {**result, **run_hidden(self, "steadfast.ha.pacemaker_cib", arguments, task_vars or {})}
+        result.update(run_hidden(self, "steadfast.ha.pacemaker_cib", arguments, task_vars or {}))
+        # The module knows only the argument secrets. The role also knows the parameters that come from Ansible Vault.
+        secrets = (task_vars or {}).get("__pacemaker_render", {}).get("secrets", [])
+        result.update({key: mask_secrets(result[key], secrets) for key in ("msg", "patch") if key in result})
+        if "changes" in result:
+            result["changes"] = [mask_secrets(change, secrets) for change in result["changes"]]
+        return result

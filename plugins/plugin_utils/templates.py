@@ -21,7 +21,14 @@ from ansible.template import Templar
 from jinja2 import TemplateSyntaxError
 
 from ..module_utils.pipeline.errors import ValidationError
-from ..module_utils.pipeline.templates import ComputedT, RenderedFile, Template, add_header, format_mark
+from ..module_utils.pipeline.templates import (
+    ComputedT,
+    RenderedFile,
+    Template,
+    add_header,
+    add_secret_mark,
+    format_mark,
+)
 from ..module_utils.pipeline.types import Variables
 from .secrets import find_secrets
 from .variables import ROLES
@@ -58,8 +65,8 @@ class Renderer:
         self._search_path = list(dict.fromkeys([*map(str, search_path), *_list_user_directories(task_vars)]))
         #: what the user should know, although the files were rendered
         self.warnings: list[str] = []
-        #: the values of the user's own secret variables that the templates use
-        self.secrets: list[str] = []
+        #: the values of the user's own secret variables that the role's variables and the templates use
+        self.secrets = find_secrets(" ".join(role_variables), templar, role_variables)
         #: systemd units and drop-ins from the user's templates
         self.units: list[RenderedFile] = []
 
@@ -86,6 +93,7 @@ class Renderer:
             raise ValidationError(_describe_failure(name, source, error)) from None
         if text and not text.endswith("\n"):
             text += "\n"
+        text = add_secret_mark(text, self.secrets, template.comment_style)
         content = add_header(text, [format_mark(template.role)], template.comment_style)
         file = RenderedFile(path=path, template=name, text=text, content=content)
         if name != template.name and _IS_UNIT.search(path):

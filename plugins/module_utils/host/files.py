@@ -15,6 +15,8 @@ import tempfile
 from collections.abc import Iterable, Sequence
 from typing import Literal, Optional, TypedDict
 
+from .secret_lines import mask_marked_line
+
 
 class _Paths(TypedDict):
     path: list[str]
@@ -111,8 +113,13 @@ def diff_texts(path: str, before: str, after: str, secret_keywords: Sequence[str
     """Return a unified diff, or '' for equal texts.
 
     ``secret_keywords`` are regular expressions. After such a word, the rest of the line is replaced with ***.
+    So are the secrets that ``before`` has a mark for.
     """
-    diff = "".join(difflib.unified_diff(before.splitlines(True), after.splitlines(True), path, path, n=2))
+    lines = list(difflib.unified_diff(before.splitlines(True), after.splitlines(True), path, path, n=2))
+    # Otherwise a secret in the last line of a file without a final line break would run into the next line.
+    lines = [line if line.endswith("\n") else f"{line}\n" for line in lines]
+    lines[2:] = [f"-{mask_marked_line(line[1:], before)}" if line[0] == "-" else line for line in lines[2:]]
+    diff = "".join(lines)
     for keyword in secret_keywords:
         diff = re.sub(rf"(?im)(^[-+ ]|\b)({keyword})([\"']?[ \t]*[ \t=:]).*", r"\1\2\3***", diff)
     return diff

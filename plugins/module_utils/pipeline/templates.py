@@ -4,11 +4,17 @@
 
 from __future__ import annotations
 
+import base64
+import html
+import json
 import os
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Generic, Literal, Protocol, TypedDict, TypeVar
+from urllib.parse import quote
+
+from ..host.secret_lines import format_secret_mark, mask_after_keywords
 
 ComputedT = TypeVar("ComputedT")
 #: how a file format writes a comment; "none" for a format without comments
@@ -18,10 +24,6 @@ CommentStyle = Literal["hash", "xml", "none"]
 _FIRST_LINE = re.compile(r"#!.*\n|<\?xml\s[^>]*\?>\n?")
 #: Shorter secrets are not masked: they would match ordinary words and numbers.
 _SHORTEST_SECRET = 4
-#: Text that is probably followed by a secret: ``DB_PASSWORD=``, ``API_TOKEN=``, and the user in a URL.
-_BEFORE_SECRET = re.compile(
-    r"(?i)(\w*(?:passw(?:or)?d|secret|token|api_?key)=[\"']?|://[^/\s:@]+:(?=[^/\s@]+@))[^\s\"'@]+"
-)
 
 
 class NoValues(TypedDict):
@@ -73,7 +75,7 @@ def add_header(content: str, lines: Sequence[str], style: CommentStyle = "hash")
     """Return the content with comment lines on top, but below a ``#!`` line or an XML declaration."""
     if style == "none":
         return content
-    header = "".join(f"<!-- {line} -->\n" if style == "xml" else f"# {line}\n" for line in lines)
+    header = "".join(_format_comment(line, style) for line in lines)
     first_line = _FIRST_LINE.match(content)
     if first_line is None:
         return header + content
@@ -86,13 +88,36 @@ def format_location(file: RenderedFile, line: int = 0) -> str:
     return f"{name}{f':{line}' if line else ''} (rendered from {file['template']})"
 
 
+def list_secret_forms(secrets: Iterable[str]) -> list[str]:
+    """Return each line of the secrets, also as the usual filters of a template write it. The longest comes first."""
+    forms = set()
+    for secret in set(secrets):
+        # A secret from a file or from Ansible Vault often ends with a line break, which a template strips.
+        lines = [line for line in map(str.strip, secret.splitlines()) if len(line) >= _SHORTEST_SECRET]
+        for line in lines:
+            xml = html.escape(line, quote=False)
+            forms |= {line, xml.replace('"', "&quot;"), xml.replace('"', "&#34;").replace("'", "&#39;")}
+            forms |= {json.dumps(line)[1:-1], quote(line, errors="replace"), line.replace("'", "'\"'\"'")}
+        if lines:
+            forms.add(base64.b64encode(secret.encode(errors="replace")).decode())
+    return sorted(forms, key=lambda form: (-len(form), form))
+
+
 def mask_secrets(text: str, secrets: Iterable[str]) -> str:
     """Return the text with *** in place of each secret."""
-    for secret in sorted(secrets, key=len, reverse=True):
-        # A secret from a file or from Ansible Vault often ends with a line break, which a template strips.
-        if len(secret.strip()) >= _SHORTEST_SECRET:
-            text = text.replace(secret.strip(), "***")
+    for form in list_secret_forms(secrets):
+        text = text.replace(form, "***")
     return text
+
+
+def add_secret_mark(text: str, secrets: Iterable[str], style: CommentStyle) -> str:
+    """Return the text with a last line by which later diffs find its secrets, if it needs one."""
+    mark = format_secret_mark(text, list_secret_forms(secrets)) if style != "none" else ""
+    return text + _format_comment(mark, style) if mark else text
+
+
+def _format_comment(line: str, style: CommentStyle) -> str:
+    return f"<!-- {line} -->\n" if style == "xml" else f"# {line}\n"
 
 
 def mask_diff(diff: str, secrets: Iterable[str]) -> str:
@@ -100,7 +125,7 @@ def mask_diff(diff: str, secrets: Iterable[str]) -> str:
 
     A user's template may have secrets that no role knows, and no variable has the former value of a secret.
     """
-    diff = _BEFORE_SECRET.sub(r"\1***", mask_secrets(diff, secrets))
+    diff = mask_after_keywords(mask_secrets(diff, secrets))
     for start in set(re.findall(r"(?m)^\+(.*?\w.*?)\*\*\*", diff)):
         diff = re.sub(rf"(?m)^(-{re.escape(start)})(?!\*\*\*).*", r"\1***", diff)
     return diff

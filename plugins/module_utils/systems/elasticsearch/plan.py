@@ -89,7 +89,9 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     has_votes = parse_version(params["version"]) >= (7, 0, 0)
     tested = [host for host in running if validations[host]["is_different"]]
     # A test node may need a new address, or what the task file install brings.
-    tested_first = [host for host in tested if host not in installing and "network" not in cluster.pending_prerequisites]
+    tested_first = [
+        host for host in tested if host not in installing and "network" not in cluster.pending_prerequisites
+    ]
     return Plan(
         install_steps=[Step(host, "prepare", shorten_reasons(validations[host]["install"])) for host in installing],
         install_tasks=["install"] if installing else [],

@@ -18,7 +18,7 @@ from . import disk, install, keystore, objects
 from .api import ApiError, Unreachable
 from .apply import list_wanted_files
 from .heap import OPTION
-from .local import ROLE_MARK, Node, Service, read_listeners, read_version
+from .local import ROLE_MARK, Node, read_listeners, read_version
 from .schema import check_upgrade_path
 from .types import ApiObject, Config, Identity, Settings, Validation
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from ...host.files import FileEntry
+from ...host.secret_lines import remove_secret_mark
 from ...host.systemd import add_revision
 from ...pipeline.templates import NoValues, Render, RenderedFile, Template
 from .header import OWN_TEMPLATE, add_header, hash_text
@@ -88,7 +89,7 @@ def _hash_shared_part(conf: RenderedFile, host: KeepalivedHost) -> str:
     """Return a hash that is equal on all nodes of a group, unless one has missed a change."""
     if conf["template"] != CONF.name:
         return OWN_TEMPLATE
-    shared_text = conf["text"].rstrip().removesuffix(host.params["host_extra"].strip())
+    shared_text = remove_secret_mark(conf["text"]).rstrip().removesuffix(host.params["host_extra"].strip())
     lines = list(_list_shared_lines(parse_config(shared_text, conf["path"]).statements))
     priorities = [sorted(blocks[0]["priorities"].items()) for blocks in host.values["conf"]["instances"].values()]
     return hash_text(f"{lines} {priorities}")

@@ -11,7 +11,7 @@ from ...pipeline.errors import ValidationError
 from ...pipeline.templates import NoValues, Render, RenderedFile, Template, format_location
 from ...pipeline.types import Host
 from .corosync import qdevice
-from .corosync.changes import COMPARED_SECTIONS, compare_keys, needs_restart
+from .corosync.changes import COMPARED_SECTIONS, compare_keys, find_secret_keys, needs_restart
 from .corosync.parser import Config as ParsedConfig
 from .corosync.parser import Keys, ParseError, index_nodes, parse_config
 from .environment import parse_environment
@@ -19,8 +19,8 @@ from .layout import get_config_path
 from .types import Config, CorosyncAction, CorosyncValues, NodeChange, Params, State, Values
 
 COROSYNC_CONF = Template("pacemaker", "corosync.conf.j2", CorosyncValues, "pacemaker_config_template")
-#: becomes a marked block in the distribution's file, so it needs no header
-ENVIRONMENT = Template("pacemaker", "pacemaker.j2", NoValues, "pacemaker_environment_template", "none")
+#: becomes a marked block in the distribution's file: its text, without the header
+ENVIRONMENT = Template("pacemaker", "pacemaker.j2", NoValues, "pacemaker_environment_template")
 
 PacemakerHost = Host[Params, State, Values]
 
@@ -105,7 +105,7 @@ def _choose_action(host: PacemakerHost, keys: Keys, content: str) -> tuple[Coros
     corosync = host.state["corosync"]
     if not corosync["loaded"]:
         return "start", ["corosync does not run"]
-    differences = compare_keys(corosync["loaded"], keys)
+    differences = compare_keys(corosync["loaded"], keys, [*corosync["file"]["secret_keys"], *find_secret_keys(content)])
     if host.params["current_authkey"] != host.values["authkey"] or not corosync["is_key_loaded"]:
         differences = {"totem.keyfile": "the key changes", **differences}
     # corosync does not show these as they are written, so the old file has to do

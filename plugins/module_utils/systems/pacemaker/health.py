@@ -143,7 +143,7 @@ def _check_corosync(state: State, expected: Collection[str]) -> Iterator[Finding
     if file["is_managed"] and file["error"]:
         yield Finding("corosync", f"corosync.conf is damaged, so corosync would not start again: {file['error']}")
     elif file["is_managed"]:
-        for difference in compare_keys(keys, file["keys"]).values():
+        for difference in compare_keys(keys, file["keys"], file["secret_keys"]).values():
             yield Finding("corosync", f"corosync has not loaded corosync.conf: {difference}")
     if qdevice.has_device(keys) and "Connected" not in corosync["device"]:
         server = f"{keys.get('quorum.device.net.host')}, TCP port {keys.get('quorum.device.net.port', 5403)}"

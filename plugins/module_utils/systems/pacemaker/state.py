@@ -21,7 +21,7 @@ from .cib.existing import find_unfenced_members, is_in_run_maintenance, read_mem
 from .cib.schema import parse_boolean
 from .cli import Cli, read_cib_from_disk
 from .corosync import qdevice
-from .corosync.changes import COMPARED_SECTIONS
+from .corosync.changes import COMPARED_SECTIONS, find_secret_keys
 from .corosync.parser import Keys, ParseError, parse_cmap, parse_config
 from .layout import Layout, get_config_path, get_key_path
 from .status import make_stopped_status
@@ -89,10 +89,10 @@ def is_managed(text: str) -> bool:
 def summarize_file(text: str, checksum: str) -> ConfigFile:
     """Return what the state has about a corosync.conf."""
     try:
-        keys, error = _drop_secret(parse_config(text).keys), ""
+        keys, secret_keys, error = _drop_secret(parse_config(text).keys), find_secret_keys(text), ""
     except ParseError as parse_error:
-        keys, error = {}, f"line {parse_error.line}: {parse_error}"
-    return ConfigFile(checksum=checksum, is_managed=is_managed(text), keys=keys, error=error)
+        keys, secret_keys, error = {}, [], f"line {parse_error.line}: {parse_error}"
+    return ConfigFile(checksum=checksum, is_managed=is_managed(text), keys=keys, secret_keys=secret_keys, error=error)
 
 
 def _drop_secret(keys: Keys) -> dict[str, str]:

@@ -192,6 +192,8 @@ class ConfigFile(TypedDict):
     #: whether the role has written it
     is_managed: bool
     keys: dict[str, str]
+    #: the keys whose values no message may show
+    secret_keys: list[str]
     #: why the file cannot be parsed, or ''
     error: str
 

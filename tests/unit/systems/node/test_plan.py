@@ -404,7 +404,8 @@ def test_an_interrupted_change_is_repeated(
 
 
 def test_a_refusal_after_the_network_change_names_it_and_no_later_step(state: dict[str, Any]) -> None:
-    plan = planned(state, **SECOND, manage_hosts=True, manage_ssh_trust=True)
+    state["files"][members.HOST_KEY] = KEYS[members.HOST_KEY]
+    plan = planned(state, **SECOND, **NAMES)
     assert plan.tasks[0] == "network"
     assert "replan" in plan.tasks
     assert plan.package_steps[0] == plan.steps[0]

@@ -4,13 +4,20 @@
 
 from __future__ import annotations
 
+import copy
+import sys
 from typing import Any
 from xml.etree.ElementTree import Element, fromstring
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.templates import add_secret_mark
 from module_utils.systems.pacemaker.cib import describe, elements
 from module_utils.systems.pacemaker.cib.export import Export
+from module_utils.systems.pacemaker.corosync.parser import parse_config
+from module_utils.systems.pacemaker.state import summarize_file
+from pacemaker_variables import make_run, render_text
+from pipeline_run import Renderer
 
 SCOPES = ("additive", "full", "refuse_on_drift")
 #: where somebody has put a secret by hand, and under which name
@@ -107,3 +114,30 @@ def test_a_node_that_has_gone_stays_in_a_list_that_is_exported(live: Element, ma
     (device,) = [one for one in exported.to_variables()["pacemaker_fence_devices"] if one["name"] == "spare"]
     assert device["parameters"]["pcmk_host_list"] == "node1 gone"
     assert "nodes" not in device
+
+
+@pytest.mark.parametrize("place", [place for place, _name in PLACES])
+@pytest.mark.parametrize("new_value", ["other", None])
+def test_a_former_value_is_not_shown_whatever_its_name(
+    secretive: Element, make: Any, place: str, new_value: Any
+) -> None:
+    cibs = [secretive, copy.deepcopy(secretive)]
+    for cib, value in zip(cibs, ("pw42-former", new_value)):
+        if value:
+            make.find(cib, f"{place}/instance_attributes").append(Element("nvpair", id="dsn", name="dsn", value=value))
+    changes = describe.describe_changes(*map(describe.describe_objects, cibs))
+    assert changes
+    assert "pw42" not in "".join(changes) + describe.format_configuration(cibs[0], describe.find_former_values(*cibs))
+
+
+@pytest.mark.parametrize("is_former_secret", [True, False])
+def test_no_reason_has_a_secret_of_corosync(is_former_secret: bool, monkeypatch: pytest.MonkeyPatch) -> None:
+    former_secrets, new_secrets = (["4141", "pw41"], []) if is_former_secret else ([], ["4242", "pw42"])
+    text = add_secret_mark(render_text(totem={"token": 4141}, cluster_name="pw41"), former_secrets, "hash")
+    run = make_run(totem={"token": 4242}, cluster_name="pw42")
+    monkeypatch.setattr(sys.modules[Renderer.__module__], "find_secrets", lambda *_arguments: new_secrets)
+    cluster = run.compute_values()
+    monkeypatch.setattr(run, "compute_values", lambda: cluster)
+    run.states["node1"]["corosync"].update(loaded=parse_config(text).keys, file=summarize_file(text, ""))
+    reasons = run.render().configs["node1"]["change"]["reasons"]
+    assert {"totem.cluster_name changes", "totem.token changes"} <= set(reasons), reasons

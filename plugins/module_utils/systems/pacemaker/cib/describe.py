@@ -8,9 +8,11 @@ Ids that nothing refers to (of sets, pairs, operations and rules) are left out.
 from __future__ import annotations
 
 import copy
+import re
 from collections.abc import Collection, Iterator, Mapping
 from xml.etree.ElementTree import Element, indent
 
+from ....host.secret_lines import is_plain_value
 from .elements import find_members, find_secret_owners, get_id, has_rule, read_agent_name, to_text
 from .schema import RESOURCE_TAGS, SET_TAGS, is_secret, parse_duration_ms
 
@@ -34,6 +36,7 @@ _LABELS = {
     "acl_target": "ACL user",
     "acl_group": "ACL group",
 }
+_VALUE = re.compile(r""" value=(["'])(.*?)\1(?=[ >])""")
 _SET_LABELS = {"instance_attributes": "parameters", "meta_attributes": "meta"}
 _TAGS_WITH_MEANINGFUL_ID = ("resource_ref", "obj_ref", "role", *RESOURCE_TAGS)
 
@@ -133,7 +136,8 @@ def describe_changes(before: Objects, after: Objects, secrets: Collection[tuple[
             hidden = [f"parameters.{parameter}" for owner, parameter in secrets if owner == object_id]
             if is_secret(object_id):
                 hidden.append("")
-            messages.append(f"changes {label}: {'; '.join(_compare_settings(before[label], settings, hidden))}")
+            changes = _compare_settings(before[label], settings, hidden, label.startswith("attribute of node"))
+            messages.append(f"changes {label}: {'; '.join(changes)}")
     return messages + [f"removes {label}" for label in before if label not in after]
 
 
@@ -144,7 +148,9 @@ def _summarize(label: str, settings: Mapping[str, str]) -> str:
     return f" ({summary})" if summary else ""
 
 
-def _compare_settings(before: Mapping[str, str], after: Mapping[str, str], hidden: Collection[str]) -> Iterator[str]:
+def _compare_settings(
+    before: Mapping[str, str], after: Mapping[str, str], hidden: Collection[str], is_attribute: bool
+) -> Iterator[str]:
     for name in {**after, **before}:
         old, new = before.get(name), after.get(name)
         if old == new:
@@ -157,7 +163,30 @@ def _compare_settings(before: Mapping[str, str], after: Mapping[str, str], hidde
         elif old is None:
             yield f"{prefix}= {new}"
         else:
-            yield f"{prefix}from {old} to {new}"
+            is_parameter = name.startswith("parameters.") or is_attribute
+            yield f"{prefix}from {_hide_former_values(old, new, is_parameter)} to {new}"
+
+
+def _hide_former_values(old: str, new: str, is_parameter: bool) -> str:
+    """No variable says whether the former value of a parameter was a secret. ``old`` may describe an element."""
+    if is_parameter:
+        return old if is_plain_value(old) else HIDDEN
+    return _VALUE.sub(
+        lambda match: match[0] if match[0] in new or is_plain_value(match[2]) else f" value={HIDDEN!r}", old
+    )
+
+
+def find_former_values(before: Element, after: Element) -> set[str]:
+    """Return the values of parameters, attributes and recipients that a change removes, if they could be secrets."""
+    old_values, new_values = (
+        {
+            element.get("value", "")
+            for path in (".//instance_attributes/nvpair", ".//recipient")
+            for element in cib.findall(path)
+        }
+        for cib in (before, after)
+    )
+    return {value for value in old_values - new_values if not is_plain_value(value)}
 
 
 def read_parameter_values(cib: Element, parameters: Collection[tuple[str, str]]) -> set[str]:
@@ -183,7 +212,7 @@ def hide_secrets(root: Element, secret_values: Collection[str] = ()) -> Element:
     """Hide secrets in a CIB or a patch, in place: pairs with a secret name, and the given values."""
     for element in root.iter():
         has_secret_name = element.tag == "nvpair" and is_secret(element.get("name", ""))
-        has_secret_value = element.tag in ("nvpair", "change-attr") and element.get("value") in secret_values
-        if has_secret_name or has_secret_value:
+        has_value = element.tag in ("nvpair", "change-attr", "recipient")
+        if has_secret_name or (has_value and element.get("value") in secret_values):
             element.set("value", HIDDEN)
     return root

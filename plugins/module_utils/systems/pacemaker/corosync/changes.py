@@ -9,9 +9,10 @@ interrupted between writing and reloading.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
-from .parser import Keys, index_nodes, parse_number
+from ....host.secret_lines import is_plain_value, mask_after_keywords, mask_marked_line
+from .parser import Keys, index_nodes, parse_config, parse_number
 
 #: the sections whose keys corosync shows as they are in the file
 COMPARED_SECTIONS = ("totem.", "nodelist.", "quorum.", "logging.", "system.")
@@ -40,8 +41,15 @@ def needs_restart(setting: str) -> bool:
     return _NEEDS_RESTART.fullmatch(setting) is not None
 
 
-def compare_keys(running: Keys, desired: Keys) -> dict[str, str]:
-    """Return setting -> message for each difference."""
+def find_secret_keys(text: str) -> list[str]:
+    """Return the keys of a corosync.conf whose values a diff hides. Raises ParseError."""
+    lines = text.split("\n")
+    by_key = {key: lines[number - 1] for key, number in parse_config(text).lines.items()}
+    return [key for key, line in by_key.items() if mask_after_keywords(mask_marked_line(line, text)) != line]
+
+
+def compare_keys(running: Keys, desired: Keys, secret_keys: Collection[str] = ()) -> dict[str, str]:
+    """Return setting -> message for each difference. The messages have no values of ``secret_keys``."""
     differences = _compare_nodes(running, desired)
     for key in sorted({*running, *desired}):
         if not key.startswith(COMPARED_SECTIONS) or _NOT_COMPARED.fullmatch(key):
@@ -50,7 +58,10 @@ def compare_keys(running: Keys, desired: Keys) -> dict[str, str]:
             continue
         old, new = (keys.get(key, _DEFAULTS.get(key)) for keys in (running, desired))
         if old != new and (parse_number(old) is None or parse_number(old) != parse_number(new)):
-            differences[key] = describe_change(key, running.get(key), desired.get(key))
+            # After an interrupted run, no file says any more whether a removed value was a secret.
+            is_hidden = key in secret_keys or (key not in desired and not is_plain_value(running.get(key, "")))
+            change = describe_change(key, running.get(key), desired.get(key))
+            differences[key] = f"{key} {'changes' if key in desired else 'will be removed'}" if is_hidden else change
     return differences
 
 
