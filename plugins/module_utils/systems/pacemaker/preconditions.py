@@ -9,8 +9,9 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 
+from ...pipeline.templates import format_location
 from .config import parse_rendered
-from .corosync.parser import Keys, get_number, index_nodes
+from .corosync.parser import Keys, find_value_line, get_number, index_nodes
 from .health import describe_unclean_node, list_resources_on
 from .identity import Machine
 from .layout import get_config_path
@@ -84,7 +85,12 @@ def _check_machines(change: ClusterChange) -> Iterator[str]:
         for address in nodes[config["change"]["node_id"]].addresses.values():
             is_needed = binds_again or address not in state["corosync"]["loaded"].values()
             if is_needed and _lacks_address(state, address):
-                yield f"{host} does not have {address}. Add the address to an interface, or correct pacemaker_addresses"
+                rendered = config["corosync_conf"]
+                location = format_location(rendered, find_value_line(rendered["text"], address))
+                source = "pacemaker_addresses" if address in params["addresses"] else "the template"
+                yield (
+                    f"{location}: {host} does not have {address}. Add the address to an interface, or correct {source}"
+                )
         is_other_node = (
             state["host_name"] != params["node_name"] and state["host_name"] in config["node_names"].values()
         )

@@ -11,7 +11,8 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from .corosync import qdevice, timers
+from ...pipeline.errors import find_nearest
+from .corosync import options, qdevice, timers
 from .corosync.changes import COMPARED_SECTIONS
 from .corosync.parser import (
     MAX_LINKS,
@@ -67,6 +68,10 @@ def find_warnings(config: Config) -> Iterator[Finding]:
             f"not checked: the role reloads corosync when '{section}' changes, but cannot tell whether that is enough"
         )
         yield Finding(config.find_line(section), message)
+    for key in (key for key in keys if key.startswith(COMPARED_SECTIONS) and not options.is_known_key(key)):
+        nearest = find_nearest(key.rpartition(".")[2], options.list_options_beside(key))
+        advice = f"Did you mean {nearest}?" if nearest else "Check its name and its section"
+        yield Finding(config.find_line(key), f"not checked: corosync 3.1 has no option {key}, and ignores it. {advice}")
 
 
 def get_transport(keys: Keys) -> str:

@@ -23,10 +23,13 @@ from .cib.patch import CibPatcher
 from .cib.rename import rename_nodes
 from .cli import NOT_INSTALLED, Cli, MissingAgentError
 from .corosync import qdevice
-from .corosync.parser import Keys, parse_config
+from .corosync.parser import Keys, find_value_line, parse_config
 from .layout import get_pcs_tokens_path
 from .password import read_password_hash, verify_password
 from .types import Config, Validation
+
+#: the time, level and subsystem of a log line, and the line that follows each error
+_LOG_NOISE = re.compile(r"(?m)^(\w{3} +\d+ [\d:.]+ )?\w+ +\[\w+ *\] |Corosync Cluster Engine exiting.*")
 
 
 def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
@@ -86,8 +89,11 @@ def run_corosync_test(cli: Cli, file: RenderedFile) -> list[str]:
     if code in (0, NOT_INSTALLED):
         return []
     line = re.search(rf"{re.escape(path)}:(\d+): ", output + error_output)
-    message = " ".join(re.sub(rf"parser error: |{re.escape(path)}:\d+: ", "", output + error_output).split())
-    return [f"{format_location(file, int(line[1]) if line else 0)}: corosync does not accept it: {message}"]
+    text = re.sub(rf"parser error: |{re.escape(path)}:\d+: ", "", output + error_output)
+    message = " ".join(_LOG_NOISE.sub("", text).split())
+    paths = [word.rstrip(".:,") for word in message.split() if word.startswith("/")]
+    location = format_location(file, int(line[1]) if line else find_value_line(file["text"], *paths))
+    return [f"{location}: corosync does not accept it: {message}"]
 
 
 def is_about_names(error: str) -> bool:

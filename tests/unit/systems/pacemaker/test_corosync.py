@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -11,6 +13,8 @@ from module_utils.systems.pacemaker import environment
 from module_utils.systems.pacemaker.corosync import qdevice, timers
 from module_utils.systems.pacemaker.corosync.changes import compare_keys, needs_restart
 from module_utils.systems.pacemaker.corosync.parser import parse_cmap, parse_config
+from module_utils.systems.pacemaker.rules import find_warnings
+from module_utils.systems.pacemaker.validate import run_corosync_test
 from pacemaker_variables import render_text
 
 #: what `corosync-cmapctl` of corosync 3.1.9 prints for render_keys(), as far as the file says it, and what it adds
@@ -167,3 +171,42 @@ def test_times_follow_from_the_timers() -> None:
         timers.compute_failover_bound({"token": 1500, "token_coefficient": 500}, 3, fencing_ms=700)
         == 2000 + 2400 + 700 + 1500
     )
+
+
+def list_unknown(text: str) -> list[tuple[int, str]]:
+    findings = find_warnings(parse_config(text))
+    return [(finding.line, finding.message) for finding in findings if "has no option" in finding.message]
+
+
+def test_each_misspelt_option_is_not_checked() -> None:
+    link = {
+        "number": 1,
+        "priority": 5,
+        "ping_interval": 200,
+        "ping_timeout": 900,
+        "transport": "udp",
+        "mcastport": 5407,
+    }
+    text = render_text(links=[link], qdevice={"host": "10.0.0.9", "port": 5403, "heuristics": {"ping": "/bin/true"}})
+    assert list_unknown(text) == []
+    lines = text.split("\n")
+    for number, line in enumerate(lines):
+        name, colon, value = line.partition(":")
+        if colon and name.strip() not in ("linknumber", "exec_ping"):
+            [(found_line, message)] = list_unknown(
+                "\n".join([*lines[:number], f"{name}x:{value}", *lines[number + 1 :]])
+            )
+            assert (found_line, message.endswith(f"Did you mean {name.strip()}?")) == (number + 1, True), message
+
+
+def test_an_error_in_the_log_of_corosync_gets_its_line() -> None:
+    log = (
+        "Dec 26 03:10:43 error   [MAIN  ] Cannot chdir to state directory /var/x. No such file or directory\n"
+        "Dec 26 03:10:43 error   [MAIN  ] Corosync Cluster Engine exiting with status 16 at main.c:1411.\n"
+    )
+    cli: Any = SimpleNamespace(temporary_file=lambda _text: nullcontext("/tmp/a"), run=lambda _command: (16, "", log))
+    file: Any = {"path": "/etc/corosync.conf", "template": "my.j2", "text": "system {\nstate_dir: /var/x\n}\n"}
+    assert run_corosync_test(cli, file) == [
+        "corosync.conf:2 (rendered from my.j2): corosync does not accept it: "
+        "Cannot chdir to state directory /var/x. No such file or directory"
+    ]

@@ -214,3 +214,9 @@ def index_nodes(keys: Keys) -> dict[int, Node]:
 def parse_cmap(output: str) -> dict[str, str]:
     """Return key -> value from the output of ``corosync-cmapctl``."""
     return dict(re.findall(r"(?m)^(\S+) \([a-z0-9]+\) = (.*)$", output))
+
+
+def find_value_line(text: str, *values: str) -> int:
+    """Return the first line of a corosync.conf that sets one of these values, or 0. Raises ParseError."""
+    config = parse_config(text)
+    return min((line for key, line in config.lines.items() if config.keys.get(key) in values), default=0)
