@@ -15,6 +15,6 @@
 - name: Change these nodes at the same time
   ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/together.yml"
   vars:
-    cluster_file: "{{ __cluster_system_tasks }}/apply.yml"
-    cluster_hosts: "{{ __elasticsearch_plan.details.together }}"
-    cluster_note: Fix the cause and run this again.
+    __cluster_file: "{{ __cluster_system_tasks }}/apply.yml"
+    __cluster_hosts: "{{ __elasticsearch_plan.details.together }}"
+    __cluster_note: Fix the cause and run this again.

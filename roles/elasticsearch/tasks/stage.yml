@@ -5,6 +5,6 @@
 - name: Stage and test the new files on all nodes
   ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/together.yml"
   vars:
-    cluster_file: "{{ __cluster_system_tasks }}/stage_node.yml"
-    cluster_hosts: "{{ __elasticsearch_staged | default(__elasticsearch_plan.details.changing) }}"
-    cluster_note: "{{ __elasticsearch_plan.changes_so_far }}"
+    __cluster_file: "{{ __cluster_system_tasks }}/stage_node.yml"
+    __cluster_hosts: "{{ __elasticsearch_staged | default(__elasticsearch_plan.details.changing) }}"
+    __cluster_note: "{{ __elasticsearch_plan.changes_so_far }}"

@@ -14,7 +14,6 @@ FIXED = re.compile(r"/etc/(apt/|shadow|$)|/run/systemd/|/usr/s?bin($|/nologin|/e
 #: file -> why it has paths
 EXCEPTIONS = {
     "pacemaker/layout.py": "defaults of variables",
-    "pacemaker/packages.py": "default of pacemaker_environment_file",
     "elasticsearch/local.py": "defaults for modules that run without the role, and the layout of the package",
     "elasticsearch/params.py": "names the default in a message",
     "keepalived/state.py": "default for drills, which run without the role",
