@@ -34,7 +34,7 @@ options:
 EXAMPLES = r"""
 - name: Stop if a host has failed
   ansible.builtin.fail:
-  when: __cluster_hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) | length > 0
+  when: cluster_hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) | length > 0
 """
 
 RETURN = r"""

@@ -2,17 +2,17 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Runs __cluster_file on __cluster_hosts. Each of them finishes it, even if another one fails.
+# Runs cluster_file on cluster_hosts. Each of them finishes it, even if another one fails.
 - name: Forget an earlier failure
   ansible.builtin.set_fact:
     __cluster_failure: ""
 
 - name: Run a task file on several hosts
-  when: inventory_hostname in __cluster_hosts
+  when: inventory_hostname in cluster_hosts
   any_errors_fatal: false
   block:
     - name: Run the task file
-      ansible.builtin.include_tasks: "{{ __cluster_file }}"
+      ansible.builtin.include_tasks: "{{ cluster_file }}"
   rescue:
     - name: Record why this host has failed
       ansible.builtin.set_fact:
@@ -21,7 +21,7 @@
 # Every host fails. If only one did, and the caller rescued it, the others would go on.
 - name: Stop if a host has failed
   ansible.builtin.fail:
-    msg: "STOPPED: the change failed {{ __cluster_failures | join('; ') }} -- {{ __cluster_note }}"
+    msg: "STOPPED: the change failed {{ __cluster_failures | join('; ') }} -- {{ cluster_note }}"
   vars:
-    __cluster_failures: "{{ __cluster_hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) }}"
+    __cluster_failures: "{{ cluster_hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) }}"
   when: __cluster_failures | length > 0

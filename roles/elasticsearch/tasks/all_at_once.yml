@@ -13,8 +13,10 @@
     fail_on_problems: true
 
 - name: Change these nodes at the same time
-  ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/together.yml"
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    tasks_from: together
   vars:
-    __cluster_file: "{{ __cluster_system_tasks }}/apply.yml"
-    __cluster_hosts: "{{ __elasticsearch_plan.details.together }}"
-    __cluster_note: Fix the cause and run this again.
+    cluster_file: "{{ __cluster_system_tasks }}/apply.yml"
+    cluster_hosts: "{{ __elasticsearch_plan.details.together }}"
+    cluster_note: Fix the cause and run this again.

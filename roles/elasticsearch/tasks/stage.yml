@@ -3,8 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Stage and test the new files on all nodes
-  ansible.builtin.include_tasks: "{{ __cluster_shared_tasks }}/together.yml"
+  ansible.builtin.include_role:
+    name: steadfast.ha.cluster
+    tasks_from: together
   vars:
-    __cluster_file: "{{ __cluster_system_tasks }}/stage_node.yml"
-    __cluster_hosts: "{{ __elasticsearch_staged | default(__elasticsearch_plan.details.changing) }}"
-    __cluster_note: "{{ __elasticsearch_plan.changes_so_far }}"
+    cluster_file: "{{ __cluster_system_tasks }}/stage_node.yml"
+    cluster_hosts: "{{ __elasticsearch_staged | default(__elasticsearch_plan.details.changing) }}"
+    cluster_note: "{{ __elasticsearch_plan.changes_so_far }}"

@@ -79,9 +79,9 @@ def test_hosts_that_change_together_all_finish_and_then_all_stop_also_in_a_rescu
     rescue = [{"debug": {"msg": "rescued {{ inventory_hostname }} {{ ansible_failed_result.msg }}"}}]
     block = {"block": [together, {"debug": {"msg": "went on"}}], "rescue": rescue, "any_errors_fatal": True}
     variables = {
-        "__cluster_file": str(tmp_path / "second.yml"),
-        "__cluster_hosts": ["alpha", "beta"],
-        "__cluster_note": "!",
+        "cluster_file": str(tmp_path / "second.yml"),
+        "cluster_hosts": ["alpha", "beta"],
+        "cluster_note": "!",
     }
     play = {"hosts": "all", "gather_facts": False, "vars": {**variables, "failing": "alpha", "losing": ""}}
     (tmp_path / "play.json").write_text(json.dumps([{**play, "tasks": [block]}]))

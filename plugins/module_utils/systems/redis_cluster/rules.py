@@ -13,6 +13,7 @@ from ...pipeline.templates import format_location
 from ...pipeline.types import Findings
 from . import memory
 from .acl import Acl, parse_acl
+from .announce import check_announcements, find_unchecked_announcements
 from .parser import Config, FileError, IncludeReader, parse_config, quote_word
 from .types import InstanceConfig, NodeConfig, RedisCluster
 from .unit import Service, parse_milliseconds, parse_service
@@ -40,11 +41,21 @@ _NOT_FROM_INCLUDES = {
     "dbfilename": "dump.rdb",
     "appendfilename": "appendonly.aof",
     "appenddirname": "appendonlydir",
+    "cluster-announce-port": "0",
+    "cluster-announce-tls-port": "0",
+    "cluster-announce-bus-port": "0",
 }
 _PATH_DIRECTIVES = ("dir", "aclfile", "unixsocket")
+#: Directive -> the server's default. If members differ in these, they judge the same failure differently.
+_SHARED_DEFAULTS = {
+    "cluster-node-timeout": "15000",
+    "cluster-require-full-coverage": "yes",
+    "cluster-allow-reads-when-down": "no",
+    "cluster-replica-validity-factor": "10",
+    "cluster-preferred-endpoint-type": "ip",
+}
 #: Options of ExecStart that may follow the files. Any other would override redis.conf without being checked.
 _START_OPTIONS = ("--supervised", "--daemonize")
-_DEFAULT_NODE_TIMEOUT_MS = "15000"
 
 
 def check_configs(cluster: RedisCluster) -> Findings:
@@ -54,14 +65,22 @@ def check_configs(cluster: RedisCluster) -> Findings:
     configs: dict[str, Config] = {}
     for host, node in cluster.configs.items():
         errors[host], warnings[host] = [], []
+        by_port = {
+            entry["port"]: parse_config(entry["config"]["text"], entry["config"]["path"]) for entry in node["instances"]
+        }
         for instance in node["instances"]:
-            config = configs[f"{host}:{instance['port']}"] = parse_config(
-                instance["config"]["text"], instance["config"]["path"]
+            config = configs[f"{host}:{instance['port']}"] = by_port[instance["port"]]
+            errors[host] += check_instance(node, instance) or format_errors(
+                instance, check_announcements(config, by_port)
             )
-            errors[host] += check_instance(node, instance)
-            warnings[host] += format_errors(instance, find_weaknesses(config))
+            warnings[host] += format_errors(instance, [*find_weaknesses(config), *find_unchecked_announcements(config)])
         if not errors[host] and not cluster.params[host]["state"]:
             errors[host] += _check_node_memory(cluster, host)
+    if cluster.shared_params["mode"] == "cluster":
+        for host, node in cluster.configs.items():
+            for instance in node["instances"]:
+                config = configs[f"{host}:{instance['port']}"]
+                warnings[host] += format_errors(instance, _find_differences(config, *next(iter(configs.items()))))
     messages = group_by_message(errors)
     if not messages and cluster.shared_params["mode"] == "cluster":
         messages += _check_shared_commands(cluster, configs)
@@ -213,7 +232,10 @@ def check_restart_delay(config: Config, service: Service) -> Iterator[FileError]
     """
     if config.get("cluster-enabled") != "yes" or config.get("appendonly") == "yes":
         return
-    node_timeout, delay = config.get("cluster-node-timeout", _DEFAULT_NODE_TIMEOUT_MS), service.find("RestartSec")
+    node_timeout, delay = (
+        config.get("cluster-node-timeout", _SHARED_DEFAULTS["cluster-node-timeout"]),
+        service.find("RestartSec"),
+    )
     if service.find("Restart").value in ("", "no") or not node_timeout.isdigit():
         return
     needed = 2 * int(node_timeout) + 2000
@@ -274,6 +296,13 @@ def find_weaknesses(config: Config) -> Iterator[FileError]:
             "cluster-allow-replica-migration",
             "a replica may move to a master on its own machine. Write 'cluster-allow-replica-migration no'",
         )
+
+
+def _find_differences(config: Config, first_name: str, first: Config) -> Iterator[FileError]:
+    for name, default in _SHARED_DEFAULTS.items():
+        value, first_value = config.get(name, default), first.get(name, default)
+        if value != first_value:
+            yield config.make_error(name, f"{name} is {value}, but {first_value} on {first_name}. Make it equal on all")
 
 
 def _locate_rename(config: Config, command: str, message: str) -> FileError:

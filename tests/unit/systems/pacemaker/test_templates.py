@@ -225,7 +225,7 @@ def test_what_the_rules_do_not_know_is_not_checked(tmp_path: Path) -> None:
 
 def test_the_environment_has_a_template_too(tmp_path: Path) -> None:
     assert make_run().check().configs["node1"]["environment"]["text"] == ""
-    assert make_run(environment={"B": 1, "A": "x"}).check().configs["node1"]["environment"]["content"] == "A=x\nB=1\n"
+    assert make_run(environment={"B": 1, "A": "x"}).check().configs["node1"]["environment"]["text"] == "A=x\nB=1\n"
     run = make_own_run(
         tmp_path, "A=1\nexport B=2\n", config_template="corosync.conf.j2", environment_template="mine.j2"
     )

@@ -10,6 +10,8 @@ from typing import Any
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.instance.includes import read_include
+from module_utils.systems.redis_cluster.instance.validate import check_bind
+from module_utils.systems.redis_cluster.parser import parse_config
 from module_utils.systems.redis_cluster.rules import check_instance
 from module_utils.systems.redis_cluster.validate import diff_instance_files
 from redis_world import TEMPLATES, make_run, render_node
@@ -86,6 +88,50 @@ def test_a_wrong_line_is_refused_with_its_number(tmp_path: Path, line: str, mess
     error = list_errors(**use_template(tmp_path, "config", MINIMAL + line))[0]
     assert error.startswith("n2: 7000.conf:10 (rendered from")
     assert message in error
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "cluster-announce-port 7000",
+        "cluster-announce-port 9000",
+        "cluster-announce-port {{ computed.port + 10000 }}",
+        "cluster-announce-bus-port 17000",
+        "cluster-preferred-endpoint-type hostname",
+    ],
+)
+def test_an_announcement_that_misleads_clients_is_refused(tmp_path: Path, line: str) -> None:
+    assert ".conf:10 (rendered from" in list_errors(**use_template(tmp_path, "config", MINIMAL + line))[0]
+
+
+@pytest.mark.parametrize(("offset", "count"), [(0, 0), (1000, 2)])
+def test_a_forwarded_port_is_not_checked(tmp_path: Path, offset: int, count: int) -> None:
+    run = make_run(
+        **use_template(tmp_path, "config", f"{MINIMAL}cluster-announce-port {{{{ computed.port + {offset} }}}}")
+    )
+    run.check()
+    assert sum("not checked: cluster-announce-port" in warning for warning in run.warnings) == count
+
+
+@pytest.mark.parametrize("line", ["cluster-node-timeout 500", "cluster-require-full-coverage no"])
+def test_members_that_differ_get_a_warning(tmp_path: Path, line: str) -> None:
+    text = f"{MINIMAL}{{% if inventory_hostname == 'n2' %}}{line}{{% endif %}}"
+    run = make_run(**use_template(tmp_path, "config", text))
+    run.check()
+    assert any(warning.startswith("n2: 7000.conf:10 ") and "on n1:7000" in warning for warning in run.warnings)
+
+
+@pytest.mark.parametrize(
+    ("bind", "address", "lines"),
+    [
+        ("127.0.0.3", "127.0.0.2", [2]),
+        ("-::*", "127.0.0.2", [2]),
+        ("127.0.0.3 127.0.0.2", "127.0.0.2", []),
+        ("*", "127.0.0.2", []),
+    ],
+)
+def test_a_member_listens_on_the_address_that_it_announces(bind: str, address: str, lines: list[int]) -> None:
+    assert [error.line for error in check_bind(parse_config(f"cluster-enabled yes\nbind {bind}\n"), address)] == lines
 
 
 def test_a_template_without_an_aof_needs_a_delay_before_the_restart(tmp_path: Path) -> None:

@@ -6,13 +6,14 @@ from __future__ import annotations
 
 import errno
 import glob
+import ipaddress
 import os
 import re
 import socket
 from dataclasses import dataclass, field, replace
 from typing import Optional
 
-from ..parser import Config
+from ..parser import Config, FileError
 from ..replies import parse_nodes
 from ..resp import CommandError, Unreachable
 from ..rules import check_instance, format_errors
@@ -41,7 +42,9 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
     """Apply the rules with the included files, test the files with the real server, and compare with what runs."""
     wanted = load_wanted_files(instance)
     result = InstanceResult(_describe_start(wanted.config))
-    result.errors = check_instance(node, instance, read_include)
+    result.errors = check_instance(node, instance, read_include) or format_errors(
+        instance, check_bind(wanted.config, node["address"])
+    )
     if result.errors:
         return result
     try:
@@ -68,6 +71,23 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
         address for address in wanted.config.get("bind").split() if _try_bind(address, 0) == errno.EADDRNOTAVAIL
     ]
     return result
+
+
+def check_bind(config: Config, address: str) -> list[FileError]:
+    """Return an error if a member does not listen on the address that it announces, although the node has it.
+
+    An address that the node does not have may be translated by the network.
+    """
+    try:
+        announced, *bound = map(ipaddress.ip_address, [address, *config.bind_addresses])
+    except ValueError:  # a host name
+        return []
+    is_bound = any(
+        entry == announced or (entry.is_unspecified and entry.version == announced.version) for entry in bound
+    )
+    if config.get("cluster-enabled") != "yes" or is_bound or _try_bind(address, 0):
+        return []
+    return [config.make_error("bind", f"clients and instances connect to {address}, which bind does not have. Add it")]
 
 
 def _try_bind(address: str, port: int) -> int:

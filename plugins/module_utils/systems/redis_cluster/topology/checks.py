@@ -26,10 +26,22 @@ def find_problems(desired: DesiredTopology, topology: Topology, views: Sequence[
         for master in topology.serving_masters()
         if not master.is_alive
     ]
-    errors += find_bus_problems(topology) + find_unfinished_changes(topology)
+    errors += _find_shared_addresses(topology) + find_bus_problems(topology) + find_unfinished_changes(topology)
     errors += [f"{member.name} is not in the cluster" for member in topology.not_joined()]
     errors += _check_members(desired, topology)
     return errors + find_disagreements(topology) + find_down_members(topology)
+
+
+def _find_shared_addresses(topology: Topology) -> list[str]:
+    names_by_address: dict[str, list[str]] = {}
+    for member in topology.running():
+        if member.view.myself.host and not member.view.myself.address.endswith(":0"):
+            names_by_address.setdefault(member.view.myself.address, []).append(member.name)
+    return [
+        f"{' and '.join(names)} announce the same address {address}; clients reach one. Check cluster-announce-port"
+        for address, names in names_by_address.items()
+        if len(names) > 1
+    ]
 
 
 def describe_copy(topology: Topology, copy: View) -> str:

@@ -202,6 +202,15 @@ def test_a_whole_cluster_has_no_problems(world: Any, desired: Any) -> None:
     ]
 
 
+def test_two_members_that_announce_one_address_are_a_problem(world: Any, desired: Any) -> None:
+    wanted = whole(world, desired)
+    views = [
+        replace(view, nodes=tuple(replace(line, port=7000) if line.is_myself else line for line in view.nodes))
+        for view in world.views(wanted)
+    ]
+    assert "a0 and a1 announce the same address 10.0.0.1:7000" in find_problems(wanted, build_topology(views), views)[0]
+
+
 def test_each_thing_that_is_wrong_is_named(world: Any, desired: Any) -> None:
     wanted = whole(world, desired)
     a0, b1 = world.at("10.0.0.1:7000"), world.at("10.0.0.2:7001")
