@@ -60,3 +60,26 @@
       ansible.builtin.systemd_service:
         name: scenario-occupant.service
         state: stopped
+
+- name: See that the test node refuses a setting before the role node changes a machine
+  hosts: elasticsearch
+  gather_facts: false
+  tasks:
+    - name: Run the playbook with a new kernel setting, and a setting that only Elasticsearch refuses
+      ansible.builtin.command:
+        argv: "{{ ['ansible-playbook', 'steadfast.ha.elasticsearch', '--extra-vars', wrong | to_json] + inventory_options }}"
+      vars:
+        wrong: {node_sysctl: {net.core.somaxconn: 2345}, elasticsearch_config: {indices.recovery.max_byte: 60mb}}
+        inventory_options: "{{ ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}"
+      delegate_to: localhost
+      become: false
+      run_once: true
+      changed_when: true
+      register: refused
+      failed_when: refused.stdout.split() | join(' ') is not search('unknown setting.*No configuration was changed on any node')
+
+    - name: Fail if the kernel setting has changed
+      ansible.builtin.command: cat /proc/sys/net/core/somaxconn
+      changed_when: false
+      register: somaxconn
+      failed_when: somaxconn.stdout == '2345'
