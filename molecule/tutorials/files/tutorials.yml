@@ -5,6 +5,7 @@
 # Each tutorial, by the group of its machines in lab.yml. All that differs from its inventory is here.
 #   replaced: text of the inventory -> text for the lab. $a1, $b1: the first machine on the first and on the second network.
 #   variables: what containers need.  wrong: a variable that the system refuses.  has_firewall: the machines drop all but SSH and ping.
+#   wrong_for_program: a variable that only the program refuses.  installed: what that refusal says was installed.
 #   url, answer: what the client asks for, and gets.  node, prints: a command for the first machine, and its output.
 ucast:
   system: heartbeat
@@ -32,6 +33,7 @@ keepalived:
   replaced: {192.168.188.11: $a1, 192.168.188.12: $a2, 192.168.188.100: $vip, ens33: eth0}
   wrong: {keepalived_instances: [{name: VI_1, interface: nonsense, virtual_router_id: 51, addresses: [{ip: $vip}]}]}
   wrong_for_program: {keepalived_global_extra: nonsense}
+  installed: keepalived
   url: http://$vip/
   answer: Welcome to nginx
   node: ip address | grep -ow $vip
@@ -94,6 +96,8 @@ tomcat:
   inventory: tomcat_tutorial
   replaced: {192.0.2.31: $a1, /builds: $folder/applications}
   wrong: {mod_jk_worker_options: {lbfactor: nonsense}}
+  wrong_for_program: {tomcat_java_options: "-XX:+nonsense"}
+  installed: Tomcat, Apache, applications
   url: http://$a1/demo/test.jsp
   answer: .worker
   node: ss -Hltn | grep -o ':8[01]09' | sort

@@ -35,7 +35,7 @@ FINGERPRINT = f"""set -e; find /etc /opt /usr/local /var/lib/dpkg/status /root/.
   -path {LIBRARIES} -prune -o -path {SCRIPTS} -prune -o -printf '%p %T@\\n' 2>&1 || true
 uname -n; ip -4 -brief address; ! command -v nft || nft list ruleset"""
 #: what the roles configure, and the installation of a package leaves alone. /etc/steadfast records that installation.
-CONFIGURATION = "cat /etc/hosts; uname -n; nft list ruleset; find /etc -name '*steadfast?*'"
+CONFIGURATION = "cat /etc/hosts; uname -n; nft list ruleset; getent passwd tomcat; find /etc -name '*steadfast?*'"
 FETCH = "import sys, urllib.request; print(urllib.request.urlopen(sys.argv[1], timeout=60).read().decode())"
 
 
@@ -96,7 +96,7 @@ def test_one_play_sets_it_up(name: str, lab: Lab, hosts: dict[str, Host], client
     if "wrong_for_program" in tutorial:
         configuration = ask(CONFIGURATION)
         output = " ".join(run(play, fails=True, **tutorial["wrong_for_program"]).split())
-        assert re.search(rf"has done only this: [^.]*install {tutorial['system']}\..*nonsense", output), output
+        assert re.search(rf"has done only this: [^.]*install {tutorial['installed']}\..*nonsense", output), output
         assert ask(CONFIGURATION) == configuration
 
     run(play)
