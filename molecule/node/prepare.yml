@@ -28,12 +28,13 @@
         argv: "{{ ['ansible-playbook', 'steadfast.ha.keepalived', '-e', 'keepalived_global_extra=nonsense'] + inventory_options }}"
       vars:
         inventory_options: "{{ ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}"
+      environment: {ANSIBLE_FORCE_COLOR: "0", ANSIBLE_NOCOLOR: "1"}
       delegate_to: localhost
       run_once: true
       changed_when: true
       register: refused
       failed_when: >-
-        refused.stdout.split() | join(' ') is not search('has done only this. (\w+. install keepalived[;.] ?)+.{0,4}- .*nonsense')
+        refused.stdout.split() | join(' ') is not search('has done only this.( [a-z]+. install keepalived[;.])+ - .*nonsense')
 
     - name: Fail if the machine has changed
       ansible.builtin.shell: *read

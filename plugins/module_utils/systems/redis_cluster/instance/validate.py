@@ -186,10 +186,12 @@ def _inspect_member_restart(
         if _try_bind(myself.host, 0) == errno.EADDRNOTAVAIL:
             validation["action"], validation["reasons"] = "start", [f"its address {myself.host} is gone"]
             return
-        result.errors.append(
-            f"it does not listen on {address} yet. Add that to redis_cluster_bind in one run, "
-            "and change redis_cluster_address in the next"
-        )
+        # If it announces the address already, this run repairs its bind.
+        if myself.host != address:
+            result.errors.append(
+                f"it does not listen on {address} yet. Add that to redis_cluster_bind in one run, "
+                "and change redis_cluster_address in the next"
+            )
     # It may need the restart to follow its master, so it cannot wait for a healthy cluster.
     has_master = any(line.id == myself.master and line.is_connected and not line.is_failing for line in lines)
     if has_master and running.settings.info.get("master_link_status") == "down":
