@@ -88,6 +88,29 @@ def format_location(file: RenderedFile, line: int = 0) -> str:
     return f"{name}{f':{line}' if line else ''} (rendered from {file['template']})"
 
 
+def locate_error(files: Sequence[RenderedFile], error: str) -> str:
+    """Return the location of a program's error, as ``format_location`` does; '' if it names nothing in these files.
+
+    The error may have ``line 3 of PATH``, a word in brackets or quotation marks, or a class that was not found.
+    """
+    if match := re.search(r"line (\d+) of (/[^\s:]+)", error):
+        for file in (file for file in files if os.path.basename(file["path"]) == os.path.basename(match[2])):
+            header_lines = file["content"].count("\n") - file["text"].count("\n")
+            return format_location(file, max(int(match[1]) - header_lines, 0))
+        return ""
+    for word in reversed(re.findall(r"(?:[\[']|NotFoundException: )([\w.+-]{4,})", error)):
+        pattern = re.compile(rf"(?<![\w.]){re.escape(word)}(?![\w.])")
+        places = [
+            (file, number)
+            for file in files
+            for number, line in enumerate(file["text"].splitlines(), 1)
+            if pattern.search(line)
+        ]
+        if len(places) == 1:
+            return format_location(*places[0])
+    return ""
+
+
 def list_secret_forms(secrets: Iterable[str]) -> list[str]:
     """Return each line of the secrets, also as the usual filters of a template write it. The longest comes first."""
     forms = set()

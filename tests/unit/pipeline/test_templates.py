@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.pipeline.templates import NoValues, Template, add_header, mask_diff, mask_secrets
+from module_utils.pipeline.templates import NoValues, Template, add_header, locate_error, mask_diff, mask_secrets
 from pipeline_run import DataLoader, Renderer, Templar, collection_errors
 
 UNIT = Template("heartbeat", "hbctl.j2", NoValues, "my_template")
@@ -108,3 +108,19 @@ def test_a_users_template_that_is_not_parsed_is_reported_as_not_checked(tmp_path
     renderer = make_renderer(tmp_path, "mine.j2")
     renderer(dataclasses.replace(UNIT, is_parsed=False), {}, "/etc/x.conf")
     assert renderer.warnings == ["not checked: the role does not parse /etc/x.conf, which is rendered from mine.j2"]
+
+
+@pytest.mark.parametrize(
+    ("error", "line"),
+    [
+        ("Syntax error on line 3 of /etc/mods-enabled/x.conf: Invalid command", 2),
+        ("Syntax error on line 3 of /etc/other.conf: Invalid command 'patern'", 0),
+        ("SEVERE [org.Digester] Begin event threw exception | java.lang.ClassNotFoundException: org.Valv", 1),
+        ("Match [Server/Valve] failed to set property [patern]", 2),
+        ("Unrecognized VM option 'nonsense'", 3),
+        ("[Valve] is on two lines", 0),
+    ],
+)
+def test_the_error_of_a_program_gets_the_line_of_the_template(tmp_path: Path, error: str, line: int) -> None:
+    file = render(tmp_path, '<Valve className="org.Valv"/>\n<Valve patern="a"/>\nOPTS="-XX:+nonsense"\n')
+    assert locate_error([file], error) == (f"x.conf:{line} (rendered from mine.j2)" if line else "")

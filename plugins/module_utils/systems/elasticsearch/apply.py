@@ -16,6 +16,7 @@ from typing import TypedDict
 from ...host import systemd
 from ...host.files import read_text, write_atomically
 from ...pipeline.errors import ValidationError
+from ...pipeline.templates import format_location
 from . import disk, health, install, keystore, settings, state
 from .local import PACKAGE_HOME, ROLE_MARK, Node, Service, read_version
 from .types import Config
@@ -137,9 +138,11 @@ def run_test_node(node: Node, config: Config) -> None:
             # the journal needs this time, too
             time.sleep(0.5)
             if is_over:
+                log = test_node.read_log(started)
+                line = next((line for name, line in config["lines"].items() if f"[{name}]" in log), 0)
                 raise ValidationError(
-                    "No node was stopped. A test node does not start with the new configuration: "
-                    f"{test_node.read_log(started)}. See 'journalctl -u {test_unit}'"
+                    f"No node was stopped. A test node does not start with {format_location(config['yml'], line)}: "
+                    f"{log}. See 'journalctl -u {test_unit}'"
                 )
     finally:
         node.run(["systemctl", "stop", test_unit])

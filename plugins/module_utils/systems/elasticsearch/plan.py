@@ -6,10 +6,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from ...pipeline.errors import raise_errors
+from ...pipeline.errors import group_by_message, raise_errors
 from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
+from ...pipeline.templates import format_location
 from . import bootstrap, health, settings
 from .allocation import ALLOCATION, EXCLUDED, LIMIT
+from .config import CONFIG
 from .members import has_data, is_eligible
 from .rules import RESTART_ALL, is_secured, list_members, locate
 from .schema import parse_version, to_list
@@ -117,7 +119,9 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             "leaving_voters": [names[host] for host in leaving if host in eligible and has_votes],
             "arguments": _format_arguments(cluster, sorted(voters.values()) if is_new else []) if has_votes else "",
         },
-        warnings=_list_overridden(cluster, view) + _list_warnings(cluster, staying),
+        warnings=_list_overridden(cluster, view)
+        + _list_warnings(cluster, staying)
+        + _list_untested(cluster, [host for host in changing if host not in running]),
     )
 
 
@@ -197,6 +201,19 @@ def _list_warnings(cluster: ElasticsearchCluster, staying: Sequence[str]) -> lis
         for host in staying
         if cluster.states[host]["joined"] and not cluster.validations[host]["identity"]
     ]
+
+
+def _list_untested(cluster: ElasticsearchCluster, starting: Sequence[str]) -> list[str]:
+    """Only beside a node that runs does a test node start. The role knows few of the server's settings."""
+    files = {host: cluster.configs[host]["yml"] for host in starting if cluster.validations[host]["is_different"]}
+    message = "not checked: the node does not run, so its start is the first test of these settings"
+    return group_by_message(
+        {
+            host: [f"{format_location(file)}: {message}"]
+            for host, file in files.items()
+            if file["template"] != CONFIG.name
+        }
+    )
 
 
 def _check_first_password(cluster: ElasticsearchCluster, is_new: bool) -> list[str]:

@@ -107,6 +107,11 @@ def _explain_missing_worker(
                 f"{worker.locate('host')}: the role cannot tell whether worker {worker.name} connects to {engine}, and "
                 f"could not drain it. Write the host {backend['address']}, or set route: {route} in tomcat_instances"
             ]
+        if worker.type == "ajp13" and worker.route == route:
+            return [
+                f"{worker.locate('host')}: worker {worker.name} has the route of {engine}, but the host and port of "
+                f"{config['instances'][worker.name]}. Write the host {backend['address']} and port {tomcat.server.port}"
+            ]
     where = format_location(config["steps"][0]["workers"])
     return [f"{where}: no worker has the route {route} of {engine}. Add a worker for this Tomcat"]
 

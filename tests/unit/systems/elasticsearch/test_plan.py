@@ -13,6 +13,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.elasticsearch.allocation import ALLOCATION, EXCLUDED, LIMIT
 from module_utils.systems.elasticsearch.shards import MOVING, NO_PLACE, STUCK, VERSION
 from module_utils.systems.elasticsearch.state import NO_VIEW
+from pipeline_run import ROOT
 
 
 def bare(hosts: list[str] = HOSTS, **given: Any) -> World:
@@ -173,3 +174,9 @@ def test_data_is_not_given_up_while_no_cluster_shows_that_it_is_spare() -> None:
     assert "may be needed" in refusal(World(wipe_data="lose the data of es3, id-es3").seeing(**STOPPED))
     assert "Let it join" in refusal(World(leaving=["es3"]).seeing(members=HOSTS[:2], status="red"))
     assert "starts without data" in World().finding("es3", identity={}).plan().warnings[0]
+
+
+def test_a_users_template_is_not_checked_where_no_test_node_starts() -> None:
+    template = str(ROOT / "roles/elasticsearch/templates/elasticsearch.yml.j2")
+    worlds = (bare(config_template=template), bare(), World(config_template=template))
+    assert ["its start is the first test" in "".join(world.plan().warnings) for world in worlds] == [True, False, False]

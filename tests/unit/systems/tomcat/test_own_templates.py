@@ -15,6 +15,7 @@ from module_utils.systems.tomcat.catalina import files
 from module_utils.systems.tomcat.catalina.parser import parse_environment
 from module_utils.systems.tomcat.file_set import File, FileSet
 from module_utils.systems.tomcat.mod_jk.sites import parse_sites
+from pipeline_run import ROOT
 from tomcat_cluster import list_warnings, render_cluster
 
 ONE = {"app1": {"address": "192.0.2.1"}}
@@ -211,3 +212,11 @@ def test_beside_a_foreign_apache_the_state_says_what_was_not_checked(tmp_path: P
     [problem] = state.read_state(lambda _command: (0, "", ""), query)["problems"]
     assert "reads only their own" in problem
     assert problem.endswith("Any other Tomcat or Apache on this node was not checked")
+
+
+def test_a_worker_with_the_address_of_another_tomcat_is_named(tmp_path: Path) -> None:
+    default = (ROOT / "roles/mod_jk/templates/workers.properties.j2").read_text()
+    (tmp_path / "my.j2").write_text(re.sub(r"(?m)\.host=.*$", ".host=192.0.2.1", default))
+    hosts = {**ONE, "app2": {"address": "192.0.2.2"}}
+    with pytest.raises(ValidationError, match=r"has the route of app2/main.* but the host and port of app1/main"):
+        render_cluster(hosts, mod_jk_workers_template=str(tmp_path / "my.j2"))

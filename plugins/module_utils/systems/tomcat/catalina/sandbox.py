@@ -14,6 +14,7 @@ import tempfile
 from xml.etree import ElementTree
 
 from ....host.files import read_text
+from ....pipeline.templates import format_location, locate_error
 from ..daemon import find_group_id, try_start
 from ..ports import find_free_port
 from .parser import parse_environment, parse_xml
@@ -89,4 +90,6 @@ def try_instance(instance: InstanceConfig, home: str, user: str) -> list[str]:
         is_up = try_start([f"{home}/bin/catalina.sh", "run"], f"{base}/log", _READY, environment, user)
         log = read_text(f"{base}/log").partition(_READY)[0].replace(f"{base}/", "")
     summary = summarize_log(log, has_ended=not is_up)
-    return [f"Tomcat does not accept its configuration: {summary}"] if summary else []
+    files = [instance["server_xml"], instance["environment"]]
+    location = locate_error(files, summary) or " or ".join(map(format_location, files))
+    return [f"{location}: Tomcat does not accept its configuration: {summary}"] if summary else []

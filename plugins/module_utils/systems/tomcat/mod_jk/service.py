@@ -16,7 +16,7 @@ from ....host import systemd
 from ....host.files import hash_file, read_text
 from ....host.process import HostError, Run, poll
 from ....pipeline.errors import suggest
-from ....pipeline.templates import add_header, format_mark, mask_secrets
+from ....pipeline.templates import add_header, format_mark, locate_error, mask_secrets
 from ....pipeline.types import Unmet
 from .. import ports
 from ..ajp import mark_secret
@@ -46,7 +46,7 @@ class Apache:
         if self.is_installed:
             with open_sandbox(run, self._layout, files) as sandbox:
                 self._listeners, error = sandbox.check_syntax()
-            self.errors += [f"Apache does not accept its configuration: {error}"] if error else []
+            self.errors += [self._locate(f"Apache does not accept its configuration: {error}")] if error else []
         listen_lines = self._add_listeners()
         self._revision = self._compute_revision(listen_lines)
         files[self._layout["generated_file"]] = File(self._format_generated(listen_lines))
@@ -57,6 +57,11 @@ class Apache:
         """The secrets of the rendered workers and of those on the node."""
         workers = [*self.parsed.workers.workers.values(), *self._live.workers.workers.values()]
         return [worker.directives["secret"] for worker in workers if "secret" in worker.directives]
+
+    def _locate(self, message: str) -> str:
+        rendered = self._rendered
+        location = locate_error([rendered["load"], rendered["conf"], rendered["workers"], *rendered["sites"]], message)
+        return f"{location}: {message}" if location else message
 
     def _collect_files(self) -> dict[str, File]:
         """Return all files but the content of the generated one. Former sites and certificates are removed."""
@@ -175,7 +180,7 @@ class Apache:
             unmet.append(Unmet(prerequisites=["disks"], message=message))
         with open_sandbox(self._run, self._layout, self.files.files) as sandbox:
             error = mask_secrets(sandbox.try_start(), self.secrets)
-        message = f"Apache does not start with its configuration: {error}"
+        message = self._locate(f"Apache does not start with its configuration: {error}")
         if "resolve" in error:
             unmet.append(Unmet(prerequisites=["hosts", "network"], message=message))
         elif error:
