@@ -73,10 +73,11 @@
         inventory_options: "{{ ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}"
       delegate_to: localhost
       become: false
+      environment: {ANSIBLE_FORCE_COLOR: "0", ANSIBLE_NOCOLOR: "1"}
       run_once: true
       changed_when: true
       register: refused
-      failed_when: refused.stdout.split() | join(' ') is not search('unknown setting.*No configuration was changed on any node')
+      failed_when: (refused.stdout ~ refused.stderr).split() | join(' ') is not search('unknown setting.*No configuration was changed on any node')
 
     - name: Fail if the kernel setting has changed
       ansible.builtin.command: cat /proc/sys/net/core/somaxconn

@@ -34,7 +34,7 @@
       changed_when: true
       register: refused
       failed_when: >-
-        refused.stdout.split() | join(' ') is not search('has done only this.( [a-z]+. install keepalived[;.])+ - .*nonsense')
+        (refused.stdout ~ refused.stderr).split() | join(' ') is not search('has done only this.( [a-z]+. install keepalived[;.])+ - .*nonsense')
 
     - name: Fail if the machine has changed
       ansible.builtin.shell: *read
