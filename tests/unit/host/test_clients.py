@@ -117,6 +117,13 @@ def test_the_machine_reboots_when_a_vital_client_dies(
     assert codes[-2:] == ["client-vital", "reboot-failed"]
 
 
+def test_a_reset_waits_for_no_process_and_falls_back_to_an_orderly_reboot(virtual: Any, runner: Any) -> None:
+    Clients(virtual, runner, lambda level, code, facts: None).reset(systemd=True)
+    assert runner.tasks[-1][0].argv[-4:] == ("systemctl", "reboot", "--force", "--force")
+    runner.end(Outcome(1, "Operation not permitted"))
+    assert runner.tasks[-1][0].argv == ("systemctl", "reboot", "--force")
+
+
 @pytest.mark.parametrize("code", [0, NEVER_AGAIN])
 def test_a_vital_client_that_is_stopped_or_wants_no_restart_costs_no_reboot(
     virtual: Any, runner: Any, code: int

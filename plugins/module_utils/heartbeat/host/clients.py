@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Callable, Protocol
 
 from ..protocol.clock import SECOND
 from ..protocol.effects import Level
-from .agents import PATH
+from .agents import PATH, transient
 from .worker import Outcome, Runner, Task
 
 if TYPE_CHECKING:
@@ -146,6 +146,21 @@ class Clients:
         """Reboot this machine. That unmounts, but waits for no service: a peer takes over when this node is silent."""
         argv = ("systemctl", "reboot", "--force") if systemd else ("reboot", "-f")
         self._runner.run(Task(argv, (("PATH", PATH),)), self._log_failed_reboot)
+
+    def reset(self, *, systemd: bool) -> None:
+        """Reboot without waiting for processes: one that does not stop would delay an orderly reboot by 90 s.
+
+        The daemon's sandbox forbids that system call, so it runs in a unit of its own."""
+
+        def fall_back(outcome: Outcome) -> None:
+            self._log_failed_reboot(outcome)
+            self.reboot(systemd=systemd)
+
+        if systemd:
+            argv = transient("heartbeat-reset.service", ("systemctl", "reboot", "--force", "--force"), ())
+            self._runner.run(Task(argv, (("PATH", PATH),)), fall_back)
+        else:
+            self.reboot(systemd=False)
 
     def _log_failed_reboot(self, outcome: Outcome) -> None:
         if not outcome.ok:
