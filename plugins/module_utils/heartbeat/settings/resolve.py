@@ -112,6 +112,8 @@ def suggest(name: str, machine: Machine, config_directory: str = "/etc/ha.d") ->
         return others[0], f"is it installed? {who} '{others[0]}'"
     if name in REMEDIES:
         return None, REMEDIES[name]
+    if base in machine.service_names():
+        return None, "a file of that name is there: make the script executable, or unmask the unit"
     close = nearest(name, machine.service_names())
     return close, "" if close else "is its package installed?"
 
