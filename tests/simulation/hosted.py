@@ -37,6 +37,7 @@ from heartbeat.protocol.effects import (
     TakeGroup,
 )
 from heartbeat.protocol.events import GroupReport, Stage
+from heartbeat.protocol.memory import Memory
 from heartbeat.simulator.world import World
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "unit" / "host"))
@@ -168,11 +169,11 @@ class HostedWorld(World):
 
     def _create_node(self, machine: Machine, found: frozenset[str]) -> Node:
         services = self.hosts[machine.name].services.list_states()
-        known = self.list_known_machines(machine.name)
-        return Node(machine.name, machine.configuration, found=found, machines=known, services=services, now=self.now)
+        memory = self.load_memory(machine.name)
+        return Node(machine.name, machine.configuration, found=found, memory=memory, services=services, now=self.now)
 
-    def list_known_machines(self, _name: str) -> dict[str, frozenset[str]]:
-        return {}
+    def load_memory(self, _name: str) -> Memory:
+        return Memory()
 
     def _leftovers(self, machine: Machine) -> frozenset[str]:
         return self.hosts[machine.name].groups.inherit(machine.configuration.groups, self.saved.get(machine.name, ()))

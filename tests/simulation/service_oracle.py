@@ -142,9 +142,11 @@ class ServiceOracle(Watcher):
         )
         if world.now > max(self._wrong_since + bound, self._next_status_check):
             self._next_status_check = world.now + 250 * MS
-            for name, problems in list_problems(world).items():
-                # A daemon can notice nothing while it does not run.
-                if not problems and world.now > self._not_running.get(name, 0) + bound:
+            statuses = list_problems(world)
+            # A daemon can neither notice nor tell anything while it does not run.
+            resumed = max((self._not_running.get(name, 0) for name in statuses), default=0)
+            for name, problems in statuses.items():
+                if not problems and world.now > resumed + bound:
                     raise Violation(f"the status of {name} is 0, and the service is unserved or doubled")
 
 

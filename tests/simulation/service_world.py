@@ -17,6 +17,7 @@ from heartbeat.host.worker import Outcome, Task
 from heartbeat.protocol.clock import MS, SECOND
 from heartbeat.protocol.effects import ProbeMachines, ResetMachine
 from heartbeat.protocol.events import AddressesSeen, CarrierChanged, HeartbeatsDropped, MachineAnswered
+from heartbeat.protocol.memory import Memory
 from heartbeat.settings.model import Address, Bcast, Configuration, Group, Service
 from heartbeat.simulator.samples import sample
 
@@ -129,6 +130,7 @@ class ServiceWorld(HostedWorld):
         self.stop_hangs_until = dict.fromkeys(self.machines, 0)  # a repair does not end a call that hangs already
         self.runners: dict[str, int] = {}
         self.strays: set[str] = set()
+        self.memories: dict[str, Memory] = {}
         self.starts: list[tuple[str, int]] = []
         self.unplugged: set[tuple[str, str]] = set()  # (node, interface)
         self.blocked: set[tuple[str, str]] = set()  # the carrier stays, and the switch forwards nothing
@@ -190,14 +192,22 @@ class ServiceWorld(HostedWorld):
         self.deliver(self.machines[name], AddressesSeen(macs=frozenset({name})))
         self.tell_carriers()
 
-    def list_known_machines(self, name: str) -> dict[str, frozenset[str]]:
-        return {other: frozenset({other}) for other in self.machines if other != name}
+    def power_on(self, name: str) -> None:
+        """The machine boots, and its daemon does not start yet."""
+        self.machines[name].powered = True
+        self.tell_carriers()
+
+    def load_memory(self, name: str) -> Memory:
+        macs = {other: frozenset({other}) for other in self.machines if other != name}
+        return replace(self.memories.get(name, Memory()), macs=macs)
 
     def _tell_network(self, machine: Machine) -> None:
         for device in list_devices(self.wiring):
             self.deliver(machine, CarrierChanged(device, self.has_carrier(machine.name, device)))
 
     def _transmit(self, machine: Machine, parcels: tuple[Parcel, ...]) -> None:
+        if machine.node is not None:
+            self.memories[machine.name] = machine.node.get_memory()
         for other in self.machines.values():
             if other is not machine and other.name not in self.firewalls:
                 for device in self.list_paths(machine.name, other.name):
@@ -228,7 +238,8 @@ class ServiceWorld(HostedWorld):
             paths = self.list_paths(machine.name, peer)
             if not paths or peer in self.paused:
                 continue
-            for ip in (f"own address of {peer}", *(self.kernels[peer].ips() if "eth0" in paths else ())):
-                self.deliver(machine, MachineAnswered(peer, ip))
+            for device in paths:
+                for ip in (f"own address of {peer}", *(self.kernels[peer].ips() if device == "eth0" else ())):
+                    self.deliver(machine, MachineAnswered(peer, ip, device))
             if machine.name in self.firewalls and self.machines[peer].running():
                 self.deliver(machine, HeartbeatsDropped(peer))

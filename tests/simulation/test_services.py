@@ -75,6 +75,8 @@ class Run:
         if name not in world.paused:
             actions[fault]()
         world.tell_carriers()
+        if fault == "reboot":
+            world.at(world.now + delay // 2, lambda: world.power_on(name))
         if fault in ("crash", "restart", "reboot"):
             self._boot_later(name, world.machines[name].run if fault == "restart" else -1, delay)
 
@@ -205,10 +207,13 @@ def test_a_pause_holds_for_all_nodes_and_outlives_a_restart() -> None:
     run.wait(60_000)
     assert not run.world.runners
     assert list_problems(run.world) == {"n1": ["service-down"], "n2": ["service-down"]}
-    run.world.kill("n1")
-    run.world.boot("n1")
+    for name in run.world.machines:
+        run.world.kill(name)
+    for name in run.world.machines:
+        run.world.boot(name)
     run.wait(10_000)
     assert not run.world.runners
+    assert list_problems(run.world) == {"n1": ["service-paused"], "n2": ["service-paused"]}
     run.world.ask("n2", Command(Verb.RESUME))
     run.wait(2000)
     assert list(run.world.runners) == ["n1"]
@@ -281,6 +286,49 @@ def test_a_vip_that_no_longer_answers_does_not_prove_that_the_service_has_stoppe
     assert list(run.world.runners) == ["n1"]
     run.world.power_off("n1")
     run.wait(5000)
+    assert list(run.world.runners) == ["n2"]
+
+
+@pytest.mark.fault(
+    "A daemon starts while that of the holder is gone, and the holder answers on another network only",
+    "The service is not started, since the VIP cannot be seen there",
+)
+def test_a_new_daemon_needs_an_answer_on_the_network_of_the_vip() -> None:
+    run = Run(1)
+    run.world.kill("n2")
+    run.world.kill("n1")
+    run.world.blocked.add(("n1", "eth0"))
+    run.world.boot("n2")
+    run.wait(30_000)
+    assert list(run.world.runners) == ["n1"]
+    assert "machine-alive" in list_problems(run.world)["n2"]
+
+
+@pytest.mark.parametrize("is_clean", [True, False])
+def test_a_new_daemon_remembers_a_service_that_was_left_without_its_address(is_clean: bool) -> None:
+    run = Run(1)
+    run.world.ask("n1", Command(Verb.SHUTDOWN)) if is_clean else run.world.kill("n1")
+    run.wait(5000)
+    run.world.kernels["n1"].there.clear()
+    run.world.power_off("n2")
+    run.world.boot("n2")
+    run.wait(30_000)
+    assert list(run.world.runners) == ["n2" if is_clean else "n1"]
+
+
+@pytest.mark.fault(
+    "The former holder boots after a power loss, and its daemon does not start",
+    "The new holder serves on, restarts a dead service, and reports no conflict",
+)
+def test_a_machine_that_was_off_has_lost_its_services() -> None:
+    run = Run(1)
+    run.world.power_off("n1")
+    run.wait(10_000)
+    run.world.power_on("n1")
+    run.wait(10_000)
+    assert list_problems(run.world)["n2"] == ["node-not-active"]
+    run.world.stop_service("n2")
+    run.wait(10_000)
     assert list(run.world.runners) == ["n2"]
 
 

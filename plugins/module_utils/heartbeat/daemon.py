@@ -9,7 +9,7 @@ import random
 import signal
 import socket
 from collections import deque
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from . import __version__
@@ -23,7 +23,7 @@ from .core.node import Node, Reloaded
 from .host import realtime
 from .host.assembly import Host
 from .host.clock import wall_s
-from .host.state import load_machines
+from .host.state import load_memory
 from .host.watchdog import Watchdog
 from .protocol import effects as fx
 from .protocol.clock import MS, SECOND
@@ -71,7 +71,7 @@ class Daemon:
         """Opens everything but the control socket. Raises StartError."""
         self._loop, self._worker, self._log, self._notifier = loop, worker, log, notifier
         self._directory, self._identity = start.config_directory, start.identity
-        self._state_directory, self._machines = start.state_directory, load_machines(start.state_directory)
+        self._state_directory, self._memory = start.state_directory, load_memory(start.state_directory)
         self._configuration = start.configuration
         self._names = start.loaded.names  # what the host names in this configuration were resolved to
         self._events: deque[Event | Reloaded] = deque()
@@ -118,6 +118,7 @@ class Daemon:
         if problems:
             raise StartError("\n".join(problems))
         self._leftovers = self._host.leftovers(self._configuration)
+        self._host.probes.remember(self._memory.sources)
 
     def run(self, control_path: str) -> bool:
         """Serve until a shutdown has ended. False: something would not stop, and stays on this machine."""
@@ -136,7 +137,7 @@ class Daemon:
             self._identity.name,
             configuration,
             found=self._leftovers,
-            machines=self._machines,
+            memory=self._memory,
             services=self._host.services.list_states(),
             now=now,
         )
@@ -292,14 +293,18 @@ class Daemon:
             self._transmit(datagram)
         if effect.message.kind == "status":
             self._host.pings.request()
-            if self._node.machines() != self._machines:
-                self._machines = dict(self._node.machines())
-                self._worker.keep(self._state_directory, self._machines)
+            self._save_memory()
             if self._notifier.wanted and not self._leaving:
                 line = one_line(*self._node.outline())
                 if line != self._status_line:
                     self._status_line = line
                     self._notifier.status(line)
+
+    def _save_memory(self) -> None:
+        memory = replace(self._node.get_memory(), sources=self._host.probes.list_sources())
+        if memory != self._memory:
+            self._memory = memory
+            self._worker.save_memory(self._state_directory, memory)
 
     def _transmit(self, datagram: bytes) -> None:
         self._host.links.send(datagram)

@@ -52,7 +52,7 @@ def test_a_node_that_restarts_with_a_wrong_key_takes_nothing(cluster: Cluster, d
     cluster.configure(extra=f"dialect {dialect}", failback="on")
     cluster.boot()
     wait_for(lambda: cluster.holders() == ["n1"], "n1 holds", logs=cluster.logs)
-    kept = n2.state / "machines.json"
+    kept = n2.state / "memory.json"
     wait_for(lambda: kept.exists() and cluster.mac(n1) in kept.read_text(), "n2 knows n1", logs=cluster.logs)
     n2.stop()
     taken = n2.events("group-up")

@@ -192,21 +192,22 @@ def test_a_group_is_not_given_to_a_node_that_lacks_its_service(cluster: Cluster)
 
 
 @pytest.mark.fault(
-    "The holder's daemon is gone, the standby's daemon restarts, and the VIP is removed by hand",
+    "The holder's daemon is gone, the VIP is removed by hand, and the standby's daemon restarts",
     "The service is not started while that machine answers, until `hbctl confirm-off`",
 )
 def test_a_removed_address_is_no_stopped_service(cluster: Cluster) -> None:
     serve(cluster)
-    wait_for((cluster.n2.state / "machines.json").exists, "n2 knows the machine of n1")
+    memory = cluster.n2.state / "memory.json"
+    wait_for(lambda: memory.exists() and cluster.mac(cluster.n1) in memory.read_text(), "n2 knows the machine of n1")
     cluster.n1.kill()
-    wait_for_problem(cluster, cluster.n2, "machine-alive")
+    wait_for(lambda: '"unstopped": ["n1"]' in memory.read_text(), "n2 saves that the service is left on n1")
+    cluster.n1.ip("address", "del", f"{VIP}/24", "dev", "eth0")
     cluster.n2.stop()
     cluster.n2.start()
     wait_for_problem(cluster, cluster.n2, "machine-alive")
     assert "remove the address" not in cluster.n2.hbctl("status").stdout
-    cluster.n1.ip("address", "del", f"{VIP}/24", "dev", "eth0")
     three_deadtimes_later = cluster.n2.status()["uptime_ms"] + 2400
-    wait_for(lambda: cluster.n2.status()["uptime_ms"] > three_deadtimes_later, "the VIP's last answer is old")
+    wait_for(lambda: cluster.n2.status()["uptime_ms"] > three_deadtimes_later, "n2 has had time to take it")
     assert list_runners(cluster) == ["n1"]
     (cluster.n1.config / "app.runs").unlink()
     assert cluster.n2.hbctl("confirm-off", "n1").returncode == 0

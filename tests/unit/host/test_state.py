@@ -8,14 +8,15 @@ from typing import TYPE_CHECKING
 import pytest
 
 from heartbeat.host.state import (
-    MACHINES,
+    MEMORY,
     AlreadyRunning,
     Lock,
-    keep_machines,
-    load_machines,
+    load_memory,
     next_generation,
     node_uuid,
+    save_memory,
 )
+from heartbeat.protocol.memory import Memory
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -84,12 +85,14 @@ def test_the_lock_keeps_a_second_one_out_and_names_the_first(tmp_path: Path) -> 
     Lock(str(tmp_path / "lock"), "n1").release()
 
 
-def test_hardware_addresses_are_kept_and_a_damaged_file_keeps_nobody_from_starting(tmp_path: Path) -> None:
-    machines = {"n2": frozenset({"02:00:00:00:00:02", "02:00:00:00:00:03"}), "n3": frozenset[str]()}
-    assert load_machines(str(tmp_path)) == {}
-    keep_machines(str(tmp_path), machines)
-    assert load_machines(str(tmp_path)) == machines
-    for damaged in ("", "[]", "{", '{"n2": 5}', "\x00"):
-        (tmp_path / MACHINES).write_text(damaged)
-        assert load_machines(str(tmp_path)) == {}
-    keep_machines(str(tmp_path / "nowhere"), machines)
+def test_the_memory_is_saved_and_a_damaged_file_does_not_prevent_a_start(tmp_path: Path) -> None:
+    macs = {"n2": frozenset({"02:00:00:00:00:02", "02:00:00:00:00:03"}), "n3": frozenset[str]()}
+    memory = Memory(macs, {"n2": frozenset({"192.0.2.2"})}, frozenset({"n2"}), 3)
+    assert load_memory(str(tmp_path)) == Memory()
+    save_memory(str(tmp_path), memory)
+    assert load_memory(str(tmp_path)) == memory
+    for damaged in ("", "[]", "{", '{"macs": 5}', '{"macs": {}}', "\x00"):
+        (tmp_path / MEMORY).write_text(damaged)
+        memory = Memory(macs, {"n2": frozenset({"192.0.2.2"})}, frozenset({"n2"}), 3)
+    assert load_memory(str(tmp_path)) == Memory()
+    save_memory(str(tmp_path / "nowhere"), memory)

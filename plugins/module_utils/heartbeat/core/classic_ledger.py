@@ -16,6 +16,7 @@ from ..protocol.effects import Level, Redirect
 from .classic_messages import Holding
 from .desk import Desk
 from .ownership import State
+from .silent_peers import Obstacle
 
 
 class Phase(enum.Enum):
@@ -95,6 +96,7 @@ class Ledger:
         self.why_release = ("conflict-lost", "")
         self._waiting: list[tuple[Callable[[], bool], Callable[[], None]]] = []
         self._in_use = False  # a group was not taken, because another machine has it
+        self._obstacles: dict[str, Obstacle | None] = {}  # key -> what the log has last named for it
         self._terms: tuple[object, ...] = ()  # what the last reconciliation of all groups was made with
 
     # --- questions ----------------------------------------------------------------------------------------
@@ -244,8 +246,11 @@ class Ledger:
         if desk.table.awaits(key):
             return  # its stop under its former name would remove the addresses again
         served = any(peer.last_status_ns is not None for peer in desk.membership.peers.values())
-        occupied = state is State.IDLE and desk.silent_peers.find_obstacle(desk.table.groups[key]) is not None
-        if occupied or (state is State.IDLE and (desk.stands_back() or desk.in_use(key, served=served))):
+        obstacle = desk.silent_peers.find_obstacle(desk.table.groups[key]) if state is State.IDLE else None
+        if obstacle != self._obstacles.get(key) and obstacle is not None:
+            desk.log(Level.WARNING, obstacle.code, group=key, peer=obstacle.peer)
+        self._obstacles[key] = obstacle
+        if obstacle or (state is State.IDLE and (desk.stands_back() or desk.in_use(key, served=served))):
             self._in_use = True
             return
         suspect = desk.suspect() if state is State.IDLE else None

@@ -30,6 +30,7 @@ from ..protocol.effects import (
     TakeGroup,
 )
 from ..protocol.events import Outsider, ServiceState
+from ..protocol.memory import Memory
 from ..protocol.message import Message, Value
 from ..protocol.reasons import CATALOGUE, sentence
 from ..settings.model import Configuration
@@ -71,6 +72,7 @@ class Desk:
         self.table = Ownership(configuration.groups, now)
         self.carrier_lost: frozenset[str] = frozenset()
         self.mute = False  # this machine has no address of its own to send heartbeats from
+        self.resetting = False  # this machine is about to reboot, because a service does not stop
         self.outsiders = Outsiders()
         self.sightings = Sightings(name, self.outsiders)
         self.fencing = Fencing()
@@ -86,6 +88,18 @@ class Desk:
         self._urgent: list[Effect] = []
         self._rest: list[Effect] = []
         self._timers: dict[str, int] = {}
+
+    def remember(self, memory: Memory) -> None:
+        """Take in what an earlier daemon has saved."""
+        peers = self.membership.peers
+        self.sightings.remember({peer: macs for peer, macs in memory.macs.items() if peer in peers})
+        self.silent_peers.unstopped = set(memory.unstopped.intersection(peers))
+        self.services.pause_count = memory.pause_count
+
+    def get_memory(self) -> Memory:
+        """What the next daemon has to know."""
+        unstopped = frozenset(self.silent_peers.unstopped)
+        return Memory(macs=self.sightings.machines, unstopped=unstopped, pause_count=self.services.pause_count)
 
     # --- groups -------------------------------------------------------------------------------------------
 

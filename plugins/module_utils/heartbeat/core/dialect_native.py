@@ -416,7 +416,7 @@ class NativeDialect:
         hold = self._desk.hold(key)
         claim = self._claims.get(key, 0) if hold.holding() or hold.state is State.CLAIMING else 0
         lost, group = self._desk.carrier_lost, self._desk.table.groups[key]
-        cut_off = bool(lost) and any(address.device in lost for address in group.addresses())
+        is_unfit = self._desk.resetting or (bool(lost) and any(item.device in lost for item in group.addresses()))
         is_former_here = not hold.holding() and self._desk.table.awaits(key)  # under its name before a reload
         return Entry(
             letter=Letter.RELEASING if is_former_here else gossip.letter(hold),
@@ -424,7 +424,7 @@ class NativeDialect:
             to=hold.to,
             standby=key in self._errands.standby,
             asked=key in self._errands.asked,
-            unable=cut_off or self._clues.battered(key) or self._clues.earshot.is_unlinked(group),
+            unable=is_unfit or self._clues.battered(key) or self._clues.earshot.is_unlinked(group),
         )
 
     def _pings(self) -> int:

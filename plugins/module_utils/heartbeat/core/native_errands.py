@@ -14,6 +14,7 @@ from typing import Callable
 from ..protocol.clock import MS, SECOND
 from ..protocol.effects import Level
 from ..protocol.events import Command, ServiceState, Verb
+from ..protocol.labels import strip_arguments
 from ..protocol.reasons import sentence
 from .agenda import AT_ONCE
 from .arbitration import Party, target
@@ -226,7 +227,7 @@ class Errands:
         services = self._desk.list_running_services()
         if ServiceState.CHANGING in services.values() and not table.present():
             return  # a service that no group has any more is still stopping
-        stuck = table.present() or tuple(services)
+        stuck = table.present() or tuple(map(strip_arguments, services))
         self.gone = True
         if not stuck:
             self._desk.send(("t", "shutdone"), ("st", "dead"))

@@ -12,7 +12,6 @@ reqnodes; active).
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, replace
 from typing import Any, Callable
@@ -37,6 +36,7 @@ from ..protocol.events import (
     Verb,
     Woke,
 )
+from ..protocol.memory import Memory
 from ..settings.identity import successors
 from ..settings.model import Configuration
 from .commands import by_key
@@ -63,8 +63,8 @@ class Reloaded:
 
 
 class Node:
-    """The decisions of one node. ``found``: keys of groups whose addresses are on this machine already; ``machines``:
-    what :meth:`machines` said last; ``services``: their states before the first status call; ``now``: ns."""
+    """The decisions of one node. ``found``: keys of groups whose addresses are on this machine already; ``memory``:
+    what :meth:`get_memory` said last; ``services``: their states before the first status call; ``now``: ns."""
 
     def __init__(
         self,
@@ -72,16 +72,14 @@ class Node:
         configuration: Configuration,
         *,
         found: AbstractSet[str] = frozenset(),
-        machines: Mapping[str, frozenset[str]] | None = None,
+        memory: Memory | None = None,
         services: ServicesSeen | None = None,
         now: int,
     ) -> None:
         ensure(name in configuration.settings.nodes, f"{name} is not among the configured nodes")
         self.name = name
         self._desk = Desk(name, configuration, now)
-        self._desk.sightings.remember(
-            {peer: macs for peer, macs in (machines or {}).items() if peer in configuration.settings.nodes}
-        )
+        self._desk.remember(memory or Memory())
         self._desk.report_status = self._send_status
         self._next_status = now
         self._startup = StartUp(self._desk)
@@ -145,9 +143,9 @@ class Node:
         """Is the start-up over, and no shutdown under way?"""
         return self._desk.status == ACTIVE and not self._dialect.leaving()
 
-    def machines(self) -> Mapping[str, frozenset[str]]:
-        """Peer -> hardware addresses of its machine; to be kept for the next start."""
-        return self._desk.sightings.machines
+    def get_memory(self) -> Memory:
+        """What has to be saved for the next start, without the source addresses: only the host knows those."""
+        return self._desk.get_memory()
 
     def outline(self) -> tuple[str, tuple[str, ...], dict[str, str]]:
         """Our state, the groups we hold, and the state of each peer: cheap enough for each keepalive."""

@@ -13,10 +13,11 @@ from typing import TYPE_CHECKING
 
 from ..protocol.clock import MS
 from ..protocol.events import ServiceState
+from ..protocol.labels import strip_arguments
 from ..protocol.reasons import sentence
 from .membership import ACTIVE, DEAD
 from .ownership import State
-from .services import OWNED, PRESENT, strip_arguments
+from .services import OWNED, PRESENT
 
 if TYPE_CHECKING:
     from ..settings.model import Group
@@ -103,6 +104,8 @@ def _check_services(desk: Desk, dialect: Dialect, recovery: Recovery) -> Iterato
             blocker = recovery.find_blocker(label) if node == desk.name and state is ServiceState.WAITING else None
             if blocker is not None:
                 yield Problem("service-waits", {**facts, "peer": blocker})
+            elif state is ServiceState.WAITING and services.is_paused():
+                yield Problem("service-paused", facts)
             elif state in (ServiceState.UNANSWERED, ServiceState.ABSENT):
                 yield Problem("service-absent" if state is ServiceState.ABSENT else "service-unknown", facts)
             elif node in holders and state in _HOLDER_CODES:
@@ -111,7 +114,7 @@ def _check_services(desk: Desk, dialect: Dialect, recovery: Recovery) -> Iterato
                 yield Problem("service-stuck" if state is ServiceState.STUCK else "service-stray", facts)
         runners = [node for node, state in states.items() if state in PRESENT]
         if keys and not services.is_shared(label):
-            runners += filter(None, [desk.silent_peers.find_runner(desk.table.groups[keys[0]])])
+            runners += filter(None, [desk.silent_peers.find_runner(desk.table.groups[keys[0]], known_only=True)])
             if len(runners) > 1:
                 facts = {"group": keys[0], "service": name, "nodes": " and ".join(runners)}
                 yield Problem("service-twice", facts, conflict=True)

@@ -18,8 +18,10 @@ from typing import TYPE_CHECKING
 from ..protocol.clock import MS, SECOND
 from ..protocol.effects import AllowStart, ForgetMissingServices, Level, ResetMachine, StopService
 from ..protocol.events import Command, GroupReport, ServicesSeen, ServiceState, Stage, Verb
+from ..protocol.labels import strip_arguments
+from .membership import DEAD
 from .ownership import State
-from .services import OWNED, UNSTOPPABLE, strip_arguments
+from .services import OWNED, UNSTOPPABLE
 
 if TYPE_CHECKING:
     from ..settings.model import Group
@@ -60,7 +62,7 @@ class Recovery:
         self._failures: dict[str, _Failures] = {}
         self._next_stop: dict[str, int] = {}  # label of a service, or key of a removed group -> ns
         self._restarting: set[str] = set()  # services that wait for their start, and should have been running
-        self._resetting = False
+        self._logged_blockers: dict[str, str] = {}  # label -> the silent peer that the log has named
 
     def note_states(self, event: ServicesSeen) -> None:
         """The host has reported the states of the services."""
@@ -69,6 +71,7 @@ class Recovery:
         for label, state in event.states.items():
             if state is before.get(label):
                 continue
+            self._logged_blockers.pop(label, None)
             is_restart = state is ServiceState.WAITING and before.get(label) in OWNED
             (self._restarting.add if is_restart else self._restarting.discard)(label)
             if state in _LOGGED:
@@ -131,11 +134,12 @@ class Recovery:
             state = services.get_peer_state(peer.name, label) if peer.alive() else None
             if peer.pending() or state in blocking or (state is ServiceState.WAITING and peer.name < desk.name):
                 return peer.name
-        runners = (desk.silent_peers.find_runner(group) for group in self._list_groups(label))
+        is_restart = label in self._restarting  # it was running here, whatever is unknown about a silent peer
+        runners = (desk.silent_peers.find_runner(group, known_only=is_restart) for group in self._list_groups(label))
         return next(filter(None, runners), None)
 
     def _decide_start(self, label: str, dialect: Dialect) -> None:
-        desk = self._desk
+        desk, settings = self._desk, self._desk.configuration.settings
         if desk.services.is_paused() and label in self._restarting:
             return  # the operator has stopped it, and then the daemon was restarted or reloaded
         blocker = self.find_blocker(label)
@@ -144,7 +148,11 @@ class Recovery:
                 desk.effect(AllowStart(label))
         elif desk.suspect() == blocker:
             desk.fence(blocker)
-        elif desk.membership.peers[blocker].alive() and desk.services.get_peer_state(blocker, label) in UNSTOPPABLE:
+        elif desk.membership.peers[blocker].status == DEAD:
+            if self._logged_blockers.get(label) != blocker:
+                self._logged_blockers[label] = blocker
+                desk.log(Level.WARNING, "service-waits", service=strip_arguments(label), node=desk.name, peer=blocker)
+        elif desk.services.get_peer_state(blocker, label) in UNSTOPPABLE and not settings.reset_on_stop_failure:
             for group in self._list_groups(label):  # it keeps running there, so the group has to go there
                 if dialect.has_target(group.key):
                     desk.abandon(group.key, "service-stuck-at-peer", service=strip_arguments(label), peer=blocker)
@@ -188,8 +196,8 @@ class Recovery:
         return is_due
 
     def _reset_machine(self, label: str) -> None:
-        if self._desk.configuration.settings.reset_on_stop_failure and not self._resetting:
-            self._resetting = True
+        if self._desk.configuration.settings.reset_on_stop_failure and not self._desk.resetting:
+            self._desk.resetting = True
             self._desk.log(Level.CRITICAL, "stop-failed-reset", service=strip_arguments(label))
             self._desk.effect(ResetMachine())
 

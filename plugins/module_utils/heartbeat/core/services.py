@@ -33,11 +33,6 @@ PRESENT = SERVING | {ServiceState.STUCK, ServiceState.CHANGING}
 _BROKEN = frozenset({ServiceState.DEAD, ServiceState.ABSENT})
 
 
-def strip_arguments(label: str) -> str:
-    """The name of a service for messages. Its arguments may have a password."""
-    return label.partition("::")[0]
-
-
 @lru_cache(maxsize=4096)
 def make_service_id(label: str) -> str:
     """The name of a service on the wire: 8 hexadecimal digits, the same for ``nginx`` and ``systemd:nginx.service``."""
@@ -89,6 +84,14 @@ class ServiceTable:
         """What a peer said last about a service; None if it does not tell (the C daemon, version 0.2)."""
         states = self.peers.get(peer)
         return None if states is None else states.get(make_service_id(label), ServiceState.STOPPED)
+
+    def forget_replaced(self, peer: str, live_peers: Iterable[str]) -> bool:
+        """Forget what a dead peer said about the services that a live node runs now. True: that is all of them."""
+        tables = [self.encode(), *(self.peers.get(name, {}) for name in live_peers)]
+        replaced = {service for table in tables for service, state in table.items() if state in OWNED}
+        if peer in self.peers:
+            self.peers[peer] = {name: state for name, state in self.peers[peer].items() if name not in replaced}
+        return replaced.issuperset(map(make_service_id, self.groups))
 
     def list_waiting(self) -> list[str]:
         """The labels of the services that wait here for the permission to start."""

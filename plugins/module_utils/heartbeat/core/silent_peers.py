@@ -7,6 +7,9 @@ they cost the failover after a power loss nothing.
 
 * The machine answers, and a service may still run there (its daemon crashed, hangs, or ended after a failed stop):
   the group stays there. With fence devices the machine is reset instead.
+* The machine answers, and it is not known what runs there, because this daemon has not heard it lately. A service
+  stops before its address is removed. So the service counts as stopped only if the machine answers on the network of
+  the group, and not for the group's address.
 * Its heartbeats arrive, but the firewall of this node drops them: this node is the broken one, and takes nothing
   that the peer serves. It cannot know where a service runs, so it takes no group with one.
 """
@@ -48,6 +51,10 @@ class SilentPeers:
         self._dropped: dict[str, int] = {}  # peer -> when the firewall dropped a heartbeat of it
         # An address that stops answering proves no stop: these are kept as long as the machine gives any sign of life.
         self._seen_addresses: set[tuple[str, str]] = set()
+        self._networks: dict[tuple[str, str], int] = {}  # (peer, our interface) -> when its machine answered there
+        self._missed: set[str] = set()  # peers that have spoken since we last heard them
+        #: Silent peers that are known to have a service or its address. Kept across a restart of this daemon.
+        self.unstopped: set[str] = set()
         self._next_probe = 0
         self._probed: tuple[str, ...] = ()
 
@@ -58,24 +65,29 @@ class SilentPeers:
         if peer is None:
             return False
         if isinstance(event, MachineAnswered):
-            is_new = (peer, event.ip) not in self._answers
-            self._answers[peer, event.ip] = desk.now
+            is_new = (peer, event.ip) not in self._answers or (peer, event.device) not in self._networks
+            self._answers[peer, event.ip] = self._networks[peer, event.device] = desk.now
             self._seen_addresses.add((peer, event.ip))
             return is_new
         is_new = peer not in self._dropped
         self._dropped[peer] = desk.now
+        self._missed.add(peer)
         return is_new
 
     def note_heard(self, peer: str) -> None:
         """The daemon of a peer speaks again."""
+        self._missed.discard(peer)
+        self.unstopped.discard(peer)
         if self._answers or self._dropped:
             self._answers = {sign: at for sign, at in self._answers.items() if sign[0] != peer}
+            self._networks = {sign: at for sign, at in self._networks.items() if sign[0] != peer}
             self._dropped.pop(peer, None)
             self._forget_addresses()
 
     def restart_clocks(self) -> None:
         """This process was not run, so it could not ask: every sign counts from now."""
         self._answers = dict.fromkeys(self._answers, self._desk.now)
+        self._networks = dict.fromkeys(self._networks, self._desk.now)
         self._dropped = dict.fromkeys(self._dropped, self._desk.now)
 
     def next_deadline(self) -> int | None:
@@ -94,11 +106,13 @@ class SilentPeers:
         groups = sorted(desk.table.groups.values(), key=lambda group: not group.services())
         self._probed = tuple(group.key for group in groups[:PROBED_GROUPS] if group.addresses())
         desk.effect(ProbeMachines(self._list_silent(), self._probed))
-        count = len(self._answers) + len(self._dropped)
+        count = len(self._answers) + len(self._networks) + len(self._dropped)
+        self._networks = {sign: at for sign, at in self._networks.items() if at > desk.now - deadtime_ns}
         self._answers = {sign: at for sign, at in self._answers.items() if at > desk.now - deadtime_ns}
         self._dropped = {peer: at for peer, at in self._dropped.items() if at > desk.now - deadtime_ns}
         self._forget_addresses()
-        return count != len(self._answers) + len(self._dropped)
+        self._update_unstopped()
+        return count != len(self._answers) + len(self._networks) + len(self._dropped)
 
     def list_filtered(self) -> list[str]:
         """The dead peers whose heartbeats the firewall of this node drops."""
@@ -115,21 +129,43 @@ class SilentPeers:
         runner = None if self._desk.configuration.settings.fences else self.find_runner(group)
         return None if runner is None else Obstacle("machine-alive", runner)
 
-    def find_runner(self, group: Group) -> str | None:
-        """A dead peer whose machine is alive, and may still run a service of the group."""
-        services = self._desk.services
-        labels = services.list_exclusive(group)
+    def find_runner(self, group: Group, *, known_only: bool = False) -> str | None:
+        """A dead peer whose machine is alive, and may still run a service of the group.
+
+        ``known_only``: leave out the peers about which nothing is known."""
         alive = self._list_alive()
-        for peer in self._desk.membership.dead() if labels else ():
+        for peer in self._desk.membership.dead() if alive and self._desk.services.list_exclusive(group) else ():
             if peer.name not in alive or self._desk.fencing.is_confirmed(peer.name):
                 continue
-            states = {services.get_peer_state(peer.name, label) for label in labels}
-            had_address = any((peer.name, address.ip) in self._seen_addresses for address in group.addresses())
-            # Without an address, nothing shows where a service runs whose daemon was never heard.
-            is_unknown = not group.addresses() and None in states and not peer.goodbye
-            if states & (OWNED | {ServiceState.WAITING}) or had_address or is_unknown:
+            if self._had_service(peer.name, group) or (not known_only and self._is_unknown(peer, group)):
                 return peer.name
         return None
+
+    def _had_service(self, peer: str, group: Group) -> bool:
+        services = self._desk.services
+        states = {services.get_peer_state(peer, label) for label in services.list_exclusive(group)}
+        had_address = any((peer, address.ip) in self._seen_addresses for address in group.addresses())
+        return bool(states & (OWNED | {ServiceState.WAITING})) or (bool(states) and had_address)
+
+    def _is_unknown(self, peer: Peer, group: Group) -> bool:
+        if peer.goodbye or (peer.name in self._desk.services.peers and peer.name not in self._missed):
+            return False
+        is_visible = any((peer.name, address.device) in self._networks for address in group.addresses()[:1])
+        return peer.name in self.unstopped or not is_visible
+
+    def _update_unstopped(self) -> None:
+        """A machine that was dead, and whose services another node has taken, has lost them: it may boot again, and
+        answer long before its daemon starts."""
+        desk, alive = self._desk, self._list_alive()
+        groups = [desk.table.groups[keys[0]] for keys in desk.services.groups.values()]
+        for peer in desk.membership.dead() if groups else ():
+            is_off = desk.fencing.is_confirmed(peer.name)
+            if not is_off and peer.name in alive:
+                if any(self._had_service(peer.name, group) for group in groups):
+                    self.unstopped.add(peer.name)
+                continue
+            if desk.services.forget_replaced(peer.name, [other.name for other in desk.membership.alive()]) or is_off:
+                self.unstopped.discard(peer.name)
 
     def _list_alive(self) -> set[str]:
         return {peer for peer, _ip in self._answers}.union(self._dropped)

@@ -6,8 +6,9 @@ from __future__ import annotations
 
 from ..protocol.clock import to_ms
 from ..protocol.events import ServiceState
+from ..protocol.labels import strip_arguments
 from ..protocol.reasons import sentence
-from ..settings.model import Address
+from ..settings.model import Address, Resource
 from .desk import Desk
 from .dialect import Dialect
 from .membership import ACTIVE, Peer
@@ -84,16 +85,20 @@ def _group(desk: Desk, dialect: Dialect, key: str, now: int) -> Json:
         "claim": dialect.claim(key),
         "addresses": addresses,
         "addresses_here": hold.address,
-        "resources": [resource.text or key for resource in group.resources],
+        "resources": [_name_resource(resource) or key for resource in group.resources],
         "services": [_service(desk, service.label()) for service in group.services()],
         "why": hold.why,
         "since_ms": to_ms(now - hold.since_ns),
     }
 
 
+def _name_resource(resource: Resource) -> str:
+    return resource.text if isinstance(resource, Address) else strip_arguments(resource.text)
+
+
 def _service(desk: Desk, label: str) -> Json:
     return {
-        "name": label,
+        "name": strip_arguments(label),
         "state": _SERVICE_WORDS.get(desk.services.here.get(label, ServiceState.UNCHECKED), "unknown"),
     }
 

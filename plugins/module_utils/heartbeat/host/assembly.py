@@ -100,7 +100,7 @@ class Host:
         self.announcer = Announcer(loop, lambda device, why: self._complain("announce-error", "device", device, why))
         self._duplicates = Duplicates(loop, self._tell)
         self._redirects = Redirects(loop, self.announcer, self._duplicates.ask)
-        self._probes = Probes(loop, self._duplicates.ask, feed)
+        self.probes = Probes(loop, self._duplicates.ask, feed)
         self._duplicates.on_answer = self._answered
         self._duplicates.is_held = self._addresses.is_up
         self._told: tuple[object, ...] = ()
@@ -153,15 +153,15 @@ class Host:
             for item in settings.media
             if isinstance(item, Ucast)
         }
-        self._probes.configure({medium.device: medium.port for medium in (*self._spare, *settings.media)}, ucast - own)
+        self.probes.configure({medium.device: medium.port for medium in (*self._spare, *settings.media)}, ucast - own)
         self.hooks.configure(env, configuration, systemd=tools.systemd)
         self._systemd = tools.systemd
         self.fencer.configure(settings.fences_of(node_name), systemd=tools.systemd)
         return problems
 
     def located(self, configuration: Configuration) -> Configuration:
-        """What was applied last, with the interface and prefix of each address."""
-        return located(configuration, self._plan.places)
+        """What was applied last, with the interface and prefix of each address, and the kernel's interface names."""
+        return located(with_first_names(configuration, first_name), self._plan.places)
 
     def start_clients(self, configuration: Configuration) -> None:
         """Start respawn clients, or bring the running ones in line."""
@@ -196,7 +196,7 @@ class Host:
         elif isinstance(effect, fx.ForgetMissingServices):
             self.services.forget_missing()
         elif isinstance(effect, fx.ProbeMachines):
-            self._probes.probe(effect.peers, [vip for key in effect.keys for vip in self._list_targets(key)[:1]])
+            self.probes.probe(effect.peers, [vip for key in effect.keys for vip in self._list_targets(key)[:1]])
         elif isinstance(effect, fx.AskAgain):
             self._duplicates.ask_again(effect.macs)
         elif isinstance(effect, fx.Redirect):
@@ -207,7 +207,7 @@ class Host:
         elif isinstance(effect, fx.Fence):
             self.fencer.fence(effect.peer)
         elif isinstance(effect, fx.ResetMachine):
-            self.clients.reboot(systemd=self._systemd)
+            self.clients.reset(systemd=self._systemd)
 
     def _save_services(self, worker: WorkerClient, services: tuple[Service, ...]) -> None:
         keys = [key for service in services for key in self.groups.list_users(service)]
@@ -253,7 +253,7 @@ class Host:
     def close(self) -> None:
         """Close every socket. Addresses that are still here stay."""
         for part in (
-            self._probes,
+            self.probes,
             self._duplicates,
             self.announcer,
             self.links,
@@ -268,12 +268,12 @@ class Host:
         speaker = self._take(data, link, source)
         if speaker is not None:
             self._duplicates.spoke(speaker, source)
-        self._probes.note_datagram(speaker, source)
+        self.probes.note_datagram(speaker, source)
         return speaker
 
     def _answered(self, ip: str, mac: str, device: str) -> None:
         self._redirects.answered(ip, mac, device)
-        self._probes.note_answer(self._duplicates.get_name(ip, device), mac)
+        self.probes.note_answer(self._duplicates.get_name(ip, device), mac, device)
 
     # --- what the kernel reports --------------------------------------------------------------------------
 

@@ -37,6 +37,8 @@ def line(code: str, facts: Mapping[str, str], why: str) -> str:
     """The text of a log line; values with blanks, quotes or control characters are quoted as in JSON."""
     parts = [f"event={code}"]
     for name, value in list(facts.items()) + ([("why", why)] if why else []):
+        if (name, value) == ("peer", "?"):
+            continue
         quoted = name == "why" or not _PLAIN.match(value)
         parts.append(f"{name}={json.dumps(value, ensure_ascii=False) if quoted else value}")
     return " ".join(parts)

@@ -17,7 +17,7 @@ from ..protocol.events import HeartbeatsDropped, MachineAnswered
 from .lanes import Program, admit
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Iterable, Mapping, Sequence
 
     from .duplicates import Target
     from .loop import Loop, Timer
@@ -26,6 +26,8 @@ if TYPE_CHECKING:
 IDLE_NS = 60 * SECOND
 #: At most so many frames are read from a packet socket per probe.
 FRAMES_PER_PROBE = 64
+#: So many source addresses of one peer are kept.
+SOURCES_PER_PEER = 16
 
 _ETH_P_IP, _ETH_P_IPV6 = 0x0800, 0x86DD
 _LOAD_BYTE, _LOAD_HALF, _LOAD_HEADER_LENGTH, _LOAD_HALF_BEHIND = 0x30, 0x28, 0xB1, 0x48
@@ -54,7 +56,8 @@ class Probes:
         self._loop, self._ask, self._feed = loop, ask, feed
         self._ports: dict[str, int] = {}
         self._ucast_addresses: frozenset[str] = frozenset()
-        self._sources: dict[str, set[str]] = {}  # peer -> the addresses that it has sent from
+        self._sources: dict[str, frozenset[str]] = {}  # peer -> the addresses that it has sent from
+        self._former_sources: Mapping[str, frozenset[str]] = {}  # the same before this daemon started
         self._received: set[str] = set()  # source addresses that reached the UDP sockets since the last probe
         self._taps: dict[tuple[str, bool], socket.socket] = {}
         self._timer: Timer | None = None
@@ -65,26 +68,39 @@ class Probes:
         self._ports, self._ucast_addresses = dict(ports), frozenset(ucast_addresses)
         self.close()
 
+    def remember(self, sources: Mapping[str, frozenset[str]]) -> None:
+        """Until a peer is heard, ask for the addresses that it sent from earlier."""
+        self._former_sources = sources
+
+    def list_sources(self) -> dict[str, frozenset[str]]:
+        """Peer -> the addresses that it sends from, or did before this daemon started."""
+        return {**self._former_sources, **self._sources}
+
     def note_datagram(self, peer: str | None, source: str) -> None:
         """A datagram has reached a UDP socket. ``peer``: its sender, if it was authentic."""
         source = source.partition("%")[0]
         if self._taps and (peer is not None or len(self._received) < FRAMES_PER_PROBE):
             self._received.add(source)
-        if peer is not None:
-            self._sources.setdefault(peer, set()).add(source)
+        if peer is not None and source not in self._sources.get(peer, ()):
+            self._sources[peer] = frozenset([source, *self._sources.get(peer, ())][:SOURCES_PER_PEER])
 
-    def note_answer(self, ip: str, mac: str) -> None:
-        """A machine has answered for an address."""
+    def note_answer(self, ip: str, mac: str, device: str) -> None:
+        """A machine has answered for an address, on this interface of ours."""
         if self._timer is not None:
-            self._feed(MachineAnswered(mac, ip))
+            self._feed(MachineAnswered(mac, ip, device))
 
-    def probe(self, peers: Iterable[str], vips: Iterable[Target]) -> None:
-        """ProbeMachines: ask for these VIPs, and for the addresses of these peers on every heartbeat interface."""
+    def probe(self, peers: Iterable[str], vips: Sequence[Target]) -> None:
+        """ProbeMachines: ask for these VIPs, and for the addresses of these peers on every interface in use."""
         if self._timer is not None:
             self._timer.cancel()
         self._timer = self._loop.call_at(self._loop.now() + IDLE_NS, self.close)
-        addresses = {ip for peer in peers for ip in self._sources.get(peer, self._ucast_addresses)}
-        for ip, device in (*vips, *((ip, device) for ip in sorted(addresses) for device in self._ports)):
+        addresses = {
+            ip
+            for peer in peers
+            for ip in self._sources.get(peer) or self._ucast_addresses.union(self._former_sources.get(peer, ()))
+        }
+        devices = sorted({*self._ports, *(device for _ip, device in vips)})
+        for ip, device in (*vips, *((ip, device) for ip in sorted(addresses) for device in devices)):
             self._ask(ip, device)
         received, self._received = self._received, set()
         frames = {frame for device in self._ports for six in (False, True) for frame in self._read_tap(device, six)}

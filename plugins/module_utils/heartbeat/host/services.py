@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Callable, Optional, Union
 from ..protocol.clock import MS, SECOND
 from ..protocol.effects import Level
 from ..protocol.events import ServicesSeen, ServiceState
+from ..protocol.labels import strip_arguments
 from .agents import Agent, AgentNotFoundError, Status, Toolbox, read_status, was_called
 from .worker import Outcome, Runner, Task
 
@@ -28,7 +29,7 @@ STOP_RETRIES = 10
 STOP_RETRY_NS = 1 * SECOND
 #: How often a group looks whether another group has finished with a service that both have.
 TURN_POLL_NS = 20 * MS
-#: A unit that systemd has been starting or stopping for this long counts as dead: it is in a restart loop.
+#: A unit counts as dead when systemd has been starting it for so much longer than it has run: it is in a restart loop.
 CHANGING_LIMIT_NS = 180 * SECOND
 #: While a status call takes longer than this, the state of its service is not known.
 STATUS_PATIENCE_NS = 5 * SECOND
@@ -63,7 +64,7 @@ class _Record:
     busy: bool = False  # a start or a stop is under way
     operations: int = 0  # counts them, to tell whether a status call is still current
     stop_failed: bool = False  # and it has been running ever since
-    changing_since: int | None = None
+    changing_ns: int = 0  # the time in which systemd was starting or stopping it, less the time in which it ran
     checking_since: int | None = None  # a status call of the monitor is under way
     timer: Timer | None = None
     on_allowed: Callable[[], None] | None = None
@@ -189,7 +190,7 @@ class Services:
             record.busy = False
 
     def _start(self, key: str, record: _Record) -> Operation:
-        facts = {"group": key, "service": record.service.label()}
+        facts = {"group": key, "service": strip_arguments(record.service.label())}
         try:
             agent = self._toolbox().find(record.service)
         except AgentNotFoundError as error:
@@ -214,10 +215,10 @@ class Services:
             return None
         record.owned = was_owned or was_called(outcome)
         self._set_state(record, ServiceState.DEAD if record.owned else ServiceState.STOPPED)
-        return f"{record.service.label()} start: {outcome.describe()}"
+        return f"{facts['service']} start: {outcome.describe()}"
 
     def _stop(self, key: str, record: _Record, is_needed: Callable[[], bool]) -> Operation:
-        label = record.service.label()
+        label = strip_arguments(record.service.label())
         facts = {"group": key, "service": label}
         try:
             agent = self._toolbox().find(record.service)
@@ -292,12 +293,11 @@ class Services:
             self._note_status(record, read_status(agent, outcome))
 
     def _note_status(self, record: _Record, status: Status) -> None:
-        now = self._loop.now()
         if status is not Status.CHANGING:
-            record.changing_since = None
-        elif record.changing_since is None:
-            record.changing_since = now
-        elif now - record.changing_since >= CHANGING_LIMIT_NS:
+            record.changing_ns = max(0, record.changing_ns - self._interval_ns)
+        elif record.changing_ns < CHANGING_LIMIT_NS:
+            record.changing_ns += self._interval_ns
+        else:
             status = Status.FAILED
         record.stop_failed = record.stop_failed and status is not Status.STOPPED
         self._set_state(record, _judge_owned(record, status) if record.owned else _judge_unowned(record, status))
@@ -316,12 +316,14 @@ class Services:
 
     def _begin(self, service: Service) -> _Record:
         record = self._find_record(service)
-        record.busy, record.changing_since = True, None
+        # A restart gives a unit some time again, but not so much that the earlier restarts are forgotten meanwhile.
+        record.busy, record.changing_ns = True, min(record.changing_ns, CHANGING_LIMIT_NS * 3 // 4)
         record.operations += 1
         return record
 
     def _mark_stopped(self, record: _Record) -> None:
         record.owned = record.stop_failed = False
+        record.changing_ns = 0
         self._set_state(record, ServiceState.STOPPED)
 
     def _mark_stuck(self, record: _Record) -> None:

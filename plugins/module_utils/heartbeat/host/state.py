@@ -15,18 +15,15 @@ import hashlib
 import json
 import os
 import socket
-from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from dataclasses import asdict, dataclass
 
+from ..protocol.memory import Memory
 from ..settings.model import Service
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
 
 #: A file with a larger number is damaged: on the wire there is place for 16 hexadecimal digits.
 _LARGEST = 1 << 62
-#: Has the hardware addresses of the peers.
-MACHINES = "machines.json"
+#: In the state directory: see :class:`~..protocol.memory.Memory`.
+MEMORY = "memory.json"
 #: In the runtime directory, which a reboot empties: the services that the daemon has started and not stopped.
 SERVICES = "services.json"
 
@@ -87,20 +84,26 @@ def next_generation(directory: str, method: str, wall_s: int, leap: int = 1) -> 
     return generation, None
 
 
-def load_machines(directory: str) -> dict[str, frozenset[str]]:
-    """Peer -> hardware addresses, as an earlier run has kept them; empty where it could not."""
+def load_memory(directory: str) -> Memory:
+    """What an earlier daemon has saved; empty if the file is missing or damaged."""
     try:
-        with open(os.path.join(directory, MACHINES), encoding="utf-8") as stream:
-            return {str(peer): frozenset(map(str, macs)) for peer, macs in json.load(stream).items()}
-    except (OSError, ValueError, AttributeError, TypeError):
-        return {}
+        with open(os.path.join(directory, MEMORY), encoding="utf-8") as stream:
+            saved = json.load(stream)
+        return Memory(
+            macs={str(peer): frozenset(map(str, macs)) for peer, macs in saved["macs"].items()},
+            sources={str(peer): frozenset(map(str, ips)) for peer, ips in saved["sources"].items()},
+            unstopped=frozenset(map(str, saved["unstopped"])),
+            pause_count=max(0, int(saved["pause_count"])),
+        )
+    except (OSError, ValueError, AttributeError, TypeError, KeyError, OverflowError):
+        return Memory()
 
 
-def keep_machines(directory: str, machines: Mapping[str, frozenset[str]]) -> None:
-    """Write them; without them the next start is only less sure of whose an address is."""
-    text = json.dumps({peer: sorted(macs) for peer, macs in sorted(machines.items())})
+def save_memory(directory: str, memory: Memory) -> None:
+    """Write it. Without the file, the next daemon knows its peers only once it has heard them."""
+    text = json.dumps(asdict(memory), default=sorted, sort_keys=True)
     with contextlib.suppress(OSError):
-        _replace(os.path.join(directory, MACHINES), f"{text}\n".encode())
+        _replace(os.path.join(directory, MEMORY), f"{text}\n".encode())
 
 
 @dataclass(frozen=True)

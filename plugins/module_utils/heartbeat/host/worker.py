@@ -23,7 +23,7 @@ import time
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Callable, Protocol
 
-from .state import keep_machines, save_services
+from .state import save_memory, save_services
 
 if TYPE_CHECKING:
     import socket
@@ -149,8 +149,8 @@ class Worker:
                 self._start(number, arguments)
             elif kind == "kill":
                 self._kill(number, arguments)
-            elif kind == "keep":
-                keep_machines(*arguments)
+            elif kind == "save-memory":
+                save_memory(*arguments)
             elif kind == "save-services":
                 save_services(*arguments)
             elif kind == "load":

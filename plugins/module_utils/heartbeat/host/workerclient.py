@@ -19,8 +19,7 @@ from .logwriter import serve_logs
 from .worker import Outcome, Task, Worker, frame, unframe
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
+    from ..protocol.memory import Memory
     from .loop import Loop
     from .state import SavedServices
 
@@ -72,9 +71,9 @@ class WorkerClient:
         """Load a configuration apart; ``done`` gets the result, or the exception that the loader raised."""
         self._request("load", arguments, _Pending(None, done))
 
-    def keep(self, directory: str, machines: Mapping[str, frozenset[str]]) -> None:
-        """Save the hardware addresses of the peers for the next start."""
-        self._write(frame(("keep", 0, (directory, dict(machines)))))
+    def save_memory(self, directory: str, memory: Memory) -> None:
+        """Save what the next daemon has to know."""
+        self._write(frame(("save-memory", 0, (directory, memory))))
 
     def save_services(self, directory: str, services: SavedServices) -> None:
         """Save which services the daemon has started, before any task that is asked for later runs."""

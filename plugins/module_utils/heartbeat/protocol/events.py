@@ -107,10 +107,11 @@ class ServicesSeen:
 
 @dataclass(frozen=True)
 class MachineAnswered:
-    """The machine with this hardware address has answered a probe for the address ``ip``."""
+    """The machine with this hardware address has answered a probe for the address ``ip`` on our ``device``."""
 
     mac: str
     ip: str
+    device: str
 
 
 @dataclass(frozen=True)

@@ -96,6 +96,7 @@ CATALOGUE: dict[str, str] = {
     "group-addresses-down": "{group}: addresses are removed, services still stop",
     # services
     "service-down": "{service} does not run on {node}, which holds its group. See the log of the service there",
+    "service-paused": "{service} does not run on {node}, and monitoring is paused. To start it: hbctl resume",
     "service-changing": "{service} is starting or stopping on {node}",
     "service-unknown": "it is not known whether {service} runs on {node}: its script or unit is missing there, or its"
     " status call hangs or gives no answer. Run that call by hand there",
@@ -122,7 +123,8 @@ CATALOGUE: dict[str, str] = {
     " the heartbeat here",
     "peer-overdue": "{peer} is silent. If it stays silent for its dead time, it counts as dead",
     "peer-deaf": "{peer} does not hear this node. Check the firewall of {peer}, and the network to it",
-    "peer-unable": "{peer} cannot serve {group}: its interface has no carrier or no link, or loses its addresses",
+    "peer-unable": "{peer} cannot serve {group}: its interface has no carrier or no link or loses its addresses,"
+    " or it is about to reboot",
     "vip-link-dead": "nothing from {peer} on {link} any more, so clients may not reach the holder. Check cables and"
     " switches. With ping nodes in ha.cf, the cluster can tell which node is cut off, and moves the groups",
     "link-silent": "no peer was ever heard on {link}. Check its cable, the firewalls, and ha.cf on all nodes",
