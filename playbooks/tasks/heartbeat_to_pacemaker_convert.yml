@@ -19,11 +19,18 @@
   vars:
     from_heartbeat_texts: "{{ ansible_play_hosts | map('extract', hostvars, ['from_heartbeat_read', 'results', 1, 'content']) | list }}"
 
+- name: List the scripts in resource.d
+  ansible.builtin.find:
+    paths: "{{ heartbeat_config_dir | default('/etc/ha.d') }}/resource.d"
+    file_type: any
+  register: from_heartbeat_scripts
+
 - name: Convert them
   ansible.builtin.set_fact:
     from_heartbeat_made: >-
       {{ from_heartbeat_read.results[0].content | b64decode
-         | steadfast.ha.heartbeat_to_pacemaker(from_heartbeat_read.results[1].content | b64decode) }}
+         | steadfast.ha.heartbeat_to_pacemaker(from_heartbeat_read.results[1].content | b64decode,
+                                               from_heartbeat_scripts.files | map(attribute='path') | map('basename') | list) }}
   run_once: true
 
 # What somebody has reviewed is not written over.

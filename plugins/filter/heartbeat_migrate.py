@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import TypedDict
 
 from ansible.errors import AnsibleFilterError
@@ -18,12 +18,12 @@ class Conversion(TypedDict):
     left: list[str]
 
 
-def heartbeat_to_pacemaker(ha_cf: str, haresources: str) -> Conversion:
-    """Convert the texts of both files. Raises AnsibleFilterError."""
+def heartbeat_to_pacemaker(ha_cf: str, haresources: str, own_scripts: Sequence[str] = ()) -> Conversion:
+    """Convert the texts of both files. ``own_scripts``: the names in resource.d. Raises AnsibleFilterError."""
     from ..module_utils.heartbeat.cli import migrate
     from ..module_utils.heartbeat.migrate import pacemaker
 
-    conversion = pacemaker.convert(ha_cf, haresources)
+    conversion = pacemaker.convert(ha_cf, haresources, own_scripts)
     if not conversion.variables:
         raise AnsibleFilterError("; ".join(str(diagnostic) for diagnostic in conversion.diagnostics))
     return {

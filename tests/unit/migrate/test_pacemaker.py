@@ -7,6 +7,7 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
+from argparse import Namespace
 from pathlib import Path
 from typing import Any
 
@@ -21,11 +22,12 @@ from module_utils.systems.pacemaker.cib.existing import (
 )
 from pacemaker_variables import compose_variables
 
-from heartbeat.cli.migrate import as_yaml
+from heartbeat.cli.migrate import as_yaml, run
 from heartbeat.migrate import yaml_text
 from heartbeat.migrate.directives import RULES
 from heartbeat.migrate.fate import Conversion, Verdict
 from heartbeat.migrate.pacemaker import convert, token
+from heartbeat.settings.classic_scripts import SCRIPTS
 from heartbeat.settings.directives import DIRECTIVES
 
 HERE = Path(__file__).parent
@@ -154,3 +156,22 @@ def test_the_command(project: Path) -> None:
     missing = run("--config-dir", str(HERE))
     assert missing.returncode == 6
     assert "ha.cf: error: No such file" in missing.stderr
+
+
+@pytest.mark.parametrize("name", sorted(SCRIPTS))
+def test_every_script_of_linux_ha_becomes_an_agent(name: str) -> None:
+    resource = "::".join([name, *("x" for _key in range(SCRIPTS[name].needed))])
+    conversion = convert("node n1 n2\nbcast eth0\n", f"n1 192.0.2.1 {resource}\n", [name])
+    assert conversion.variables["pacemaker_resources"][-1]["agent"].startswith("ocf:heartbeat:")
+
+
+def test_a_script_in_resource_d_is_not_taken_for_a_unit(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    (tmp_path / "ha.cf").write_text("node n1 n2\nbcast eth0\n")
+    (tmp_path / "haresources").write_text("n1 floatip nginx\n")
+    (tmp_path / "resource.d").mkdir()
+    (tmp_path / "resource.d/floatip").touch(0o755)
+    assert run(Namespace(config_dir=str(tmp_path), to="pacemaker", json=False)) == 0
+    output = capsys.readouterr().out
+    assert "floatip.service" not in output
+    assert "nginx.service" in output
+    assert "resource.d/floatip is a script" in output.partition("Left to do")[2]

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import argparse
+import glob
 import json
 import os
 import sys
@@ -14,6 +15,7 @@ from ..migrate.fate import Conversion
 from ..migrate.pacemaker import convert
 from ..migrate.yaml_text import document
 from ..settings.load import CONFIG_DIRECTORY, HA_CF, HARESOURCES
+from ..settings.resolve import RESOURCE_D
 from ..settings.text import decode
 
 OK, BAD_CONFIGURATION = 0, 6
@@ -48,7 +50,9 @@ def run(args: argparse.Namespace) -> int:
         except OSError as error:
             sys.stderr.write(f"{path}: error: {error.strerror}\n")
             return BAD_CONFIGURATION
-    found = TARGETS[args.to](texts[0], texts[1])
+    paths = glob.glob(os.path.join(glob.escape(args.config_dir), RESOURCE_D, "*"))
+    scripts = [os.path.basename(path) for path in paths if os.access(path, os.X_OK)]
+    found = TARGETS[args.to](texts[0], texts[1], scripts)
     for diagnostic in found.diagnostics:
         sys.stderr.write(f"{os.path.join(args.config_dir, '')}{diagnostic}\n")
     if not found.variables:

@@ -8,7 +8,7 @@ itself, since that is for somebody to decide.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from typing import Any
 
 from ..settings.ha_cf import parse_ha_cf
@@ -29,8 +29,10 @@ PING_WEIGHT = 1000
 SHORTEST_TOKEN = 1000
 
 
-def convert(ha_cf: str, haresources: str) -> Conversion:
-    """Return the variables for a cluster that does what these two files say. Never raises, whatever the texts."""
+def convert(ha_cf: str, haresources: str, own_scripts: Container[str] = ()) -> Conversion:
+    """Return the variables for a cluster that does what these two files say. Never raises, whatever the texts.
+
+    ``own_scripts``: the names in resource.d. Any other name without arguments is taken for a systemd unit."""
     written = list(lines(ha_cf))
     read = parse_ha_cf(_without(ha_cf, written))
     resources = parse_haresources(haresources, read.draft.nodes)
@@ -45,7 +47,7 @@ def convert(ha_cf: str, haresources: str) -> Conversion:
         "pacemaker_resource_defaults": {"resource-stickiness": STICKINESS},
     }
     fates = list(_of_directives(written, settings))
-    groups, more = _groups(resources, settings)
+    groups, more = _groups(resources, settings, own_scripts)
     found.update(groups)
     fates += more
     found.update(_with_ping(settings, found))
@@ -110,7 +112,7 @@ def _fate_of_ping(settings: Settings) -> tuple[Verdict, str]:
     return Verdict.DROPPED, "without ipfail, nothing acted on it"
 
 
-def _groups(read: HaResources, settings: Settings) -> tuple[dict[str, Any], list[Fate]]:
+def _groups(read: HaResources, settings: Settings, own_scripts: Container[str]) -> tuple[dict[str, Any], list[Fate]]:
     resources: list[dict[str, Any]] = []
     made_groups: list[dict[str, Any]] = []
     locations: list[dict[str, Any]] = []
@@ -120,7 +122,7 @@ def _groups(read: HaResources, settings: Settings) -> tuple[dict[str, Any], list
     for number, group in enumerate(read.groups, 1):
         members = []
         for resource in group.resources:
-            done = converted(resource)
+            done = converted(resource, own_scripts)
             line = read.places["resource", group.key, resource.text][1]
             fates.append(Fate("haresources", line, resource.text, done.verdict, done.reason, done.is_open))
             if done.entry is not None:

@@ -5,23 +5,16 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Container
 from dataclasses import dataclass
 from typing import Any, Optional
 
+from ..settings import classic_scripts
 from ..settings.model import Address, Resource, Service
 from .fate import Verdict
 
-#: Scripts of heartbeat's resource.d with what they became: agent, and the parameters that their arguments are.
-_SCRIPTS: dict[str, tuple[str, tuple[str, ...]]] = {
-    "apache": ("ocf:heartbeat:apache", ("configfile",)),
-    "db2": ("ocf:heartbeat:db2", ("instance",)),
-    "Delay": ("ocf:heartbeat:Delay", ("startdelay", "stopdelay")),
-    "IPsrcaddr": ("ocf:heartbeat:IPsrcaddr", ("ipaddress",)),
-    "MailTo": ("ocf:heartbeat:MailTo", ("email", "subject")),
-    "portblock": ("ocf:heartbeat:portblock", ("protocol", "portno", "action")),
-    "Raid1": ("ocf:heartbeat:mdraid", ("mdadm_conf", "md_dev")),
-    "SendArp": ("ocf:heartbeat:SendArp", ("ip", "nic")),
-}
+#: Scripts whose agent has been replaced: the new agent, and its names for the arguments.
+_SUCCESSORS = {"Raid1": ("mdraid", ("mdadm_conf", "md_dev"))}
 _FILESYSTEM = ("device", "directory", "type", "options")
 _DRBD = "needs a promotable clone of ocf:linbit:drbd and constraints, see the guide to the migration"
 
@@ -36,9 +29,11 @@ class Converted:
     is_open: bool = False
 
 
-def converted(resource: Resource) -> Converted:
-    """Return a resource as an entry of ``pacemaker_resources``, still without a name."""
-    return _address(resource) if isinstance(resource, Address) else _service(resource)
+def converted(resource: Resource, own_scripts: Container[str]) -> Converted:
+    """Return a resource as an entry of ``pacemaker_resources``, still without a name.
+
+    ``own_scripts``: the names in resource.d."""
+    return _address(resource) if isinstance(resource, Address) else _service(resource, own_scripts)
 
 
 def _address(address: Address) -> Converted:
@@ -56,7 +51,7 @@ def _address(address: Address) -> Converted:
     return Converted(entry, Verdict.KEPT, "the same address, now watched every 5 seconds")
 
 
-def _service(service: Service) -> Converted:
+def _service(service: Service, own_scripts: Container[str]) -> Converted:
     name, arguments = service.name, service.arguments
     if name == "Filesystem" and len(arguments) >= 3:
         mount = {"filesystem": dict(zip(_FILESYSTEM, arguments))}
@@ -65,15 +60,11 @@ def _service(service: Service) -> Converted:
         return _ocf(name, arguments)
     if name in ("drbddisk", "drbdupper"):
         return Converted(None, Verdict.DROPPED, _DRBD, is_open=True)
-    if name in _SCRIPTS:
-        agent, names = _SCRIPTS[name]
-        entry: dict[str, Any] = {"agent": agent}
-        parameters = dict(zip(names, arguments))
-        return Converted(
-            {**entry, **({"parameters": parameters} if parameters else {})},
-            Verdict.MAPPED,
-            f"by the agent {agent}, which is asked whether it runs",
-        )
+    if name in classic_scripts.SCRIPTS:
+        return _classic_script(name, arguments)
+    if name in own_scripts:
+        reason = f"resource.d/{name} is a script that Pacemaker cannot run: make it a systemd unit, or an OCF agent"
+        return Converted(None, Verdict.DROPPED, reason, is_open=True)
     if arguments:
         reason = "a script with arguments has no counterpart: make it a systemd unit, or write an OCF agent"
         return Converted(None, Verdict.DROPPED, reason, is_open=True)
@@ -81,6 +72,17 @@ def _service(service: Service) -> Converted:
     unit = unit[: -len(".service")] if unit.endswith(".service") else unit
     entry = {"service": {"unit": f"{unit}.service"}}
     return Converted(entry, Verdict.MAPPED, f"as the systemd unit {unit}.service, now watched every 10 seconds")
+
+
+def _classic_script(name: str, arguments: tuple[str, ...]) -> Converted:
+    agent, parameters = name, classic_scripts.parameters(name, arguments)
+    if name in _SUCCESSORS:
+        agent, keys = _SUCCESSORS[name]
+        parameters = dict(zip(keys, arguments))
+    agent = f"ocf:heartbeat:{agent}"
+    reason = f"by the agent {agent}, which is asked whether it runs"
+    entry = {"agent": agent, **({"parameters": parameters} if parameters else {})}
+    return Converted(entry, Verdict.MAPPED, reason)
 
 
 def _ocf(name: str, arguments: tuple[str, ...]) -> Converted:
