@@ -16,6 +16,9 @@
 - name: Drain the master and end that
   ansible.builtin.import_playbook: drain.yml
 
+- name: Track a check with a weight
+  ansible.builtin.import_playbook: weight.yml
+
 - name: Take over a node that somebody has set up by hand
   ansible.builtin.import_playbook: by_hand.yml
 

@@ -100,6 +100,10 @@ class Group:
             router["name"]: {
                 "state": "master" if is_master else "backup",
                 "virtual_router_id": router["virtual_router_id"],
+                "version": router["version"],
+                "advert_interval": router["advert_int"],
+                "priority": router["priority"],
+                "effective_priority": router["priority"],
                 "addresses": routers.list_vips([router]),
             }
             for router in present

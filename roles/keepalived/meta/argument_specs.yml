@@ -113,8 +113,9 @@ argument_specs:
             description: Inventory name to priority, where the ones that are worked out do not fit.
           preempt:
             type: bool
-            default: false
-            description: Does a node with a higher priority take the addresses back when it returns? When not, they stay where they are.
+            description: >-
+              Does a node with a higher priority take the addresses back when it returns? When not, they stay where they are.
+              By default true if the instance tracks anything with a weight, otherwise false.
           preempt_delay:
             type: float
             description: Seconds that it waits before it does.

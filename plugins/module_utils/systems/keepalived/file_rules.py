@@ -12,7 +12,7 @@ from .parser import Document, Statement, find_all, merge_blocks
 from .routers import Router, list_vips, locate
 
 #: the block that tracks something -> the blocks that define it
-_TRACKED = {
+TRACKED = {
     "track_script": ("vrrp_script",),
     "track_file": ("track_file", "vrrp_track_file"),
     "track_process": ("vrrp_track_process",),
@@ -68,7 +68,7 @@ def check_advert_interval(seconds: float, version: int) -> str:
 
 def _check_tracked_names(section: Statement, document: Document) -> Iterator[str]:
     """With an unknown name, keepalived only logs a warning and tracks nothing."""
-    for keyword, definitions in _TRACKED.items():
+    for keyword, definitions in TRACKED.items():
         known = [statement.value for statement in find_all(document.statements, *definitions)]
         for entry in merge_blocks(section.block, keyword):
             if entry.keyword not in known:

@@ -50,6 +50,11 @@ def check_health(states: Mapping[str, State]) -> Health:
     if len(nodes_by_hash) > 1:
         problems.append("the configurations differ: " + "; ".join(", ".join(nodes) for nodes in nodes_by_hash.values()))
     not_checked = [f"{node}: not checked: {entry}" for node, state in states.items() for entry in state["not_checked"]]
+    if len(running) > 1 and set(nodes_by_hash) == {""}:
+        not_checked.append(
+            "not checked: this role did not write keepalived.conf, so the files were not compared. Of the running "
+            "instances, router id, addresses, version and advert interval were compared"
+        )
     if running and not names:
         not_checked.append("not checked: keepalived runs no VRRP instance, and virtual servers are not examined")
         return Health(problems, "keepalived runs, but no node holds an address.", not_checked)
@@ -71,8 +76,13 @@ def _describe_instance(state: State, name: str) -> str:
 def _check_instance(name: str, states: Mapping[str, State]) -> list[str]:
     instances = {node: state["instances"][name] for node, state in states.items() if name in state["instances"]}
     problems = [f"{node} does not know {name}" for node in states if node not in instances]
-    if len({instance["virtual_router_id"] for instance in instances.values()}) > 1:
-        problems.append(f"{name} has different virtual router ids on the nodes")
+    settings: dict[str, set[float]] = {
+        "virtual router ids": {instance["virtual_router_id"] for instance in instances.values()},
+        "VRRP versions": {instance["version"] for instance in instances.values()},
+        # In version 3 a backup learns the interval from the adverts (RFC 5798, 6.4.2).
+        "advert intervals": {entry["advert_interval"] for entry in instances.values() if entry["version"] == 2},
+    }
+    problems += [f"{name} has different {what} on the nodes" for what, values in settings.items() if len(values) > 1]
     if len({frozenset(instance["addresses"]) for instance in instances.values()}) > 1:
         problems.append(f"{name} has different addresses on the nodes")
     masters = [node for node, instance in instances.items() if instance["state"] == "master"]

@@ -14,6 +14,7 @@ from ...pipeline.types import HostInput, Variables, select_keys
 from .file_rules import check_advert_interval
 from .routers import PASSWORD_BYTES
 from .types import InstanceParams, Params, RoleParams
+from .weights import has_weighted_check
 
 #: the variables that keepalived.conf.j2 writes as words
 _WRITTEN = (
@@ -37,7 +38,10 @@ def parse_params(host_input: HostInput) -> Params:
         errors += check_single_line(f"keepalived_{name}", variables[name])
     errors += [error for name in ("packages", "script_user") if not variables[name] for error in _report_empty(name)]
     raise_errors(errors)
-    instances = [parse_instance(instance) for instance in variables["instances"]]
+    instances = []
+    for instance in variables["instances"]:
+        groups = [group for group in variables["sync_groups"] if instance["name"] in group["instances"]]
+        instances.append(parse_instance(instance, is_weighted=has_weighted_check([instance, *groups], variables)))
     vips = [
         _parse_address(f"keepalived_instances {instance['name']}", entry["ip"])
         for instance in variables["instances"]
@@ -58,7 +62,7 @@ def parse_params(host_input: HostInput) -> Params:
     }
 
 
-def parse_instance(instance: Variables) -> InstanceParams:
+def parse_instance(instance: Variables, *, is_weighted: bool = False) -> InstanceParams:
     """Return an entry of ``keepalived_instances``, also one without the role's defaults. Raises ValidationError."""
     where = f"keepalived_instances {instance.get('name')}"
     addresses = [_parse_address(where, entry.get("ip")) for entry in instance.get("addresses") or ()]
@@ -76,6 +80,7 @@ def parse_instance(instance: Variables) -> InstanceParams:
         "is_unicast": instance.get("mode") != "multicast",
         "preferred": instance.get("preferred") or "",
         "priorities": priorities,
+        "is_weighted": is_weighted,
         "families": sorted({6 if ":" in address else 4 for address in addresses}),
     }
 

@@ -160,9 +160,22 @@ def _list_kept(cluster: KeepalivedCluster, host: str) -> list[str]:
     return [name for name in cluster.states[host]["held_here"] if name in names]
 
 
+def _list_preempted(cluster: KeepalivedCluster, host: str) -> list[str]:
+    """Return the instances that a node is master of, and that another node takes when all run the new files."""
+    priorities: dict[str, dict[str, int]] = {}
+    for node, validation in cluster.validations.items():
+        for router in validation["routers"]:
+            instance = cluster.states[node]["instances"].get(router["name"])
+            if instance and instance["state"] != "fault" and (node == host or router["preempts"]):
+                by_checks = instance["effective_priority"] - instance["priority"]
+                priorities.setdefault(router["name"], {})[node] = router["priority"] + by_checks
+    return [name for name in _list_kept(cluster, host) if priorities[name][host] < max(priorities[name].values())]
+
+
 def _build_turn(cluster: KeepalivedCluster, host: str) -> Turn:
-    """A reload must not move any address."""
-    holds = _list_kept(cluster, host) if cluster.validations[host]["action"] == "reload" else []
+    """A reload must not move any address, unless the plan says so."""
+    kept = _list_kept(cluster, host) if cluster.validations[host]["action"] == "reload" else []
+    holds = [name for name in kept if name not in _list_preempted(cluster, host)]
     return Turn(host, {host: TurnArguments(expected={"holds": holds})}, ["apply", "load", "wait_healthy"])
 
 
@@ -191,4 +204,6 @@ def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool
         longest_ms = max((each["silent_loss"] if is_interrupted else each["clean_stop"] for each in bounds), default=0)
         duration = f", up to {longest_ms / 1000:.1f} s" if longest_ms else ""
         effects.append(f"{', '.join(moving)} {'interrupted' if is_interrupted else 'moves'}{duration}")
+    elif preempted := _list_preempted(cluster, host):
+        effects.append(f"{', '.join(preempted)} moves")
     return "; ".join(effects) or "nothing"

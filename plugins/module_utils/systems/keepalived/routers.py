@@ -30,6 +30,8 @@ class Router(TypedDict):
     family: int
     version: int
     priority: int
+    #: whether it takes the addresses from a master with a lower priority
+    preempts: bool
     #: in seconds
     advert_int: float
     #: type and password as they are sent, or ''
@@ -91,6 +93,7 @@ def _read_router(instance: Statement, default_version: str) -> Router:
         "family": 6 if is_ipv6 else 4,
         "version": version,
         "priority": int(_read_number(body, "priority", 100)),
+        "preempts": find_last(body, "nopreempt") is None,
         "advert_int": _read_number(body, "advert_int", 1),
         "authentication": f"{auth_type} {password}" if auth_type and version == 2 else "",
         "virtual_ipaddress": sorted(address.partition("/")[0] for address in advertised),

@@ -13,6 +13,7 @@ from ...pipeline.types import Findings
 from .changes import list_advert_differences, list_protocol_differences
 from .routers import Router, list_vips, locate
 from .types import KeepalivedCluster, OtherRouter, State
+from .weights import find_useless_checks
 
 Routers = Mapping[str, Sequence[Router]]
 
@@ -48,7 +49,15 @@ def check_configs(cluster: KeepalivedCluster) -> Findings:
     disagreements = list(check_agreement(routers, cluster.states))
     if not cluster.shared_params["allow_unsafe_change"]:
         disagreements += _check_segments(routers, cluster.states)
-    return Findings(group_by_message(errors) or disagreements, warnings)
+    return Findings(group_by_message(errors) or disagreements, [*warnings, *_check_weights(cluster, routers)])
+
+
+def _check_weights(cluster: KeepalivedCluster, routers: Routers) -> list[str]:
+    warnings = {}
+    for host, validation in cluster.validations.items():
+        others = [router for other in routers if other != host for router in routers[other]]
+        warnings[host] = list(find_useless_checks(validation["weighted_checks"], routers[host], others))
+    return group_by_message(warnings)
 
 
 def check_agreement(routers: Routers, states: Mapping[str, State]) -> Iterator[str]:

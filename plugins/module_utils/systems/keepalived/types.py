@@ -12,6 +12,7 @@ from ...host.packages import OsFamily
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Host
 from .routers import Router
+from .weights import WeightedCheck
 
 
 class InstanceParams(TypedDict):
@@ -23,6 +24,8 @@ class InstanceParams(TypedDict):
     is_unicast: bool
     preferred: str
     priorities: dict[str, int]
+    #: whether it tracks anything with a weight, also through a sync group
+    is_weighted: bool
     #: 4, 6, or both
     families: list[int]
 
@@ -123,6 +126,8 @@ class VrrpValues(TypedDict):
     priority: int
     #: the priority of each member, by its inventory name
     priorities: dict[str, int]
+    #: whether it tracks anything with a weight, also through a sync group
+    is_weighted: bool
     #: the address of this host; empty for multicast, and for a group of one node
     unicast_src_ip: str
     #: the addresses of the other members; empty for multicast
@@ -208,6 +213,7 @@ class FileSummary(TypedDict):
     has_dynamic_interfaces: bool
     #: what is wrong with that file, judged without the other nodes
     file_errors: list[str]
+    weighted_checks: list[WeightedCheck]
     #: the parts of that file that the parser does not understand
     unreadable: list[str]
 

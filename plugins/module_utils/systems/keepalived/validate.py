@@ -31,6 +31,7 @@ from .preprocessor import read_matching_files
 from .routers import list_passwords, list_vips, read_routers
 from .state import Options, read_options
 from .types import Config, FileSummary, Validation
+from .weights import read_weighted_checks
 
 _PROPERTIES = ("LoadState", "ActiveState", "MainPID", "UnitFileState", "NeedDaemonReload", "StateChangeTimestamp")
 #: errors of keepalived's test that may go away when the node has its interfaces and packages
@@ -102,6 +103,7 @@ def describe_file(document: Document, salt: str) -> FileSummary:
         "routers": routers,
         "has_dynamic_interfaces": find_last(global_defs, "dynamic_interfaces") is not None,
         "file_errors": check_file(document, routers),
+        "weighted_checks": read_weighted_checks(document),
         "unreadable": unreadable,
     }
 

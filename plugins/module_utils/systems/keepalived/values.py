@@ -129,6 +129,7 @@ def _compute_blocks(instance: InstanceParams, params: Params, nodes: Mapping[str
                 "interface": interface,
                 "priority": priorities[host],
                 "priorities": priorities,
+                "is_weighted": instance["is_weighted"],
                 "unicast_src_ip": sources.pop(host, ""),
                 "unicast_peers": list(sources.values()),
             }

@@ -27,8 +27,9 @@ RECORDED = [
 ]  # fmt: skip
 
 
-def make_state(role: str, addresses: tuple[str, ...] = (VIP,), **changes: Any) -> Any:
-    instances = {"web": {"state": role, "addresses": list(addresses), "virtual_router_id": 51}}
+def make_state(role: str, addresses: tuple[str, ...] = (VIP,), seconds: int = 1, **changes: Any) -> Any:
+    settings = {"virtual_router_id": 51, "version": 2, "advert_interval": seconds}
+    instances = {"web": {"state": role, "addresses": list(addresses), **settings}}
     running = {"running": True, "problems": [], "shared_hash": "1", "held_here": ["web"] if role == "master" else []}
     return {**make_idle("n1"), **running, "instances": instances, **changes}
 
@@ -106,12 +107,20 @@ def test_a_healthy_group_ends_with_who_holds_what() -> None:
     assert verdict.summary == "n1 holds web (192.0.2.100); n2 is ready to take over; n3 is drained."
 
 
+def test_files_that_the_role_did_not_write_are_not_called_equal() -> None:
+    verdict = health.check_health(
+        {"n1": make_state("master", shared_hash=""), "n2": make_state("backup", shared_hash="")}
+    )
+    assert ["the files were not compared" in message for message in verdict.not_checked] == [True]
+
+
 @pytest.mark.parametrize(
     ("second", "problem"),
     [
         (make_state("master"), "2 masters: n1, n2"),
         (make_state("backup", shared_hash="2"), "configurations differ"),
         (make_state("backup", ("192.0.2.101",)), "different addresses"),
+        (make_state("backup", seconds=2), "different advert intervals"),
         (make_state("backup", is_edited=True), "n2: keepalived.conf was changed by hand"),
         (make_state("backup", neighbours={VIP: "bb"}), "not n1's"),
         (make_state("backup", problems=["x"]), "n2: x"),

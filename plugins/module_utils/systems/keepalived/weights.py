@@ -1,0 +1,120 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks with a weight: they change the priority of a node, and do not put it into the state fault.
+
+Such a check moves an address only if another node preempts, and has the higher priority then (keepalived.conf(5)).
+"""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import TypedDict, Union
+
+from .file_rules import TRACKED
+from .parser import Document, Statement, find_all, find_last, merge_blocks
+from .routers import Router
+
+#: the key of an instance that tracks something -> the variable that defines it
+_DEFINITIONS = {
+    "track_interfaces": "",
+    "track_scripts": "scripts",
+    "track_files": "track_files",
+    "track_processes": "track_processes",
+    "track_bfds": "bfd_instances",
+}
+
+
+class WeightedCheck(TypedDict):
+    """Something that an instance tracks with a weight."""
+
+    instance: str
+    name: str
+    #: file and line
+    location: str
+    #: by how much the priority can fall; 0 if a number in a file decides that
+    size: int
+    #: a sync group that makes keepalived ignore the check, or ''
+    ignored_by: str
+
+
+class _Entry(TypedDict, total=False):
+    name: str
+    weight: int
+
+
+def has_weighted_check(
+    sections: Iterable[Mapping[str, Sequence[Union[str, _Entry]]]], variables: Mapping[str, Sequence[_Entry]]
+) -> bool:
+    """Tell whether entries of ``keepalived_instances`` or ``keepalived_sync_groups`` track anything with a weight."""
+    for section, (key, variable) in itertools.product(sections, _DEFINITIONS.items()):
+        definitions = {entry["name"]: entry for entry in variables.get(variable, ())}
+        for entry in section[key]:
+            tracked: _Entry = entry if isinstance(entry, Mapping) else {"name": entry}
+            weights = (tracked.get("weight"), definitions.get(tracked.get("name", ""), {}).get("weight"))
+            if str(next((weight for weight in weights if weight is not None), int(key == "track_files"))) != "0":
+                return True
+    return False
+
+
+def read_weighted_checks(document: Document) -> list[WeightedCheck]:
+    """Return the weighted checks of all instances, also those that they have through a sync group."""
+    groups = {
+        word: group
+        for group in find_all(document.statements, "vrrp_sync_group")
+        for line in merge_blocks(group.block, "group")
+        for word in line.words
+    }
+    checks: list[WeightedCheck] = []
+    for instance in find_all(document.statements, "vrrp_instance"):
+        group = groups.get(instance.value)
+        is_ignored = group is not None and not find_all(group.block, "sync_group_tracking_weight", "global_tracking")
+        for section in filter(None, (instance, group)):
+            checks += [
+                {
+                    "instance": instance.value,
+                    "name": entry.keyword,
+                    "location": entry.location,
+                    "size": size,
+                    "ignored_by": group.value if group and is_ignored else "",
+                }
+                for entry, size in _list_weighted(section, document)
+            ]
+    return checks
+
+
+def find_useless_checks(
+    checks: Sequence[WeightedCheck], own: Sequence[Router], others: Sequence[Router]
+) -> Iterator[str]:
+    """Yield a warning for each check of a node that cannot move an address. ``others``: the other nodes' instances."""
+    for check in checks:
+        name, where = check["instance"], f"{check['location']}: {check['instance']}: {check['name']} has a weight"
+        rivals = [router for router in others if router["name"] == name]
+        priorities = [router["priority"] for router in own if router["name"] == name]
+        sizes = [other["size"] for other in checks if other["instance"] == name]
+        if not rivals or not priorities:
+            continue
+        lead = priorities[0] - max(router["priority"] for router in rivals)
+        if check["ignored_by"]:
+            yield (
+                f"{where}, which keepalived ignores in the sync group {check['ignored_by']}. Set the weight to 0, or "
+                "add sync_group_tracking_weight to the group"
+            )
+        elif not any(router["preempts"] for router in rivals):
+            yield f"{where}, so with nopreempt its failure never moves the address. Set the weight to 0, or preempt"
+        elif all(sizes) and sum(sizes) <= lead:
+            yield f"{where} that is too small to move the address. This node leads by {lead}: make it larger than that"
+
+
+def _list_weighted(section: Statement, document: Document) -> Iterator[tuple[Statement, int]]:
+    for keyword, definitions in {"track_interface": (), **TRACKED}.items():
+        defaults = {
+            statement.value: setting.value
+            for statement in find_all(document.statements, *definitions)
+            if (setting := find_last(statement.block, "weight"))
+        }
+        for entry in merge_blocks(section.block, keyword):
+            default = defaults.get(entry.keyword, "1" if keyword == "track_file" else "0")
+            digits = dict(zip(entry.words[1:], entry.words[2:])).get("weight", default).lstrip("+-")
+            if digits.isdecimal() and int(digits):
+                yield entry, 0 if keyword == "track_file" else int(digits)
