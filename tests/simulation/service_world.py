@@ -130,6 +130,7 @@ class ServiceWorld(HostedWorld):
         self.stop_hangs_until = dict.fromkeys(self.machines, 0)  # a repair does not end a call that hangs already
         self.runners: dict[str, int] = {}
         self.strays: set[str] = set()
+        self.cuts: set[frozenset[str]] = set()  # two nodes that get nothing from each other
         self.memories: dict[str, Memory] = {}
         self.starts: list[tuple[str, int]] = []
         self.unplugged: set[tuple[str, str]] = set()  # (node, interface)
@@ -175,9 +176,8 @@ class ServiceWorld(HostedWorld):
 
     def list_paths(self, left: str, right: str) -> list[str]:
         """The interfaces on which frames get from one machine to the other."""
-        return [
-            item for item in list_devices(self.wiring) if self.is_linked(left, item) and self.is_linked(right, item)
-        ]
+        devices = () if frozenset((left, right)) in self.cuts else list_devices(self.wiring)
+        return [item for item in devices if self.is_linked(left, item) and self.is_linked(right, item)]
 
     def is_reachable(self, name: str) -> bool:
         """Do clients get an answer from this machine?"""

@@ -14,7 +14,7 @@ from service_world import APP, FIRST, Script, ServiceWorld, Wiring, build_config
 
 from heartbeat.protocol.clock import MS, SECOND
 from heartbeat.protocol.events import Command, Verb
-from heartbeat.settings.model import Failback, Group
+from heartbeat.settings.model import Address, Failback, Group
 from heartbeat.simulator.campaign import timeline
 from heartbeat.simulator.oracle import Violation
 
@@ -81,6 +81,7 @@ class Run:
             self._boot_later(name, world.machines[name].run if fault == "restart" else -1, delay)
 
     def heal_network(self) -> None:
+        self.oracle.note_fault()
         for faults in (self.world.unplugged, self.world.blocked, self.world.firewalls):
             faults.clear()
         self.world.tell_carriers()
@@ -349,7 +350,7 @@ def test_a_restarted_daemon_reports_the_one_peer_that_it_never_hears_on_the_netw
     run.world.kill("n3")
     run.world.boot("n3")
     run.wait(5000)
-    assert "vip-link-dead" in list_problems(run.world)["n3"]
+    assert "link-dead" in list_problems(run.world)["n3"]
 
 
 def test_a_node_that_starts_while_it_is_cut_off_gets_no_group_back() -> None:
@@ -435,14 +436,88 @@ def test_after_a_failed_stop_the_node_keeps_the_group_or_is_reset(script: Script
         assert run.world.machines["n1"].node.snapshot(run.world.now)["last_move"]["to"] == "n1"
 
 
-def test_a_group_without_addresses_is_not_taken_from_a_live_machine_that_was_never_heard() -> None:
-    configuration = replace(build_configuration(2, Wiring.ONE_NETWORK), groups=(Group("app", "n1", (APP,)),))
+def start_pair(*resources: Address) -> ServiceWorld:
+    """Two nodes with one group, which has these addresses and the service."""
+    group = Group("app", "n1", (*resources, APP))
+    configuration = replace(build_configuration(2, Wiring.ONE_NETWORK), groups=(group,))
     world = ServiceWorld(configuration, Random(1), wiring=Wiring.ONE_NETWORK)
     for name in world.machines:
         world.boot(name)
     world.run_until(10 * SECOND)
+    return world
+
+
+WITHOUT_IPV4 = pytest.mark.parametrize("addresses", [(), (Address("fd00::9", 64, "eth0"),)], ids=["none", "ipv6"])
+
+
+@WITHOUT_IPV4
+def test_without_an_ipv4_address_a_new_daemon_takes_nothing_from_a_live_machine(addresses: tuple[Address, ...]) -> None:
+    world = start_pair(*addresses)
     for name in world.machines:
         world.kill(name)
+    world.kernels["n1"].there.clear()  # its link has been down
     world.boot("n2")
     world.run_until(40 * SECOND)
     assert list(world.runners) == ["n1"]
+
+
+@WITHOUT_IPV4
+@pytest.mark.parametrize("is_clean", [True, False])
+def test_a_node_reboots_while_the_daemon_of_its_standby_is_down(addresses: tuple[Address, ...], is_clean: bool) -> None:
+    world = start_pair(*addresses)
+    world.ask("n2", Command(Verb.SHUTDOWN)) if is_clean else world.kill("n2")
+    world.run_until(20 * SECOND)
+    world.power_off("n1")
+    world.boot("n1")
+    world.run_until(40 * SECOND)
+    assert list(world.runners) == ["n1"]
+
+
+@pytest.mark.fault(
+    "Of three nodes, one is cut off from the holder, and then the holder's daemon dies",
+    "It takes nothing while the third node reaches the holder's machine",
+)
+def test_a_third_node_tells_that_a_silent_machine_is_alive() -> None:
+    run = Run(1, nodes=3)
+    run.world.cuts.add(frozenset(("n1", "n2")))
+    run.wait(5000)
+    run.world.kill("n1")
+    run.wait(30_000)
+    assert list(run.world.runners) == run.world.holding(FIRST) == ["n1"]
+    run.world.power_off("n1")
+    run.wait(5000)
+    assert is_served(run.world)
+
+
+def test_the_first_answer_after_a_cut_does_not_prove_that_the_vip_is_gone() -> None:
+    run = Run(1)
+    for name in run.world.machines:
+        run.world.kill(name)
+    run.world.blocked.add(("n1", "eth0"))
+    run.world.boot("n2")
+    run.wait(10_000)
+    run.heal_network()
+    run.wait(10_000)
+    assert not [line for line in run.world.lines if "n2" in str(line) and f"{FIRST}: addresses are up" in str(line)]
+
+
+def test_a_node_that_cannot_start_the_service_gives_the_vip_back_to_the_machine_that_serves() -> None:
+    run = Run(1)
+    run.world.scripts["n2"] = Script.STATUS_SLOW
+    run.world.kill("n1")
+    run.world.cuts.add(frozenset(("n1", "n2")))
+    run.wait_until(lambda: "n2" in run.world.holding(FIRST), "n2 takes the VIP")
+    run.world.cuts.clear()
+    run.wait(30_000)
+    assert list(run.world.runners) == run.world.holding(FIRST) == ["n1"]
+
+
+@pytest.mark.fault("The status call of a service hangs for minutes", "The group moves, if that call works on the peer")
+@pytest.mark.parametrize(("hanging", "runner"), [(["n1"], "n2"), (["n1", "n2"], "n1")])
+def test_a_group_leaves_a_node_on_which_its_service_gives_no_status(hanging: list[str], runner: str) -> None:
+    run = Run(1)
+    run.world.scripts.update(dict.fromkeys(hanging, Script.STATUS_HANGS))
+    run.wait(150_000)
+    assert len(run.world.starts) == 1
+    run.wait(100_000)
+    assert list(run.world.runners) == [runner]

@@ -232,7 +232,7 @@ def test_the_page_has_the_problems_and_services_of_the_status(
     numbers: dict[str, Any], conflicts: tuple[bool, ...], exit_code: int
 ) -> None:
     problems = [{"code": "link-dead", "group": "", "conflict": conflict} for conflict in conflicts]
-    services = [{"name": f"web::secret{number}", "state": "stopped"} for number in (1, 2)]
+    services = [{"name": "web", "id": f"0000000{number}", "state": "stopped"} for number in (1, 2)]
     group = {**numbers["status"]["groups"][0], "key": "g", "services": services}
     status = {**numbers["status"], "problems": problems, "groups": [group], "monitoring_paused": True}
     page = render({**numbers, "status": status})

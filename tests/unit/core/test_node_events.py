@@ -221,7 +221,7 @@ def test_the_snapshot_is_json_and_complete(kit: Any) -> None:
         "claim": 1,
         "addresses": ["10.0.0.8/24 dev eth0"],
         "addresses_here": True,
-        "services": [{"name": "httpd", "state": "unknown"}],
+        "services": [{"name": "httpd", "id": "655f5c6e", "state": "unknown"}],
         "resources": ["10.0.0.8", "httpd"],
         "why": "everything runs",
         "since_ms": 1000,

@@ -39,6 +39,9 @@ class Kernel:
     def addresses(self) -> list[rtnl.KernelAddress]:
         return list(self.there)
 
+    def delivers(self, ip: str, _index: int) -> bool:
+        return ip in self.ips()
+
     def device_body(self, index: int) -> bytes:
         values = bytes(4 * 19) + bytes([index in self.promotes, 0, 0, 0])
         inet = rtnl.pack_attribute(2, rtnl.pack_attribute(1, values))

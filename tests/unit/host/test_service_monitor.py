@@ -11,7 +11,7 @@ import pytest
 
 from heartbeat.host.agents import Toolbox
 from heartbeat.host.services import CHANGING_LIMIT_NS, Operation, Services
-from heartbeat.host.worker import Outcome
+from heartbeat.host.worker import Outcome, Task
 from heartbeat.protocol.clock import SECOND
 from heartbeat.protocol.events import ServiceState
 from heartbeat.settings.model import Service, Settings
@@ -45,6 +45,17 @@ def test_a_unit_that_systemd_restarts_is_dead_only_if_it_is_mostly_down(
         virtual.run_until(call * 2 * SECOND)
         runner.end(Outcome(0, "ActiveState=activating" if call % (down + up) < down else "ActiveState=active"))
     assert (ServiceState.DEAD in states) is is_dead
+
+
+def test_the_socket_of_a_unit_is_started_and_stopped_with_it(virtual: Any, runner: Any) -> None:
+    unit, commands = Service("web"), []
+    services = Services(virtual, runner, report=lambda _: None, save=lambda _: None, log=lambda *_: None)
+    services.configure([unit], Toolbox(MACHINE), SETTINGS)
+    answer = Outcome(0, "ActiveState=inactive\nTriggeredBy=web.socket web.timer\n")
+    for operation in (services.start("vip", unit), services.stop("vip", unit, lambda: False)):
+        steps = [next(operation), *map(operation.send, [answer] * 5)]
+        commands += [step.argv[1:] for step in steps if isinstance(step, Task) and "show" not in step.argv]
+    assert commands == [("start", "web.socket", "web.service"), ("stop", "web.socket", "web.service")]
 
 
 def run_operation(operation: Operation, outcome: Outcome) -> str | None:

@@ -151,11 +151,11 @@ def _groups(page: Exposition, status: Json) -> None:
 
 
 def _add_services(page: Exposition, status: Json) -> None:
-    # Arguments may be passwords, and are left out. If a group has Filesystem twice, two states can be 1.
+    # The names have no arguments. If a group has Filesystem twice, two states can be 1.
     states: dict[tuple[str, str], set[str]] = {}
     for group in status["groups"]:
         for service in group.get("services", ()):
-            states.setdefault((group["key"], service["name"].partition("::")[0]), set()).add(service["state"])
+            states.setdefault((group["key"], service["name"]), set()).add(service["state"])
     samples = (
         ({"resource": key, "service": name, "state": state}, float(state in present))
         for (key, name), present in states.items()

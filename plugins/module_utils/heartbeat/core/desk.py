@@ -94,12 +94,18 @@ class Desk:
         peers = self.membership.peers
         self.sightings.remember({peer: macs for peer, macs in memory.macs.items() if peer in peers})
         self.silent_peers.unstopped = set(memory.unstopped.intersection(peers))
+        self.silent_peers.stopped = set(memory.stopped.intersection(peers))
         self.services.pause_count = memory.pause_count
 
     def get_memory(self) -> Memory:
         """What the next daemon has to know."""
-        unstopped = frozenset(self.silent_peers.unstopped)
-        return Memory(macs=self.sightings.machines, unstopped=unstopped, pause_count=self.services.pause_count)
+        left = {peer.name for peer in self.membership.peers.values() if peer.goodbye}
+        return Memory(
+            macs=self.sightings.machines,
+            unstopped=frozenset(self.silent_peers.unstopped),
+            stopped=frozenset(self.silent_peers.stopped | left),
+            pause_count=self.services.pause_count,
+        )
 
     # --- groups -------------------------------------------------------------------------------------------
 

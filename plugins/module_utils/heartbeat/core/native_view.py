@@ -150,14 +150,18 @@ class Views:
         return not view.echoes and any(self._desk.name in other.echoes for _peer, other in self.company())
 
     def witness(self, key: str) -> str | None:
-        """A node that holds a group, by the word of a peer that hears it while we do not."""
+        """A node that holds a group, by the word of a peer that hears it, or its machine, while we do not."""
         company = {peer.name for peer, _view in self.company()} | {self._desk.name}
         for _peer, view in self.company():
             told = view.more.witnessed
             for gid in self._outlines.alike(view.more.digest, key) if told else ():
-                if gid in told and told[gid] not in company:
+                if gid in told and told[gid] not in company and not self._knows_better(told[gid], key):
                     return told[gid]
         return None
+
+    def _knows_better(self, node: str, key: str) -> bool:
+        desk = self._desk
+        return desk.fencing.is_confirmed(node) or desk.silent_peers.find_runner(desk.table.groups[key]) == node
 
     def more(self, *, steady: bool, tenures: dict[str, int]) -> More:
         """What we have to tell beside our groups."""
@@ -166,12 +170,15 @@ class Views:
         unheard = [
             (peer.name, view) for peer, view in company if any(peer.name not in (n, *echoes) for n, echoes in heard)
         ]
+        holders = {key: name for name, view in unheard for key in self.held_in(view)}
         more = self._outlines.told(
             [view.more for _peer, view in company],
             unasked=self._desk.now // keepalive % OUTLINE_KEEPALIVES == 0,
             unsteady=not steady,
             tenures={self.ids[key]: tenure for key, tenure in tenures.items()},
-            witnessed={self.ids[key]: name for name, view in unheard for key in self.held_in(view)},
+            witnessed={
+                self.ids[key]: name for key, name in {**self._desk.silent_peers.list_runners(), **holders}.items()
+            },
         )
         services = self._desk.services
         return replace(more, pause_count=services.pause_count, services=services.encode()) if services.here else more

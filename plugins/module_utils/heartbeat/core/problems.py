@@ -128,7 +128,7 @@ def _check_nodes(desk: Desk, dialect: Dialect) -> Iterator[Problem]:
         if peer.name in filtered:
             yield Problem("firewall-drops", {"peer": peer.name})
         elif peer.status != ACTIVE or peer.goodbye:
-            yield Problem("node-not-active", {"node": peer.name, "state": "leaving" if peer.goodbye else peer.status})
+            yield Problem("node-not-active", {"node": peer.name, "state": "stopped" if peer.goodbye else peer.status})
         elif peer.last_status_ns is not None and _is_overdue(desk, peer.last_status_ns):
             yield Problem("peer-overdue", {"peer": peer.name})
     for ping in desk.membership.pings.values():
@@ -153,7 +153,7 @@ def _check_links(desk: Desk) -> Iterator[Problem]:
         # All nodes are on the network of the VIPs, so a peer that was never heard there is cut off.
         dead |= {device for device in used if device in vip_devices and device not in peer.links}
         for device in sorted(dead - desk.carrier_lost):
-            needs_ping = device in vip_devices and not settings.ipfail
+            needs_ping = device in vip_devices and not settings.ipfail and len(settings.nodes) == 2
             yield Problem("vip-link-dead" if needs_ping else "link-dead", {"peer": peer.name, "link": device})
     if peers:
         for device in sorted({medium.device for medium in settings.media} - used - desk.carrier_lost):

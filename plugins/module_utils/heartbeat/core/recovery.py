@@ -7,6 +7,7 @@ Rules, as Pacemaker has them for ``monitor``, ``migration-threshold`` and ``fail
 * A service starts only when no other node may be running it, and every live peer has seen that this node wants to.
 * A dead service is restarted ``service_restarts`` times. Then its group moves, if another node is able to take it.
   If none is, the group stays with its addresses, and the restarts go on with longer and longer pauses.
+* A group whose service gives no status for minutes moves, if that call works on another node. It is not restarted.
 * Without ``service_restarts`` in ha.cf, dead and stray services are only reported, as Linux-HA does not act on them.
 """
 
@@ -16,7 +17,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from ..protocol.clock import MS, SECOND
-from ..protocol.effects import AllowStart, ForgetMissingServices, Level, ResetMachine, StopService
+from ..protocol.effects import AllowStart, ForgetMissingServices, Level, Redirect, ResetMachine, StopService
 from ..protocol.events import Command, GroupReport, ServicesSeen, ServiceState, Stage, Verb
 from ..protocol.labels import strip_arguments
 from .membership import DEAD
@@ -35,6 +36,8 @@ FAILURE_TIMEOUT_NS = 600 * SECOND
 LONGEST_RESTART_PAUSE_NS = 60 * SECOND
 #: The pause between two tries to stop what no group needs here.
 STOP_PAUSE_NS = 10 * SECOND
+#: After so long without an answer to its status calls, a service may have died unnoticed.
+UNKNOWN_LIMIT_NS = 180 * SECOND
 
 _NOT_RUNNING = frozenset({ServiceState.DEAD, ServiceState.STOPPED, ServiceState.UNANSWERED, ServiceState.ABSENT})
 _GROUP_ABSENT = frozenset({State.IDLE, State.FAILED})
@@ -62,6 +65,7 @@ class Recovery:
         self._failures: dict[str, _Failures] = {}
         self._next_stop: dict[str, int] = {}  # label of a service, or key of a removed group -> ns
         self._restarting: set[str] = set()  # services that wait for their start, and should have been running
+        self._unknown_since: dict[str, int] = {}  # label -> ns
         self._logged_blockers: dict[str, str] = {}  # label -> the silent peer that the log has named
 
     def note_states(self, event: ServicesSeen) -> None:
@@ -72,6 +76,7 @@ class Recovery:
             if state is before.get(label):
                 continue
             self._logged_blockers.pop(label, None)
+            self._unknown_since.pop(label, None)
             is_restart = state is ServiceState.WAITING and before.get(label) in OWNED
             (self._restarting.add if is_restart else self._restarting.discard)(label)
             if state in _LOGGED:
@@ -111,6 +116,8 @@ class Recovery:
         for label, state in desk.services.here.items():
             if state is ServiceState.WAITING:
                 self._decide_start(label, dialect)
+            elif state is ServiceState.UNKNOWN and not self._is_unwanted(label, state, dialect):
+                self._escape_unknown(label, dialect)
             elif self._is_unwanted(label, state, dialect) and self._is_stop_due(label):
                 desk.log(Level.WARNING, "service-unwanted", service=strip_arguments(label))
                 desk.effect(StopService(label))
@@ -149,13 +156,36 @@ class Recovery:
         elif desk.suspect() == blocker:
             desk.fence(blocker)
         elif desk.membership.peers[blocker].status == DEAD:
-            if self._logged_blockers.get(label) != blocker:
-                self._logged_blockers[label] = blocker
-                desk.log(Level.WARNING, "service-waits", service=strip_arguments(label), node=desk.name, peer=blocker)
+            self._wait_for_machine(label, blocker)
         elif desk.services.get_peer_state(blocker, label) in UNSTOPPABLE and not settings.reset_on_stop_failure:
             for group in self._list_groups(label):  # it keeps running there, so the group has to go there
                 if dialect.has_target(group.key):
                     desk.abandon(group.key, "service-stuck-at-peer", service=strip_arguments(label), peer=blocker)
+
+    def _wait_for_machine(self, label: str, peer: str) -> None:
+        """If that machine still serves, its clients must not come here, where the service does not run."""
+        desk = self._desk
+        if self._logged_blockers.get(label) != peer:
+            self._logged_blockers[label] = peer
+            desk.log(Level.WARNING, "service-waits", service=strip_arguments(label), node=desk.name, peer=peer)
+        for group in self._list_groups(label):
+            if desk.hold(group.key).state is State.TAKING and desk.silent_peers.has_address(peer, group):
+                desk.release(group.key, "machine-serves", to=peer, peer=peer)
+                desk.effect(Redirect(group.key))
+
+    def _escape_unknown(self, label: str, dialect: Dialect) -> None:
+        desk = self._desk
+        if desk.configuration.settings.service_restarts is None or desk.services.is_paused():
+            return
+        due = self._unknown_since.setdefault(label, desk.now) + UNKNOWN_LIMIT_NS
+        if desk.now < due:
+            self._arm(due)
+        elif any(
+            desk.services.get_peer_state(peer.name, label) is ServiceState.STOPPED for peer in desk.membership.alive()
+        ):
+            for key in desk.services.groups.get(label, ()):
+                if desk.hold(key).state is State.HELD and dialect.has_target(key):
+                    desk.abandon(key, "service-gave-up", detail=f"{strip_arguments(label)} gives no status")
 
     def _recover(self, key: str, label: str, dialect: Dialect) -> None:
         desk, settings = self._desk, self._desk.configuration.settings

@@ -9,7 +9,8 @@ they cost the failover after a power loss nothing.
   the group stays there. With fence devices the machine is reset instead.
 * The machine answers, and it is not known what runs there, because this daemon has not heard it lately. A service
   stops before its address is removed. So the service counts as stopped only if the machine answers on the network of
-  the group, and not for the group's address.
+  the group, and not for the group's address. The kernel drops IPv6 addresses when a link goes down, so for a group
+  without an IPv4 address the peer must also have been without services when it fell silent.
 * Its heartbeats arrive, but the firewall of this node drops them: this node is the broken one, and takes nothing
   that the peer serves. It cannot know where a service runs, so it takes no group with one.
 """
@@ -51,10 +52,13 @@ class SilentPeers:
         self._dropped: dict[str, int] = {}  # peer -> when the firewall dropped a heartbeat of it
         # An address that stops answering proves no stop: these are kept as long as the machine gives any sign of life.
         self._seen_addresses: set[tuple[str, str]] = set()
-        self._networks: dict[tuple[str, str], int] = {}  # (peer, our interface) -> when its machine answered there
+        # (peer, our interface) -> when its machine answered there first and last, without a gap
+        self._networks: dict[tuple[str, str], tuple[int, int]] = {}
         self._missed: set[str] = set()  # peers that have spoken since we last heard them
         #: Silent peers that are known to have a service or its address. Kept across a restart of this daemon.
         self.unstopped: set[str] = set()
+        #: Silent peers that are known to run no service. Kept in the same way.
+        self.stopped: set[str] = set()
         self._next_probe = 0
         self._probed: tuple[str, ...] = ()
 
@@ -65,19 +69,24 @@ class SilentPeers:
         if peer is None:
             return False
         if isinstance(event, MachineAnswered):
-            is_new = (peer, event.ip) not in self._answers or (peer, event.device) not in self._networks
-            self._answers[peer, event.ip] = self._networks[peer, event.device] = desk.now
+            is_new, was_visible = (peer, event.ip) not in self._answers, self._is_visible(peer, event.device)
+            first, last = self._networks.get((peer, event.device), (desk.now, desk.now))
+            has_gap = desk.now - last > desk.membership.deadtime_ns() // 2
+            self._networks[peer, event.device] = desk.now if has_gap else first, desk.now
+            self._answers[peer, event.ip] = desk.now
             self._seen_addresses.add((peer, event.ip))
-            return is_new
+            return is_new or was_visible != self._is_visible(peer, event.device)
         is_new = peer not in self._dropped
         self._dropped[peer] = desk.now
         self._missed.add(peer)
+        self.stopped.discard(peer)
         return is_new
 
     def note_heard(self, peer: str) -> None:
         """The daemon of a peer speaks again."""
         self._missed.discard(peer)
         self.unstopped.discard(peer)
+        self.stopped.discard(peer)
         if self._answers or self._dropped:
             self._answers = {sign: at for sign, at in self._answers.items() if sign[0] != peer}
             self._networks = {sign: at for sign, at in self._networks.items() if sign[0] != peer}
@@ -87,7 +96,7 @@ class SilentPeers:
     def restart_clocks(self) -> None:
         """This process was not run, so it could not ask: every sign counts from now."""
         self._answers = dict.fromkeys(self._answers, self._desk.now)
-        self._networks = dict.fromkeys(self._networks, self._desk.now)
+        self._networks.clear()
         self._dropped = dict.fromkeys(self._dropped, self._desk.now)
 
     def next_deadline(self) -> int | None:
@@ -107,11 +116,11 @@ class SilentPeers:
         self._probed = tuple(group.key for group in groups[:PROBED_GROUPS] if group.addresses())
         desk.effect(ProbeMachines(self._list_silent(), self._probed))
         count = len(self._answers) + len(self._networks) + len(self._dropped)
-        self._networks = {sign: at for sign, at in self._networks.items() if at > desk.now - deadtime_ns}
+        self._networks = {sign: at for sign, at in self._networks.items() if at[1] > desk.now - deadtime_ns}
         self._answers = {sign: at for sign, at in self._answers.items() if at > desk.now - deadtime_ns}
         self._dropped = {peer: at for peer, at in self._dropped.items() if at > desk.now - deadtime_ns}
         self._forget_addresses()
-        self._update_unstopped()
+        self._update_memory()
         return count != len(self._answers) + len(self._networks) + len(self._dropped)
 
     def list_filtered(self) -> list[str]:
@@ -123,7 +132,7 @@ class SilentPeers:
         if not self._answers and not self._dropped:
             return None
         for peer in self.list_filtered():
-            is_held = group.key not in self._probed or self._has_address(peer, group)
+            is_held = group.key not in self._probed or self.has_address(peer, group)
             if (is_held or self._desk.services.list_exclusive(group)) and not self._desk.fencing.is_confirmed(peer):
                 return Obstacle("heartbeats-dropped", peer)
         runner = None if self._desk.configuration.settings.fences else self.find_runner(group)
@@ -141,6 +150,13 @@ class SilentPeers:
                 return peer.name
         return None
 
+    def list_runners(self) -> dict[str, str]:
+        """Group key -> the silent peer that is known to have its services, for peers that may not reach it."""
+        desk = self._desk
+        keys = [key for keys in desk.services.groups.values() for key in keys] if self._answers else []
+        runners = ((key, self.find_runner(desk.table.groups[key], known_only=True)) for key in keys)
+        return {} if desk.configuration.settings.fences else {key: peer for key, peer in runners if peer is not None}
+
     def _had_service(self, peer: str, group: Group) -> bool:
         services = self._desk.services
         states = {services.get_peer_state(peer, label) for label in services.list_exclusive(group)}
@@ -150,22 +166,35 @@ class SilentPeers:
     def _is_unknown(self, peer: Peer, group: Group) -> bool:
         if peer.goodbye or (peer.name in self._desk.services.peers and peer.name not in self._missed):
             return False
-        is_visible = any((peer.name, address.device) in self._networks for address in group.addresses()[:1])
-        return peer.name in self.unstopped or not is_visible
+        probed = min(group.addresses(), key=lambda address: ":" in address.ip, default=None)
+        if peer.name in self.unstopped or (probed is not None and not self._is_visible(peer.name, probed.device or "")):
+            return True
+        return peer.name not in self.stopped and (probed is None or ":" in probed.ip)
 
-    def _update_unstopped(self) -> None:
+    def _is_visible(self, peer: str, device: str) -> bool:
+        """Has the machine answered there for so long that it would have answered for a VIP, too?"""
+        first, last = self._networks.get((peer, device), (0, 0))
+        return last - first >= self._desk.membership.deadtime_ns() // 2
+
+    def _update_memory(self) -> None:
         """A machine that was dead, and whose services another node has taken, has lost them: it may boot again, and
         answer long before its daemon starts."""
         desk, alive = self._desk, self._list_alive()
         groups = [desk.table.groups[keys[0]] for keys in desk.services.groups.values()]
         for peer in desk.membership.dead() if groups else ():
             is_off = desk.fencing.is_confirmed(peer.name)
-            if not is_off and peer.name in alive:
-                if any(self._had_service(peer.name, group) for group in groups):
-                    self.unstopped.add(peer.name)
+            if is_off or peer.name not in alive:
+                live_peers = [other.name for other in desk.membership.alive()]
+                is_stopped = desk.services.forget_replaced(peer.name, live_peers) or is_off
+            elif any(self._had_service(peer.name, group) for group in groups):
+                self.unstopped.add(peer.name)
+                self.stopped.discard(peer.name)
                 continue
-            if desk.services.forget_replaced(peer.name, [other.name for other in desk.membership.alive()]) or is_off:
+            else:
+                is_stopped = peer.name in desk.services.peers and peer.name not in self._missed
+            if is_stopped:
                 self.unstopped.discard(peer.name)
+                self.stopped.add(peer.name)
 
     def _list_alive(self) -> set[str]:
         return {peer for peer, _ip in self._answers}.union(self._dropped)
@@ -174,7 +203,8 @@ class SilentPeers:
         alive = self._list_alive()
         self._seen_addresses = {(peer, ip) for peer, ip in self._seen_addresses if peer in alive}
 
-    def _has_address(self, peer: str, group: Group) -> bool:
+    def has_address(self, peer: str, group: Group) -> bool:
+        """Does the machine of a silent peer answer for an address of the group?"""
         return any((peer, address.ip) in self._answers for address in group.addresses())
 
     def _list_silent(self) -> tuple[str, ...]:

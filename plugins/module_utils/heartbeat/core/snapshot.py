@@ -14,7 +14,7 @@ from .dialect import Dialect
 from .membership import ACTIVE, Peer
 from .ownership import State
 from .problems import Problem
-from .services import SERVING
+from .services import SERVING, make_service_id
 from .sightings import Finding
 
 Json = dict[str, object]
@@ -99,6 +99,7 @@ def _name_resource(resource: Resource) -> str:
 def _service(desk: Desk, label: str) -> Json:
     return {
         "name": strip_arguments(label),
+        "id": make_service_id(label),
         "state": _SERVICE_WORDS.get(desk.services.here.get(label, ServiceState.UNCHECKED), "unknown"),
     }
 

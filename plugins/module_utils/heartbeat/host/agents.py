@@ -53,24 +53,27 @@ class Status(enum.Enum):
 
 #: Exit codes of ``monitor``: success, not installed, not running, promoted, degraded, degraded and promoted.
 _OCF_STATUS = {5: Status.STOPPED, 7: Status.STOPPED, **dict.fromkeys((0, 8, 190, 191), Status.RUNNING)}
-_UNIT_PROPERTIES = "ActiveState,Result,ControlGroup,TasksCurrent,KillMode,SendSIGKILL"
+_UNIT_PROPERTIES = "ActiveState,Result,ControlGroup,TasksCurrent,KillMode,SendSIGKILL,TriggeredBy"
 _UNIT_STATUS = {
     **dict.fromkeys(("active", "reloading", "refreshing"), Status.RUNNING),
     **dict.fromkeys(("activating", "deactivating", "maintenance"), Status.CHANGING),
     **dict.fromkeys(("inactive", "failed"), Status.STOPPED),
 }
 _ACTIVE_LINE = re.compile(r"^\s*Active: (\w+)", re.MULTILINE)
+_TRIGGERS_LINE = re.compile(r"^TriggeredBy=(.*)", re.MULTILINE)
 _STOPPED_WORDS = re.compile(r"stopped|dead|down|inactive|unused", re.IGNORECASE)
 
 
 @dataclass(frozen=True)
 class Agent:
-    """A service, found on this machine. ``path``: the script, or the unit's name."""
+    """A service, found on this machine. ``path``: the script, or the unit's name. ``triggers``: the socket and path
+    units that would start that unit again, and so are stopped and started with it."""
 
     service: Service
     kind: Kind
     path: str
     launcher: tuple[str, ...] = ()
+    triggers: tuple[str, ...] = ()
 
     def is_unit(self) -> bool:
         """Does systemd run it?"""
@@ -116,7 +119,7 @@ class Toolbox:
         environment = {"PATH": PATH, "LC_ALL": "C", "OCF_ROOT": OCF_ROOT, **dict(self.environment)}
         timeout_s = self._timeout(agent, action)
         if agent.kind is Kind.SYSTEMD:
-            verb = ("show", f"--property={_UNIT_PROPERTIES}") if action == "status" else (action,)
+            verb = ("show", f"--property={_UNIT_PROPERTIES}") if action == "status" else (action, *agent.triggers)
             argv: tuple[str, ...] = ("systemctl", *verb, agent.path)
             return Task(argv, tuple(sorted(environment.items())), timeout_s)
         if agent.kind is Kind.OCF:
@@ -173,6 +176,12 @@ def read_status(agent: Agent, outcome: Outcome) -> Status:
     if "usage" in text.lower():
         return Status.UNKNOWN
     return Status.ASSUMED if outcome.ok and not _STOPPED_WORDS.search(text) else Status.STOPPED
+
+
+def read_triggers(outcome: Outcome) -> tuple[str, ...]:
+    """The socket and path units in the answer to a unit's status call."""
+    units = (unit for line in _TRIGGERS_LINE.findall(outcome.output) for unit in line.split())
+    return tuple(unit for unit in units if unit.endswith((".socket", ".path")))
 
 
 def _read_unit_status(unit: Mapping[str, str]) -> Status:

@@ -196,7 +196,8 @@ class Host:
         elif isinstance(effect, fx.ForgetMissingServices):
             self.services.forget_missing()
         elif isinstance(effect, fx.ProbeMachines):
-            self.probes.probe(effect.peers, [vip for key in effect.keys for vip in self._list_targets(key)[:1]])
+            ipv4_first = (sorted(self._list_targets(key), key=lambda vip: ":" in vip[0]) for key in effect.keys)
+            self.probes.probe(effect.peers, [vips[0] for vips in ipv4_first if vips])
         elif isinstance(effect, fx.AskAgain):
             self._duplicates.ask_again(effect.macs)
         elif isinstance(effect, fx.Redirect):

@@ -10,7 +10,7 @@ calls of the monitor run beside them and never delay one; their result is droppe
 from __future__ import annotations
 
 from collections.abc import Generator, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import TYPE_CHECKING, Callable, Optional, Union
 
@@ -18,7 +18,7 @@ from ..protocol.clock import MS, SECOND
 from ..protocol.effects import Level
 from ..protocol.events import ServicesSeen, ServiceState
 from ..protocol.labels import strip_arguments
-from .agents import Agent, AgentNotFoundError, Status, Toolbox, read_status, was_called
+from .agents import Agent, AgentNotFoundError, Status, Toolbox, read_status, read_triggers, was_called
 from .worker import Outcome, Runner, Task
 
 if TYPE_CHECKING:
@@ -66,6 +66,7 @@ class _Record:
     stop_failed: bool = False  # and it has been running ever since
     changing_ns: int = 0  # the time in which systemd was starting or stopping it, less the time in which it ran
     checking_since: int | None = None  # a status call of the monitor is under way
+    triggers: tuple[str, ...] = ()  # as the last status call has named them
     timer: Timer | None = None
     on_allowed: Callable[[], None] | None = None
 
@@ -196,7 +197,7 @@ class Services:
         except AgentNotFoundError as error:
             self._set_state(record, ServiceState.DEAD if record.owned else ServiceState.ABSENT)
             return str(error)
-        status = read_status(agent, (yield from self._call(agent, "status")))
+        status = _read_status(record, agent, (yield from self._call(record, agent, "status")))
         if status is Status.RUNNING:
             record.owned = True
             self._set_state(record, ServiceState.KEPT if record.stop_failed else ServiceState.RUNNING)
@@ -207,8 +208,8 @@ class Services:
         was_owned, record.owned, record.stop_failed = record.owned, True, False
         self._set_state(record, ServiceState.CHANGING)
         if needs_cleanup:
-            yield from self._call(agent, "stop")  # what has died may have left child processes or a pid file
-        outcome = yield from self._call(agent, "start")
+            yield from self._call(record, agent, "stop")  # what has died may have left child processes or a pid file
+        outcome = yield from self._call(record, agent, "start")
         if outcome.ok:
             self._set_state(record, ServiceState.RUNNING)
             self._log(Level.INFO, "service-started", facts)
@@ -233,10 +234,12 @@ class Services:
         self._set_state(record, ServiceState.STUCK if record.stop_failed else ServiceState.CHANGING)
         attempts, detail = 0, ""
         while attempts < STOP_RETRIES:
-            outcome = yield from self._call(agent, "stop")
+            outcome = yield from self._call(record, agent, "stop")
             # Some scripts of Linux-HA installations always say "running", so only recovery checks a successful stop.
             is_trusted = outcome.ok and not agent.is_unit() and not self.recovery_enabled
-            status = Status.STOPPED if is_trusted else read_status(agent, (yield from self._call(agent, "status")))
+            status = Status.STOPPED
+            if not is_trusted:
+                status = _read_status(record, agent, (yield from self._call(record, agent, "status")))
             if _has_stopped(outcome, status, owned=record.owned):
                 self._mark_stopped(record)
                 code = "service-stopped" if outcome.ok else "service-not-lsb"
@@ -253,9 +256,9 @@ class Services:
         self._mark_stuck(record)
         return f"{label} stop: {detail}"
 
-    def _call(self, agent: Agent, action: str) -> Generator[Task, Outcome | None, Outcome]:
+    def _call(self, record: _Record, agent: Agent, action: str) -> Generator[Task, Outcome | None, Outcome]:
         self._calls += 1
-        outcome = yield self._toolbox().task(agent, action, self._calls)
+        outcome = yield self._toolbox().task(replace(agent, triggers=record.triggers), action, self._calls)
         return outcome or Outcome(None, error="no outcome")
 
     # --- the monitor --------------------------------------------------------------------------------------
@@ -290,7 +293,7 @@ class Services:
     def _checked(self, record: _Record, agent: Agent, operations: int, outcome: Outcome) -> None:
         record.checking_since = None
         if record.operations == operations:
-            self._note_status(record, read_status(agent, outcome))
+            self._note_status(record, _read_status(record, agent, outcome))
 
     def _note_status(self, record: _Record, status: Status) -> None:
         if status is not Status.CHANGING:
@@ -338,6 +341,12 @@ class Services:
         if self._tools is None:
             raise RuntimeError("configure() comes first")
         return self._tools
+
+
+def _read_status(record: _Record, agent: Agent, outcome: Outcome) -> Status:
+    if agent.is_unit() and outcome.ok:
+        record.triggers = read_triggers(outcome)
+    return read_status(agent, outcome)
 
 
 def _has_stopped(stop: Outcome, status: Status, *, owned: bool) -> bool:

@@ -51,7 +51,7 @@ def node_uuid(directory: str, source: str, node_name: str, fresh: bytes) -> tupl
     except OSError as error:
         return from_name, f"cannot read {path} ({error.strerror}): a uuid made from the node name is used"
     try:
-        _replace(path, fresh)
+        _replace(path, fresh, 0o644)
     except OSError as error:
         return from_name, f"cannot write {path} ({error.strerror}): a uuid made from the node name is used"
     return fresh, None
@@ -77,7 +77,7 @@ def next_generation(directory: str, method: str, wall_s: int, leap: int = 1) -> 
         return wall_s, f"cannot read {path} ({error.strerror}): the generation is taken from the clock"
     generation = max(saved + 1, wall_s)
     try:
-        _replace(path, b"%15d\n" % generation)
+        _replace(path, b"%15d\n" % generation, 0o644)
     except OSError as error:
         unsaved = f"cannot write {path} ({error.strerror}): the next start relies on the clock"
         return max(saved + leap, wall_s), unsaved
@@ -93,6 +93,7 @@ def load_memory(directory: str) -> Memory:
             macs={str(peer): frozenset(map(str, macs)) for peer, macs in saved["macs"].items()},
             sources={str(peer): frozenset(map(str, ips)) for peer, ips in saved["sources"].items()},
             unstopped=frozenset(map(str, saved["unstopped"])),
+            stopped=frozenset(map(str, saved["stopped"])),
             pause_count=max(0, int(saved["pause_count"])),
         )
     except (OSError, ValueError, AttributeError, TypeError, KeyError, OverflowError):
@@ -136,11 +137,12 @@ def save_services(directory: str, saved: SavedServices) -> None:
         os.replace(f"{path}.new", path)
 
 
-def _replace(path: str, data: bytes) -> None:
+def _replace(path: str, data: bytes, mode: int = 0o600) -> None:
     """Write a file so that after a crash it has either the old or the new content."""
     temporary = f"{path}.new"
     descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
     try:
+        os.fchmod(descriptor, mode)
         os.write(descriptor, data)
         os.fsync(descriptor)
     finally:

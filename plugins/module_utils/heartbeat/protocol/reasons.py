@@ -63,7 +63,7 @@ CATALOGUE: dict[str, str] = {
     "standby": "{group}: to {peer}, because this node was asked to stand by",
     "takeover-asked": "{group}: to {peer}, which was asked to take it",
     "ping-better": "{group}: to {peer}, which reaches more ping nodes ({theirs} against {ours})",
-    "carrier-lost": "{group}: to {peer}, because its device here has no carrier",
+    "carrier-lost": "{group}: to {peer}, because its interface here has no carrier, or reaches no peer",
     "addresses-removed": "{group}: to {peer}, because another program keeps removing its addresses here",
     "shutdown": "{group}: to {peer}, because this node shuts down",
     "shutdown-alone": "{group}: released, because this node shuts down and no peer can take it",
@@ -130,6 +130,7 @@ CATALOGUE: dict[str, str] = {
     "link-silent": "no peer was ever heard on {link}. Check its cable, the firewalls, and ha.cf on all nodes",
     "machine-alive": "{group} is not taken: heartbeat on {peer} is silent, but that machine answers, so its services"
     " may still run. Start heartbeat on {peer}. Or stop the services there, then run here: hbctl confirm-off {peer}",
+    "machine-serves": "{group}: released, because the machine of {peer} has its addresses and may still serve",
     "heartbeats-dropped": "{group} is not taken: {peer} may serve it, and only the firewall of this node drops its"
     " heartbeats",
     "no-holder": "{group} has no holder yet: the nodes are starting, or are agreeing on one",
