@@ -16,7 +16,7 @@ from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors
 from ..module_utils.pipeline.members import check_all_present
-from ..module_utils.pipeline.plan import Plan, Step, format_steps
+from ..module_utils.pipeline.plan import Plan, Step, describe_health_before, format_steps
 from ..module_utils.pipeline.templates import mask_secrets
 from ..module_utils.pipeline.types import Health
 from ..plugin_utils import prerequisites
@@ -169,10 +169,9 @@ class ActionModule(StepAction):
                 self._print(f"{host}:\n{''.join(validation['diffs']).rstrip()}" if validation["diffs"] else "")
         if plan.report:
             self._print(plan.report)
-        elif health.problems and any(state["running"] for state in cluster.states.values()):
-            self._print(
-                format_list(f"Before this run, the {self.system.name} cluster is not healthy.", health.problems)
-            )
+        elif health.problems and any(cluster.states[host]["running"] for host in cluster.configs):
+            states = {host: cluster.states[host] for host in cluster.configs}
+            self._print(describe_health_before(self.system.name, self.system.check_health, states, plan))
         elif not (plan.install_steps or plan.steps or plan.tasks or health.problems) and health.summary:
             self._print(f"Nothing to do. {health.summary}")
             for message in health.not_checked:

@@ -4,10 +4,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from .types import Arguments
+from .errors import format_list
+from .types import Arguments, Health, StateT
 
 
 @dataclass(frozen=True)
@@ -57,6 +58,8 @@ class Plan:
     #: for the system's own task files, which read it as ``__SYSTEM_plan.details``
     details: Arguments = field(default_factory=dict)
     warnings: Sequence[str] = ()
+    #: Hosts that the system was never set up on, beside those of ``package_steps``. They are not called unhealthy.
+    new_hosts: Sequence[str] = ()
     #: printed before the steps, in place of the health of the cluster
     report: str = ""
     #: Whether the run ends with the health check. That is left out if nothing changes and the cluster is healthy.
@@ -80,3 +83,16 @@ def format_table(rows: Sequence[Sequence[str]]) -> str:
 def shorten_reasons(reasons: Sequence[str]) -> str:
     """Return the first three reasons, and the number of the others."""
     return "; ".join(reasons[:3]) + (f" and {len(reasons) - 3} more" if len(reasons) > 3 else "")
+
+
+def describe_health_before(
+    name: str, check_health: Callable[[Mapping[str, StateT]], Health], states: Mapping[str, StateT], plan: Plan
+) -> str:
+    """Return what is wrong with a running cluster before the run, or ''. That a new host does not run is no problem."""
+    bare = {*plan.new_hosts, *(step.node for step in plan.package_steps)}
+    new_hosts = [host for host, state in states.items() if host in bare and not state["running"]]
+    problems = check_health({host: state for host, state in states.items() if host not in new_hosts}).problems
+    lines = [f"{host} is new." for host in new_hosts]
+    if problems:
+        lines.append(format_list(f"Before this run, the {name} cluster is not healthy.", problems))
+    return "\n".join(lines)

@@ -51,7 +51,7 @@ def find_node_problems(status: Status, expected: Expected) -> list[str]:
             problems.append(f"{me} is still {group['state']} group {group['key']}")
         elif group["state"] == "held":
             problems += [
-                f"{me} holds group {group['key']}, but {service['name'].partition('::')[0]} is {service['state']}"
+                f"{me} holds group {group['key']}, but {service['name']} is {service['state']}"
                 for service in group.get("services", ())
                 if service["state"] != "running"
             ]

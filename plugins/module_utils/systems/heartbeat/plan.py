@@ -82,6 +82,7 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
         turns=[] if is_all_at_once else [_build_turn(cluster, host) for host in order],
         details=Details(former_members=former_members),
         warnings=new_addresses.warnings,
+        new_hosts=[host for host, validation in validations.items() if validation["is_new"]],
     )
 
 
@@ -170,19 +171,21 @@ def _list_held_by(cluster: HeartbeatCluster, node_name: str) -> list[str]:
     )
 
 
-def _describe_effect(moved: Sequence[str], removed: Sequence[str], how: str = "handed over") -> str:
+def _describe_effect(
+    moved: Sequence[str], removed: Sequence[str], how: str = "handed over", restarted: Sequence[str] = ()
+) -> str:
     """Return what clients will notice."""
     remaining = [name for name in moved if name not in removed]
     parts = [f"{', '.join(names)} {effect}" for names, effect in ((remaining, how), (removed, "ends")) if names]
-    return "; ".join(parts) or "nothing"
+    return "; ".join([*parts, *(f"restart of {name}" for name in restarted)]) or "nothing"
 
 
 def _describe_step(cluster: HeartbeatCluster, host: str, is_all_at_once: bool) -> Step:
     state, validation = cluster.states[host], cluster.validations[host]
     action = validation["action"]
     moved = _list_held_by(cluster, state["node"]) if action == "restart" and state["running"] else []
-    clients = _describe_effect(
-        moved, validation["removed_addresses"], "interrupted" if is_all_at_once else "handed over"
-    )
+    removed = [*validation["removed_addresses"], *validation["ending_services"]]
+    how = "interrupted" if is_all_at_once else "handed over"
+    clients = _describe_effect(moved, removed, how, validation["restarted_services"])
     title = f"{action}, all at once" if is_all_at_once and action != "start" else action
     return Step(host, title, shorten_reasons(validation["reasons"]), clients)

@@ -18,8 +18,10 @@ Ask = Callable[[dict[str, str]], Mapping[str, Any]]
 class ServiceStatus(TypedDict):
     """One service on this node."""
 
-    #: with its arguments, which may be passwords
+    #: without its arguments
     name: str
+    #: differs for other arguments
+    id: str
     #: running, stopped, changing or unknown
     state: str
 

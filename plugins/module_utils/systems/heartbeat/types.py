@@ -255,6 +255,12 @@ class Validation(CommonValidation):
     former_members: dict[str, str]
     #: addresses that this node holds, and that the new configuration no longer has
     removed_addresses: list[str]
+    #: services that run here, and that the new configuration no longer has
+    ending_services: list[str]
+    #: services that run here, and that the change stops and starts
+    restarted_services: list[str]
+    #: whether the node has never had the daemon's unit
+    is_new: bool
     new_addresses: list[AddressProbe]
     #: files that would be replaced, and that the role did not write
     foreign_files: list[str]

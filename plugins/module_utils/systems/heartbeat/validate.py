@@ -30,6 +30,7 @@ from .changes import find_split_brain_risks
 from .config import MARK, SECRET_DIRECTIVE
 from .migration.validate import add_migration
 from .rules import describe_diagnostic
+from .service_changes import find_ending_services, find_restarted_services
 from .state import find_linux_ha_pid
 from .status import Ask, Status, get_peer_states, list_addresses, list_held_groups, read_status
 from .types import Config, Validation
@@ -139,6 +140,11 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         "split_brain_risks": find_split_brain_risks(*changes, status) if changes else [],
         "former_members": _find_former_members(*changes, status) if changes else {},
         "removed_addresses": _find_removed_addresses(new, status) if new and status else [],
+        "ending_services": find_ending_services(new, status) if new and status else [],
+        "restarted_services": (
+            find_restarted_services(new, status, is_restart=action == "restart") if new and status else []
+        ),
+        "is_new": not daemon.is_running and not os.path.exists(config["unit_path"]),
         "new_addresses": probe_addresses(run, _list_vips(new) - _list_vips(old)),
         "foreign_files": [file["path"] for file in config["rendered"].values() if _is_foreign(file["path"])],
         "migration": None,

@@ -13,8 +13,9 @@ from typing import Any
 import pytest
 from heartbeat_pair import GROUP, KEY, VIP, Pair
 from module_utils.host import network
+from module_utils.pipeline.plan import Plan, describe_health_before
 from module_utils.systems.heartbeat import health, state
-from module_utils.systems.heartbeat.health import Expected
+from module_utils.systems.heartbeat.health import Expected, check_health
 
 RESTART = {"action": "restart", "reasons": ["x"]}
 
@@ -41,7 +42,7 @@ def test_verify_fails_on_each_problem_that_the_daemon_reports() -> None:
 
 def test_a_rolling_change_does_not_go_on_after_a_node_whose_service_is_dead() -> None:
     status = Pair().states["n1"]["status"]
-    status["groups"][0]["services"] = [{"name": "web::secret", "state": "stopped"}, {"name": "db", "state": "running"}]
+    status["groups"][0]["services"] = [{"name": "web", "state": "stopped"}, {"name": "db", "state": "running"}]
     assert health.find_node_problems(status, Expected(groups=[KEY])) == [f"n1 holds group {KEY}, but web is stopped"]
 
 
@@ -80,6 +81,12 @@ def test_the_plan_names_an_address_that_ends() -> None:
     pair.states["n1"]["status"]["groups"][0]["addresses"].append("192.0.2.101/24")
     pair.validations["n1"]["action"] = "restart"
     assert pair.list_steps() == [("n1", "restart", f"192.0.2.101 handed over; {VIP} ends")]
+
+
+def test_the_plan_names_the_services_that_stop() -> None:
+    pair = Pair()
+    pair.validations["n1"] = {"action": "reload", "ending_services": ["web"], "restarted_services": ["db"]}
+    assert pair.list_steps() == [("n1", "reload", "web ends; restart of db")]
 
 
 def test_a_new_node_starts_when_all_others_know_it() -> None:
@@ -288,3 +295,9 @@ def test_the_address_of_another_machine_is_noticed(monkeypatch: pytest.MonkeyPat
     assert "another machine (02:01) answers at 192.0.2.7" in warning
     pair.validations["n1"]["new_addresses"] = network.probe_addresses(run, ["192.0.2.1"])
     assert "is the default gateway" in pair.get_refusal()
+
+
+def test_a_bare_host_is_called_new_and_a_stopped_one_is_not() -> None:
+    states: Any = {**Pair().states, "n3": {"running": False, "problems": ["heartbeat does not run. Start it"]}}
+    assert describe_health_before("heartbeat", check_health, states, Plan(new_hosts=["n3"])) == "n3 is new."
+    assert "n3: heartbeat does not run" in describe_health_before("heartbeat", check_health, states, Plan())

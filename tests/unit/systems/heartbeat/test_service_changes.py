@@ -1,0 +1,44 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The plan names each service that a change of haresources stops."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from module_utils.heartbeat.core.services import make_service_id
+from module_utils.heartbeat.settings.haresources import parse_haresources
+from module_utils.systems.heartbeat.service_changes import find_ending_services, find_restarted_services
+
+SERVICES = [
+    {"name": label.partition("::")[0], "id": make_service_id(label), "state": "running"} for label in ("web", "db::old")
+]
+STATUS: Any = {
+    "groups": [
+        {"key": "192.0.2.1", "state": "held", "addresses": ["192.0.2.1/24"], "services": SERVICES},
+        {"key": "192.0.2.2", "state": "held", "addresses": ["192.0.2.2/24"], "services": []},
+        {"key": "192.0.2.3", "state": "idle", "addresses": ["192.0.2.3/24"], "services": []},
+    ]
+}
+
+
+@pytest.mark.parametrize(
+    ("text", "is_restart", "ending", "restarted"),
+    [
+        ("n1 192.0.2.1 web db::old", False, [], []),
+        ("n1 192.0.2.1 web db::old", True, [], ["web", "db"]),
+        ("n1 192.0.2.1 db::old", False, ["web"], []),
+        ("n1 192.0.2.1 db::old", True, ["web"], ["db"]),
+        ("n1 192.0.2.1 systemd:web db::old", False, [], ["web"]),
+        ("n1 192.0.2.1 web db::new", False, [], ["db"]),
+        ("n1 192.0.2.9 192.0.2.1 web db::old", False, [], []),
+        ("n1 192.0.2.9 web db::old", False, [], ["web", "db"]),
+        ("n1 192.0.2.1 db::old\nn1 192.0.2.2 web", False, [], []),
+        ("n1 192.0.2.1 db::old\nn1 192.0.2.3 web", False, [], ["web"]),
+    ],
+)
+def test_what_a_new_file_does(text: str, is_restart: bool, ending: list[str], restarted: list[str]) -> None:
+    new: Any = parse_haresources(text, ("n1",))
+    assert find_ending_services(new, STATUS) == ending
+    assert find_restarted_services(new, STATUS, is_restart=is_restart) == restarted
