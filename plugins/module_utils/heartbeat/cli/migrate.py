@@ -52,12 +52,12 @@ def run(args: argparse.Namespace) -> int:
             return BAD_CONFIGURATION
     paths = glob.glob(os.path.join(glob.escape(args.config_dir), RESOURCE_D, "*"))
     scripts = [os.path.basename(path) for path in paths if os.access(path, os.X_OK)]
-    found = TARGETS[args.to](texts[0], texts[1], scripts)
-    for diagnostic in found.diagnostics:
+    conversion = TARGETS[args.to](texts[0], texts[1], scripts)
+    for diagnostic in conversion.diagnostics:
         sys.stderr.write(f"{os.path.join(args.config_dir, '')}{diagnostic}\n")
-    if not found.variables:
+    if not conversion.variables:
         return BAD_CONFIGURATION
-    sys.stdout.write(as_json(found) if args.json else as_yaml(found, args.to))
+    sys.stdout.write(as_json(conversion) if args.json else as_yaml(conversion, args.to))
     return OK
 
 
