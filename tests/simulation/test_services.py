@@ -512,12 +512,12 @@ def test_a_node_that_cannot_start_the_service_gives_the_vip_back_to_the_machine_
     assert list(run.world.runners) == run.world.holding(FIRST) == ["n1"]
 
 
-@pytest.mark.fault("The status call of a service hangs for minutes", "The group moves, if that call works on the peer")
+@pytest.mark.fault("The status call of a service hangs again and again", "The group moves, if that call works on the peer")
 @pytest.mark.parametrize(("hanging", "runner"), [(["n1"], "n2"), (["n1", "n2"], "n1")])
 def test_a_group_leaves_a_node_on_which_its_service_gives_no_status(hanging: list[str], runner: str) -> None:
     run = Run(1)
     run.world.scripts.update(dict.fromkeys(hanging, Script.STATUS_HANGS))
-    run.wait(150_000)
+    run.wait(30_000)
     assert len(run.world.starts) == 1
-    run.wait(100_000)
+    run.wait(40_000)
     assert list(run.world.runners) == [runner]

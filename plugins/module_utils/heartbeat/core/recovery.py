@@ -7,7 +7,7 @@ Rules, as Pacemaker has them for ``monitor``, ``migration-threshold`` and ``fail
 * A service starts only when no other node may be running it, and every live peer has seen that this node wants to.
 * A dead service is restarted ``service_restarts`` times. Then its group moves, if another node is able to take it.
   If none is, the group stays with its addresses, and the restarts go on with longer and longer pauses.
-* A group whose service gives no status for minutes moves, if that call works on another node. It is not restarted.
+* A group whose service gives no status for 30 s moves, if that call works on another node. It is not restarted.
 * Without ``service_restarts`` in ha.cf, dead and stray services are only reported, as Linux-HA does not act on them.
 """
 
@@ -36,8 +36,9 @@ FAILURE_TIMEOUT_NS = 600 * SECOND
 LONGEST_RESTART_PAUSE_NS = 60 * SECOND
 #: The pause between two tries to stop what no group needs here.
 STOP_PAUSE_NS = 10 * SECOND
-#: After so long without an answer to its status calls, a service may have died unnoticed.
-UNKNOWN_LIMIT_NS = 180 * SECOND
+#: After so long without an answer to its status calls, a service may have died unnoticed. One call is killed
+#: after 20 s, so this takes two of them.
+UNKNOWN_LIMIT_NS = 30 * SECOND
 
 _NOT_RUNNING = frozenset({ServiceState.DEAD, ServiceState.STOPPED, ServiceState.UNANSWERED, ServiceState.ABSENT})
 _GROUP_ABSENT = frozenset({State.IDLE, State.FAILED})
