@@ -131,7 +131,7 @@ class ServiceWorld(HostedWorld):
         self.runners: dict[str, int] = {}
         self.strays: set[str] = set()
         self.cuts: set[frozenset[str]] = set()  # two nodes that get nothing from each other
-        self.memories: dict[str, Memory] = {}
+        self.memories: dict[str, tuple[Memory, int]] = {}  # and when it was saved
         self.starts: list[tuple[str, int]] = []
         self.unplugged: set[tuple[str, str]] = set()  # (node, interface)
         self.blocked: set[tuple[str, str]] = set()  # the carrier stays, and the switch forwards nothing
@@ -199,7 +199,9 @@ class ServiceWorld(HostedWorld):
 
     def load_memory(self, name: str) -> Memory:
         macs = {other: frozenset({other}) for other in self.machines if other != name}
-        return replace(self.memories.get(name, Memory()), macs=macs)
+        memory, saved_at = self.memories.get(name, (Memory(), 0))
+        is_recent = self.now - saved_at < self.machines[name].configuration.settings.initdead_ms * MS
+        return replace(memory, macs=macs, doubted=memory.doubted if is_recent else memory.stopped)
 
     def _tell_network(self, machine: Machine) -> None:
         for device in list_devices(self.wiring):
@@ -207,7 +209,7 @@ class ServiceWorld(HostedWorld):
 
     def _transmit(self, machine: Machine, parcels: tuple[Parcel, ...]) -> None:
         if machine.node is not None:
-            self.memories[machine.name] = machine.node.get_memory()
+            self.memories[machine.name] = machine.node.get_memory(), self.now
         for other in self.machines.values():
             if other is not machine and other.name not in self.firewalls:
                 for device in self.list_paths(machine.name, other.name):

@@ -6,147 +6,19 @@ from __future__ import annotations
 
 from dataclasses import replace
 from random import Random
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import pytest
-from service_oracle import SERVED_BOUND_NS, Excuse, ServiceOracle, can_serve, is_served, list_problems
-from service_world import APP, FIRST, Script, ServiceWorld, Wiring, build_configuration, list_devices
+from service_oracle import Excuse, is_served, list_problems
+from service_schedule import Run, play_seed
+from service_world import APP, FIRST, Script, ServiceWorld, Wiring, build_configuration
 
-from heartbeat.protocol.clock import MS, SECOND
+from heartbeat.protocol.clock import SECOND
 from heartbeat.protocol.events import Command, Verb
 from heartbeat.settings.model import Address, Failback, Group
-from heartbeat.simulator.campaign import timeline
-from heartbeat.simulator.oracle import Violation
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
-LAYOUTS = ((2, Wiring.ONE_NETWORK), (2, Wiring.TWO_NETWORKS), (2, Wiring.DIRECT_CABLE), (3, Wiring.TWO_NETWORKS))
-FAULTS = (
-    *("script", "script", "script", "die", "die", "stray", "crash", "crash", "restart", "reboot", "reload", "reload"),
-    *("standby", "standby", "takeover", "hang", "pause", "unplug", "block", "firewall", "heal", "heal"),
-)
-
-
-class Run:
-    """One world with its oracle."""
-
-    def __init__(self, seed: int, nodes: int = 2, wiring: Wiring = Wiring.TWO_NETWORKS, **settings: Any) -> None:
-        self.rng, self.oracle = Random(seed), ServiceOracle()
-        self.build = lambda layout: build_configuration(nodes, wiring, layout, **settings)
-        self.world = ServiceWorld(self.build(0), Random(seed), wiring=wiring, watcher=self.oracle)
-        for name in self.world.machines:
-            self.world.boot(name)
-        self.wait(10_000)
-
-    def wait(self, ms: int) -> None:
-        self.world.run_until(self.world.now + ms * MS)
-
-    def wait_until(self, condition: Callable[[], object], what: str) -> None:
-        end = self.world.now + SERVED_BOUND_NS + 5 * SECOND
-        while not condition():
-            if self.world.now > end:
-                raise Violation(f"never: {what}; problems: {list_problems(self.world)}")
-            self.wait(1000)
-
-    def strike(self, fault: str, name: str) -> None:
-        world, rng = self.world, self.rng
-        device, delay = rng.choice(list_devices(world.wiring)), rng.choice([100, 1500, 6000, 20_000]) * MS
-        script, layout = rng.choice(list(Script)), rng.randrange(3)
-        world.note("*", f"{fault} {name} ({device}, {delay // MS} ms, {script.value}, layout {layout})")
-        self.oracle.note_fault()
-        actions: dict[str, Callable[[], object]] = {
-            "script": lambda: world.scripts.update({name: script}),
-            "die": lambda: world.stop_service(name),
-            "stray": lambda: world.start_service(name, by_daemon=False),
-            "crash": lambda: world.kill(name),
-            "restart": lambda: world.ask(name, Command(Verb.SHUTDOWN)),
-            "reboot": lambda: world.power_off(name),
-            "reload": lambda: self._reload(layout),
-            "standby": lambda: world.ask(name, Command(Verb.STANDBY)),
-            "takeover": lambda: world.ask(name, Command(Verb.TAKEOVER)),
-            "hang": lambda: self._freeze(name, delay, whole_machine=False),
-            "pause": lambda: self._freeze(name, delay, whole_machine=True),
-            "unplug": lambda: world.unplugged.add((name, device)),
-            "block": lambda: world.blocked.add((name, device)),
-            "firewall": lambda: world.firewalls.add(name),
-            "heal": self.heal_network,
-        }
-        if name not in world.paused:
-            actions[fault]()
-        world.tell_carriers()
-        if fault == "reboot":
-            world.at(world.now + delay // 2, lambda: world.power_on(name))
-        if fault in ("crash", "restart", "reboot"):
-            self._boot_later(name, world.machines[name].run if fault == "restart" else -1, delay)
-
-    def heal_network(self) -> None:
-        self.oracle.note_fault()
-        for faults in (self.world.unplugged, self.world.blocked, self.world.firewalls):
-            faults.clear()
-        self.world.tell_carriers()
-
-    def _boot_later(self, name: str, run: int, delay: int) -> None:
-        def boot() -> None:
-            machine = self.world.machines[name]
-            if name in self.world.paused or (machine.node is not None and machine.run == run):
-                self._boot_later(name, run, SECOND)
-            else:
-                self.world.boot(name)
-
-        self.world.at(self.world.now + delay, boot)
-
-    def _reload(self, layout: int) -> None:
-        self.layout = layout
-        for name in self.world.machines:
-            delay = self.rng.choice([0, 100, 3000]) * MS
-            self.world.at(self.world.now + delay, lambda name=name: self.world.reload(name, self.build(self.layout)))
-
-    def _freeze(self, name: str, delay: int, *, whole_machine: bool) -> None:
-        def thaw() -> None:
-            self.world.paused.discard(name)
-            self.world.thaw(name)
-
-        if self.world.machines[name].running():
-            self.world.freeze(name)
-            self.world.paused.update([name] * whole_machine)
-            self.world.at(self.world.now + delay, thaw)
-
-    def play(self) -> None:
-        """Bursts of faults. After each, the service has to come back in spite of them. Then all is healed."""
-        world = self.world
-        for _burst in range(3):
-            for _fault in range(self.rng.randint(1, 4)):
-                self.strike(self.rng.choice(FAULTS), self.rng.choice(list(world.machines)))
-                self.wait(self.rng.choice([1, 100, 1000, 5000]))
-            self.wait(25_000)
-            self.wait_until(self._is_served_or_excused, "served")
-        self.heal_network()
-        world.scripts = dict.fromkeys(world.machines, Script.WORKS)
-        self.wait_until(self._is_clean, "status 0")
-
-    def _is_served_or_excused(self) -> bool:
-        if is_served(self.world) or not can_serve(self.world):
-            return True
-        excuse = self.oracle.find_excuse_for_outage(self.world)
-        self.oracle.excused.update([excuse] if excuse else [])
-        return excuse is not None
-
-    def _is_clean(self) -> bool:
-        problems = list_problems(self.world)
-        for name in (name for name, codes in problems.items() if "group-failed" in codes):
-            self.world.ask(name, Command(Verb.CLEANUP))
-        is_served_once = is_served(self.world) and len(self.world.runners) == 1
-        return is_served_once and self.world.calm() and not any(problems.values())
-
-
-def play_seed(seed: int) -> Run:
-    run = Run(seed, *LAYOUTS[seed % len(LAYOUTS)], auto_failback=Failback.ON if seed % 3 else Failback.OFF)
-    try:
-        run.play()
-    except Violation as error:
-        pytest.fail(f"seed {seed}: {error}\n{timeline(run.world.lines[-80:])}")
-    return run
+    from collections.abc import Iterable
 
 
 @pytest.mark.fault(
@@ -473,6 +345,21 @@ def test_a_node_reboots_while_the_daemon_of_its_standby_is_down(addresses: tuple
     assert list(world.runners) == ["n1"]
 
 
+def test_a_peer_that_had_stopped_may_have_taken_a_group_without_addresses_during_an_outage() -> None:
+    world = start_pair()
+    world.ask("n2", Command(Verb.SHUTDOWN))
+    world.run_until(20 * SECOND)
+    world.power_off("n1")
+    world.boot("n2")
+    world.run_until(30 * SECOND)
+    world.kill("n2")
+    for seconds in (50, 70):  # a second start must not make the memory look recent
+        world.kill("n1")
+        world.boot("n1")
+        world.run_until(seconds * SECOND)
+        assert list(world.runners) == ["n2"]
+
+
 @pytest.mark.fault(
     "Of three nodes, one is cut off from the holder, and then the holder's daemon dies",
     "It takes nothing while the third node reaches the holder's machine",
@@ -512,7 +399,9 @@ def test_a_node_that_cannot_start_the_service_gives_the_vip_back_to_the_machine_
     assert list(run.world.runners) == run.world.holding(FIRST) == ["n1"]
 
 
-@pytest.mark.fault("The status call of a service hangs again and again", "The group moves, if that call works on the peer")
+@pytest.mark.fault(
+    "The status call of a service hangs again and again", "The group moves, if that call works on the peer"
+)
 @pytest.mark.parametrize(("hanging", "runner"), [(["n1"], "n2"), (["n1", "n2"], "n1")])
 def test_a_group_leaves_a_node_on_which_its_service_gives_no_status(hanging: list[str], runner: str) -> None:
     run = Run(1)

@@ -30,8 +30,8 @@ from lab_soak import soak_lab
 from netns import usable
 from operations import KINDS, Operation, draw_operations
 from service_judge import Violated
+from service_schedule import play_seed
 from setup import draw_setup
-from test_services import play_seed
 
 from heartbeat.settings.model import Failback
 from heartbeat.simulator.campaign import play, shrink, storm

@@ -71,7 +71,8 @@ class Daemon:
         """Opens everything but the control socket. Raises StartError."""
         self._loop, self._worker, self._log, self._notifier = loop, worker, log, notifier
         self._directory, self._identity = start.config_directory, start.identity
-        self._state_directory, self._memory = start.state_directory, load_memory(start.state_directory)
+        self._state_directory = start.state_directory
+        self._memory = load_memory(start.state_directory, start.configuration.settings.initdead_ms)
         self._configuration = start.configuration
         self._names = start.loaded.names  # what the host names in this configuration were resolved to
         self._events: deque[Event | Reloaded] = deque()
@@ -147,6 +148,7 @@ class Daemon:
         self._host.watch()
         self._feed(Tick())
         self._loop.run(self._next_deadline, self._woke, self._tick)
+        self._worker.save_memory(self._state_directory, self._memory)  # its age tells how long we were down
         self._control.close()
         self._scripts.close()
         self._host.close()

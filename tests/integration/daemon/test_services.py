@@ -212,3 +212,12 @@ def test_a_removed_address_is_no_stopped_service(cluster: Cluster) -> None:
     (cluster.n1.config / "app.runs").unlink()
     assert cluster.n2.hbctl("confirm-off", "n1").returncode == 0
     wait_for(lambda: list_runners(cluster) == ["n2"], "n2 starts it", logs=cluster.logs)
+
+
+@pytest.mark.fault("The holder loses its own address on the network of the VIP", "`hbctl status` exits 1 there")
+def test_an_interface_without_its_own_address_is_a_problem(cluster: Cluster) -> None:
+    serve(cluster)
+    cluster.n1.ip("address", "del", "10.77.0.1/24", "dev", "eth0")
+    wait_for_problem(cluster, cluster.n1, "own-address-gone")
+    cluster.n1.ip("address", "add", "10.77.0.1/24", "dev", "eth0")
+    wait_for(lambda: "own-address-gone" not in str(cluster.n1.status()["problems"]), "it is over", logs=cluster.logs)

@@ -4,7 +4,10 @@
 
 from __future__ import annotations
 
+import signal
+import subprocess
 from dataclasses import replace
+from pathlib import Path
 from typing import Any, cast
 
 import pytest
@@ -51,11 +54,11 @@ def test_the_socket_of_a_unit_is_started_and_stopped_with_it(virtual: Any, runne
     unit, commands = Service("web"), []
     services = Services(virtual, runner, report=lambda _: None, save=lambda _: None, log=lambda *_: None)
     services.configure([unit], Toolbox(MACHINE), SETTINGS)
-    answer = Outcome(0, "ActiveState=inactive\nTriggeredBy=web.socket web.timer\n")
+    answer = Outcome(0, "ActiveState=inactive\nTriggeredBy=web.socket web.timer web.mount\n")
     for operation in (services.start("vip", unit), services.stop("vip", unit, lambda: False)):
         steps = [next(operation), *map(operation.send, [answer] * 5)]
         commands += [step.argv[1:] for step in steps if isinstance(step, Task) and "show" not in step.argv]
-    assert commands == [("start", "web.socket", "web.service"), ("stop", "web.socket", "web.service")]
+    assert commands == [(verb, "web.socket", "web.timer", "web.service") for verb in ("start", "stop")]
 
 
 def run_operation(operation: Operation, outcome: Outcome) -> str | None:
@@ -82,3 +85,14 @@ def test_the_arguments_of_a_service_are_in_no_log_line_and_no_error(
         texts.append(str(run_operation(operation, Outcome(code, output))))
     assert "script" in str(texts)
     assert "hunter2" not in str(texts)
+
+
+def test_a_script_that_hangs_gives_up_its_lock_without_a_daemon(tmp_path: Path) -> None:
+    script = tmp_path / "resource.d/script"
+    script.parent.mkdir()
+    script.write_text('#!/bin/sh\n[ "$1" = start ] || sleep 20\n')
+    script.chmod(0o755)
+    tools = Toolbox(MACHINE, str(tmp_path), timeout_ms=100, lock_directory=str(tmp_path))
+    stop, start = (tools.task(tools.find(Service("script")), action, 1).argv for action in ("stop", "start"))
+    assert subprocess.run(stop, check=False, start_new_session=True).returncode == -signal.SIGKILL
+    assert subprocess.run(start, check=False, start_new_session=True).returncode == 0

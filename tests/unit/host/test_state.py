@@ -87,12 +87,14 @@ def test_the_lock_keeps_a_second_one_out_and_names_the_first(tmp_path: Path) -> 
 
 def test_the_memory_is_saved_and_a_damaged_file_does_not_prevent_a_start(tmp_path: Path) -> None:
     macs = {"n2": frozenset({"02:00:00:00:00:02", "02:00:00:00:00:03"}), "n3": frozenset[str]()}
-    memory = Memory(macs, {"n2": frozenset({"192.0.2.2"})}, frozenset({"n2"}), frozenset({"n3"}), 3)
-    assert load_memory(str(tmp_path)) == Memory()
+    memory = Memory(macs, {"n2": frozenset({"192.0.2.2"})}, frozenset({"n2"}), frozenset({"n3"}), pause_count=3)
+    assert load_memory(str(tmp_path), 60_000) == Memory()
     save_memory(str(tmp_path), memory)
-    assert load_memory(str(tmp_path)) == memory
+    assert load_memory(str(tmp_path), 60_000) == memory
+    os.utime(tmp_path / MEMORY, (0, 0))
+    assert load_memory(str(tmp_path), 60_000).doubted == {"n3"}
     for damaged in ("", "[]", "{", '{"macs": 5}', '{"macs": {}}', "\x00"):
         (tmp_path / MEMORY).write_text(damaged)
-        memory = Memory(macs, {"n2": frozenset({"192.0.2.2"})}, frozenset({"n2"}), frozenset({"n3"}), 3)
-    assert load_memory(str(tmp_path)) == Memory()
+        memory = Memory(macs, {"n2": frozenset({"192.0.2.2"})}, frozenset({"n2"}), frozenset({"n3"}), pause_count=3)
+    assert load_memory(str(tmp_path), 60_000) == Memory()
     save_memory(str(tmp_path / "nowhere"), memory)

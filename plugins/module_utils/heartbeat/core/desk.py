@@ -95,6 +95,7 @@ class Desk:
         self.sightings.remember({peer: macs for peer, macs in memory.macs.items() if peer in peers})
         self.silent_peers.unstopped = set(memory.unstopped.intersection(peers))
         self.silent_peers.stopped = set(memory.stopped.intersection(peers))
+        self.silent_peers.doubted = set(memory.doubted.intersection(peers))
         self.services.pause_count = memory.pause_count
 
     def get_memory(self) -> Memory:
@@ -104,6 +105,7 @@ class Desk:
             macs=self.sightings.machines,
             unstopped=frozenset(self.silent_peers.unstopped),
             stopped=frozenset(self.silent_peers.stopped | left),
+            doubted=frozenset(self.silent_peers.doubted),
             pause_count=self.services.pause_count,
         )
 

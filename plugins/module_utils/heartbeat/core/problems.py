@@ -147,6 +147,8 @@ def _check_links(desk: Desk) -> Iterator[Problem]:
     vip_devices = {address.device for group in desk.table.groups.values() for address in group.addresses()}
     for device in sorted(desk.carrier_lost):
         yield Problem("carrier-down", {"device": device})
+    for device in desk.sightings.list_flushed():
+        yield Problem("own-address-gone", {"device": device, "node": desk.name})
     used = {device for peer in desk.membership.peers.values() for device in peer.links}
     for peer in peers:
         dead = {device for device, link in peer.links.items() if not link.up or _is_overdue(desk, link.last_ns)}

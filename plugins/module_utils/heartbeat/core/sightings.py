@@ -106,6 +106,10 @@ class Sightings:
         )
         return tuple((name, ",".join(sorted(values))) for name, values in told if values)
 
+    def list_flushed(self) -> list[str]:
+        """The interfaces of this machine that have lost their own addresses."""
+        return sorted(self._here.flushed)
+
     def others_own(self) -> frozenset[str]:
         """Addresses that belong to peers, whatever the configuration says."""
         return frozenset().union(*(told.own for told in self._peers.values()))

@@ -10,7 +10,8 @@ they cost the failover after a power loss nothing.
 * The machine answers, and it is not known what runs there, because this daemon has not heard it lately. A service
   stops before its address is removed. So the service counts as stopped only if the machine answers on the network of
   the group, and not for the group's address. The kernel drops IPv6 addresses when a link goes down, so for a group
-  without an IPv4 address the peer must also have been without services when it fell silent.
+  without an IPv4 address the peer must also have been without services when it fell silent. For a group without any
+  address, it must not have had the time to start one since.
 * Its heartbeats arrive, but the firewall of this node drops them: this node is the broken one, and takes nothing
   that the peer serves. It cannot know where a service runs, so it takes no group with one.
 """
@@ -59,6 +60,8 @@ class SilentPeers:
         self.unstopped: set[str] = set()
         #: Silent peers that are known to run no service. Kept in the same way.
         self.stopped: set[str] = set()
+        #: Those of them that had time to start a service while this daemon was down.
+        self.doubted: set[str] = set()
         self._next_probe = 0
         self._probed: tuple[str, ...] = ()
 
@@ -87,6 +90,7 @@ class SilentPeers:
         self._missed.discard(peer)
         self.unstopped.discard(peer)
         self.stopped.discard(peer)
+        self.doubted.discard(peer)
         if self._answers or self._dropped:
             self._answers = {sign: at for sign, at in self._answers.items() if sign[0] != peer}
             self._networks = {sign: at for sign, at in self._networks.items() if sign[0] != peer}
@@ -169,7 +173,9 @@ class SilentPeers:
         probed = min(group.addresses(), key=lambda address: ":" in address.ip, default=None)
         if peer.name in self.unstopped or (probed is not None and not self._is_visible(peer.name, probed.device or "")):
             return True
-        return peer.name not in self.stopped and (probed is None or ":" in probed.ip)
+        if probed is None:
+            return peer.name not in self.stopped - self.doubted
+        return ":" in probed.ip and peer.name not in self.stopped
 
     def _is_visible(self, peer: str, device: str) -> bool:
         """Has the machine answered there for so long that it would have answered for a VIP, too?"""
@@ -194,6 +200,7 @@ class SilentPeers:
                 is_stopped = peer.name in desk.services.peers and peer.name not in self._missed
             if is_stopped:
                 self.unstopped.discard(peer.name)
+                self.doubted.discard(peer.name)
                 self.stopped.add(peer.name)
 
     def _list_alive(self) -> set[str]:

@@ -66,8 +66,8 @@ _STOPPED_WORDS = re.compile(r"stopped|dead|down|inactive|unused", re.IGNORECASE)
 
 @dataclass(frozen=True)
 class Agent:
-    """A service, found on this machine. ``path``: the script, or the unit's name. ``triggers``: the socket and path
-    units that would start that unit again, and so are stopped and started with it."""
+    """A service, found on this machine. ``path``: the script, or the unit's name. ``triggers``: the socket, path and
+    timer units that would start that unit again, and so are stopped and started with it."""
 
     service: Service
     kind: Kind
@@ -128,14 +128,16 @@ class Toolbox:
         else:
             argv = (*(() if action == "status" else agent.launcher), agent.path, *agent.service.arguments, action)
         env = tuple(sorted(environment.items()))
-        argv = argv if monitor else (*self._build_lock_command(agent), *argv)
+        argv = argv if monitor else (*self._build_lock_command(agent, timeout_s), *argv)
         if not self.systemd:
             return Task(argv, env, timeout_s)
         unit = f"heartbeat-agent-{os.getpid()}-{number}.service"
         return Task(transient(unit, argv, env, quiet=monitor), env, timeout_s, on_timeout=kill_unit(unit))
 
-    def _build_lock_command(self, agent: Agent) -> tuple[str, ...]:
-        """A script outlives a daemon that crashes. With this lock, the next daemon's call waits for its end."""
+    def _build_lock_command(self, agent: Agent, timeout_s: float) -> tuple[str, ...]:
+        """A script outlives a daemon that crashes. With this lock, the next daemon's call waits for its end.
+
+        So the script needs a time limit of its own: if it hangs, no daemon is left to kill it."""
         flock = shutil.which("flock", path=PATH) if self.lock_directory else None
         # An init script looks at its parent process to decide whether it passes the call on to systemd.
         if flock is None or (self.systemd and agent.kind is Kind.INIT_D):
@@ -146,7 +148,9 @@ class Toolbox:
             os.close(os.open(path, os.O_RDONLY | os.O_CREAT | os.O_CLOEXEC, 0o600))
         except OSError:
             return ()  # a missing lock must not keep a service from starting
-        return (flock, "--close", path)
+        timeout = shutil.which("timeout", path=PATH)
+        limit = (timeout, "--signal=KILL", f"{timeout_s + 1:.0f}") if timeout else ()
+        return (*limit, flock, "--close", path)
 
     def _timeout(self, agent: Agent, action: str) -> float:
         if self.timeout_ms and action != "status":
@@ -179,9 +183,9 @@ def read_status(agent: Agent, outcome: Outcome) -> Status:
 
 
 def read_triggers(outcome: Outcome) -> tuple[str, ...]:
-    """The socket and path units in the answer to a unit's status call."""
+    """The socket, path and timer units in the answer to a unit's status call."""
     units = (unit for line in _TRIGGERS_LINE.findall(outcome.output) for unit in line.split())
-    return tuple(unit for unit in units if unit.endswith((".socket", ".path")))
+    return tuple(unit for unit in units if unit.endswith((".socket", ".path", ".timer")))
 
 
 def _read_unit_status(unit: Mapping[str, str]) -> Status:

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, Callable
 from ..protocol import effects as fx
 from ..protocol.effects import Level
 from ..protocol.events import AddressesSeen, CarrierChanged, Event, GroupReport, Stage, Unmanaged
+from ..settings.addresses import is_link_local
 from ..settings.model import Ucast
 from ..settings.this_machine import first_name
 from .addresses import Addresses
@@ -105,6 +106,7 @@ class Host:
         self._duplicates.is_held = self._addresses.is_up
         self._told: tuple[object, ...] = ()
         self._foreign: dict[Spot, KernelAddress] = {}  # what the daemon did not add
+        self._addressed: set[str] = set()  # the interfaces in use that have had such an address
         self._speaking: frozenset[str] = frozenset()  # the interfaces of the heartbeat links
         self._spare: tuple[Medium, ...] = ()
         self.services = Services(loop, worker, report=feed, save=partial(self._save_services, worker), log=log.emit)
@@ -340,7 +342,7 @@ class Host:
             item for item in self._addresses.unmanaged if item.index in devices and not devices[item.index].hidden
         )
         mute = self.links.mute({device.name for device in devices.values() if device.carrier})
-        told = unmanaged, macs, self._duplicates.answers, self._duplicates.peers, mute
+        told = unmanaged, macs, self._duplicates.answers, self._duplicates.peers, mute, self._list_flushed()
         if told == self._told:
             return
         self._told = told
@@ -351,6 +353,12 @@ class Host:
             if (owner := self._addresses.find_owner(item))
         )
         self._feed(AddressesSeen(described, *told[1:]))
+
+    def _list_flushed(self) -> frozenset[str]:
+        indexes = {item.index for item in self._foreign.values() if not is_link_local(item.ip)}
+        addressed = {name for name in self._used if self._index_of(name) in indexes}
+        self._addressed = (self._addressed | addressed) & self._used
+        return frozenset(self._addressed - addressed)
 
     def _own(self, unmanaged: tuple[KernelAddress, ...]) -> frozenset[KernelAddress]:
         if not unmanaged:

@@ -15,6 +15,7 @@ import hashlib
 import json
 import os
 import socket
+import time
 from dataclasses import asdict, dataclass
 
 from ..protocol.memory import Memory
@@ -84,16 +85,20 @@ def next_generation(directory: str, method: str, wall_s: int, leap: int = 1) -> 
     return generation, None
 
 
-def load_memory(directory: str) -> Memory:
-    """What an earlier daemon has saved; empty if the file is missing or damaged."""
+def load_memory(directory: str, initdead_ms: int) -> Memory:
+    """What an earlier daemon has saved; empty if the file is missing or damaged.
+
+    A peer that starts alone takes nothing for ``initdead_ms``. A file that is older says less about it."""
     try:
         with open(os.path.join(directory, MEMORY), encoding="utf-8") as stream:
             saved = json.load(stream)
+            is_recent = -1 <= time.time() - os.fstat(stream.fileno()).st_mtime < initdead_ms / 1000
         return Memory(
             macs={str(peer): frozenset(map(str, macs)) for peer, macs in saved["macs"].items()},
             sources={str(peer): frozenset(map(str, ips)) for peer, ips in saved["sources"].items()},
             unstopped=frozenset(map(str, saved["unstopped"])),
             stopped=frozenset(map(str, saved["stopped"])),
+            doubted=frozenset(map(str, saved["doubted" if is_recent else "stopped"])),
             pause_count=max(0, int(saved["pause_count"])),
         )
     except (OSError, ValueError, AttributeError, TypeError, KeyError, OverflowError):

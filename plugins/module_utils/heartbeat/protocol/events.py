@@ -179,13 +179,15 @@ class AddressesSeen:
     """What there is beside what the daemon did; complete each time. ``macs``: this machine's hardware addresses;
     ``answers``: (address of a group, hardware address) of whoever else answers for it on the network; ``peers``: (peer,
     hardware address), for the peers that answer on every network of a group; ``mute``: it has no address of its own to
-    send heartbeats from, so peers cannot hear it."""
+    send heartbeats from, so peers cannot hear it; ``flushed``: interfaces in use that had an address of their own,
+    and have none now."""
 
     unmanaged: tuple[Unmanaged, ...] = ()
     macs: frozenset[str] = frozenset()
     answers: frozenset[tuple[str, str]] = frozenset()
     peers: frozenset[tuple[str, str]] = frozenset()
     mute: bool = False
+    flushed: frozenset[str] = frozenset()
 
 
 class Outsider(enum.Enum):

@@ -130,6 +130,7 @@ CATALOGUE: dict[str, str] = {
     "link-silent": "no peer was ever heard on {link}. Check its cable, the firewalls, and ha.cf on all nodes",
     "machine-alive": "{group} is not taken: heartbeat on {peer} is silent, but that machine answers, so its services"
     " may still run. Start heartbeat on {peer}. Or stop the services there, then run here: hbctl confirm-off {peer}",
+    "own-address-gone": "{device} on {node} has lost its own address, and with it its routes. Configure it again",
     "machine-serves": "{group}: released, because the machine of {peer} has its addresses and may still serve",
     "heartbeats-dropped": "{group} is not taken: {peer} may serve it, and only the firewall of this node drops its"
     " heartbeats",
