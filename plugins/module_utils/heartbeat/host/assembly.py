@@ -106,7 +106,7 @@ class Host:
         self._duplicates.is_held = self._addresses.is_up
         self._told: tuple[object, ...] = ()
         self._foreign: dict[Spot, KernelAddress] = {}  # what the daemon did not add
-        self._addressed: set[str] = set()  # the interfaces in use that have had such an address
+        self._ip_versions: dict[str, frozenset[int]] = {}  # interface -> those of the own addresses that it has had
         self._speaking: frozenset[str] = frozenset()  # the interfaces of the heartbeat links
         self._spare: tuple[Medium, ...] = ()
         self.services = Services(loop, worker, report=feed, save=partial(self._save_services, worker), log=log.emit)
@@ -355,10 +355,15 @@ class Host:
         self._feed(AddressesSeen(described, *told[1:]))
 
     def _list_flushed(self) -> frozenset[str]:
-        indexes = {item.index for item in self._foreign.values() if not is_link_local(item.ip)}
-        addressed = {name for name in self._used if self._index_of(name) in indexes}
-        self._addressed = (self._addressed | addressed) & self._used
-        return frozenset(self._addressed - addressed)
+        """IPv6 addresses count only where there was no IPv4 one: routers hand them out, and take them back."""
+        own = [item for item in self._foreign.values() if not is_link_local(item.ip)]
+        flushed = set()
+        for name in self._used:
+            versions = {6 if ":" in item.ip else 4 for item in own if item.index == self._index_of(name)}
+            former = self._ip_versions[name] = self._ip_versions.get(name, frozenset()) | versions
+            if former and min(former) not in versions:
+                flushed.add(name)
+        return frozenset(flushed)
 
     def _own(self, unmanaged: tuple[KernelAddress, ...]) -> frozenset[KernelAddress]:
         if not unmanaged:
