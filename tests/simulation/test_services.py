@@ -205,6 +205,15 @@ def test_a_machine_that_was_off_has_lost_its_services() -> None:
     assert list(run.world.runners) == ["n2"]
 
 
+def test_a_node_behind_a_firewall_stops_a_service_that_was_started_there_by_hand() -> None:
+    run = Run(1)
+    run.world.firewalls.add("n2")
+    run.wait(10_000)
+    run.world.start_service("n2", by_daemon=False)
+    run.wait(10_000)
+    assert list(run.world.runners) == ["n1"]
+
+
 def test_a_node_behind_a_firewall_takes_no_service_that_it_cannot_see() -> None:
     run = Run(1)
     run.world.firewalls.add("n2")

@@ -214,7 +214,10 @@ class Recovery:
         desk, keys = self._desk, self._desk.services.groups.get(label, ())
         if state is ServiceState.STRAY:
             may_stop = desk.configuration.settings.service_restarts is not None and not desk.services.is_paused()
-            is_ours = may_stop and any(dialect.holder(key) is not None for key in keys)
+            is_ours = may_stop and any(
+                dialect.holder(group.key) is not None or desk.silent_peers.find_obstacle(group) is not None
+                for group in self._list_groups(label)
+            )
         else:
             is_ours = state in OWNED and state is not ServiceState.CHANGING
         return is_ours and all(desk.hold(key).state in _GROUP_ABSENT for key in keys)
