@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from random import Random
 
 import pytest
 
@@ -40,6 +41,13 @@ def test_two_nodes_survive_everything(first: int, failback: Failback) -> None:
 def test_two_nodes_survive_everything_with_real_datagrams(failback: Failback) -> None:
     for seed in range(500, 520):
         judge(play(storm(sample(2, failback=failback), seed, wire=True)))
+
+
+def test_a_conflict_ends_in_time_although_most_heartbeats_are_lost() -> None:
+    rng = Random("simulated 84004 11")  # a soak has drawn this schedule
+    pings = ("gateway",) if rng.random() < 0.3 else ()
+    configuration = sample(rng.choice([2, 2, 3]), failback=rng.choice(BOTH), pings=pings)
+    judge(play(storm(configuration, rng.randrange(10**9), wire=rng.random() < 0.5)))
 
 
 @pytest.mark.fault("Random faults on three nodes", "One holder for each VIP as soon as the nodes hear each other")

@@ -443,7 +443,7 @@ class NativeDialect:
         else:
             self._desk.arm("look", look)
         keepalive = self._desk.configuration.settings.keepalive_ms * MS
-        if not self._state.hasty and all(map(self.is_start_acknowledged, self._state.waiting)):
+        if not (self._state.hasty or self._tenure.told) and all(map(self.is_start_acknowledged, self._state.waiting)):
             self._desk.disarm("haste")
         elif self._desk.armed("haste") is None:
             self._desk.arm("haste", self._desk.now + compute_haste_ns(keepalive))
