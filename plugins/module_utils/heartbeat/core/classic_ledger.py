@@ -96,7 +96,7 @@ class Ledger:
         self.why_release = ("conflict-lost", "")
         self._waiting: list[tuple[Callable[[], bool], Callable[[], None]]] = []
         self._in_use = False  # a group was not taken, because another machine has it
-        self._obstacles: dict[str, Obstacle | None] = {}  # key -> what the log has last named for it
+        self._obstacles: dict[str, Obstacle] = {}  # key -> what the log has last named for it
         self._terms: tuple[object, ...] = ()  # what the last reconciliation of all groups was made with
 
     # --- questions ----------------------------------------------------------------------------------------
@@ -247,9 +247,12 @@ class Ledger:
             return  # its stop under its former name would remove the addresses again
         served = any(peer.last_status_ns is not None for peer in desk.membership.peers.values())
         obstacle = desk.silent_peers.find_obstacle(desk.table.groups[key]) if state is State.IDLE else None
-        if obstacle != self._obstacles.get(key) and obstacle is not None:
+        if obstacle is None:
+            self._obstacles.pop(key, None)
+        elif obstacle != self._obstacles.get(key):
             desk.log(Level.WARNING, obstacle.code, group=key, peer=obstacle.peer)
-        self._obstacles[key] = obstacle
+            self._obstacles = {name: former for name, former in self._obstacles.items() if name in desk.table.groups}
+            self._obstacles[key] = obstacle
         if obstacle or (state is State.IDLE and (desk.stands_back() or desk.in_use(key, served=served))):
             self._in_use = True
             return
