@@ -88,13 +88,15 @@ def test_losing_a_second_heartbeat_link_moves_nothing_and_it_is_used_again_when_
         return next((item["state"] for item in peers[0]["links"] if item["name"] == name), "none")
 
     wait_for(lambda: link(cluster.n1, "eth1") == "up", "eth1 up", logs=cluster.logs)
+    mac = cluster.n1.ip("-brief", "link", "show", "eth1").split()[2]
     with cluster.probe() as probe:
         cluster.switch.ip("link", "del", "q1")  # the device vanishes on the holder, too
         wait_for(lambda: link(cluster.n2, "eth1") == "dead", "eth1 dead", logs=cluster.logs)
         assert cluster.holders() == ["n1"]
         cluster.switch.ip("link", "add", "q1", "type", "veth", "peer", "name", "eth1", "netns", cluster.n1.name)
         cluster.switch.ip("link", "set", "q1", "master", "br1", "up")
-        cluster.n1.ip("link", "set", "eth1", "up")
+        # The same card. Within a second of its last update (locktime), the peer's kernel would not learn a new address.
+        cluster.n1.ip("link", "set", "eth1", "address", mac, "up")
         cluster.n1.ip("address", "add", "10.78.0.1/24", "dev", "eth1")
         wait_for(lambda: link(cluster.n2, "eth1") == "up", "eth1 up again", logs=cluster.logs)
         wait_for(lambda: link(cluster.n1, "eth1") == "up", "eth1 up again", logs=cluster.logs)
