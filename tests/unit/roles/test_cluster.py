@@ -31,7 +31,10 @@ MASTER = {
     "running": True, "pid": 0, "is_foreign": False, "is_in_maintenance": False, "shared_hash": "1", "members": ["n1"],
     "is_edited": False, "not_checked": [],
     "macs": [], "neighbours": {}, "held_here": ["web"], "vips": [VIP], "os_family": "Debian",
-    "instances": {"web": {"state": "master", "virtual_router_id": 51, "addresses": [VIP]}}, "default_interface": "eth0",
+    "default_interface": "eth0", "instances": {"web": {
+        "state": "master", "virtual_router_id": 51, "addresses": [VIP], "version": 2, "advert_interval": 1,
+        "priority": 100, "effective_priority": 100,
+    }},
     "interfaces": {"eth0": [{"address": ip, "prefix": 24, "scope": "global"} for ip in ("192.0.2.11", VIP)]},
 }  # fmt: skip
 #: what read_state returns: a healthy node that holds the VIP
