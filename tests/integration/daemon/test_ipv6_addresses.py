@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from netns import VIP6, Cluster, Node, wait_for
+from netns import VIP, VIP6, Cluster, Node, wait_for
 
 ROUTER = "fe80::1"
 
@@ -75,3 +75,12 @@ def test_the_same_link_local_address_on_another_link_is_no_duplicate(cluster: Cl
     wait_for_links(cluster, ["eth0"], ["eth1"])
     assert cluster.n1.hbctl("standby").returncode == 0
     wait_for_links(cluster, [], ["eth0", "eth1"])
+
+
+@pytest.mark.fault("A reload changes the prefix length of an IPv6 VIP", "The holder has it with the new length")
+def test_a_reload_changes_the_prefix_length(cluster: Cluster) -> None:
+    cluster.configure(f"n1 IPaddr::{VIP}/24/eth0 IPaddr::{VIP6}/64/eth0\n")
+    cluster.start()
+    (cluster.n1.config / "haresources").write_text(f"n1 IPaddr::{VIP}/24/eth0 IPaddr::{VIP6}/63/eth0\n")
+    assert cluster.n1.hbctl("reload").returncode == 0
+    wait_for(lambda: f"{VIP6}/63" in cluster.n1.ip("address", "show"), "the new length", seconds=5, logs=cluster.logs)

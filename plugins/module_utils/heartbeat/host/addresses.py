@@ -155,8 +155,13 @@ class Addresses:
         # a changed definition, or a leftover with another prefix or device
         right = set(self._spots(places))
         before = self._spots(self._free(key, (*previous, *results)))
-        self._delete([s for s in (*before, *self._strays.pop(key, ())) if s not in right])
-        return None
+        wrong = [spot for spot in (*before, *self._strays.pop(key, ())) if spot not in right]
+        self._delete(wrong)
+        # An interface has an IPv6 address with one prefix length only, so the new one can be added only now.
+        replaced = {spot[:2] for spot in wrong if ":" in spot[1]}
+        again = [place for place in places if (spot := self._spot(place)) and spot[:2] in replaced] if replaced else []
+        self._waiting[key] += again
+        return self._add(key, again, results)
 
     def _add(self, key: str, places: Sequence[Place], results: dict[Place, int]) -> str | None:
         """One portion; the errno of each goes into ``results``."""
