@@ -84,3 +84,4 @@ def test_a_reload_changes_the_prefix_length(cluster: Cluster) -> None:
     (cluster.n1.config / "haresources").write_text(f"n1 IPaddr::{VIP}/24/eth0 IPaddr::{VIP6}/63/eth0\n")
     assert cluster.n1.hbctl("reload").returncode == 0
     wait_for(lambda: f"{VIP6}/63" in cluster.n1.ip("address", "show"), "the new length", seconds=5, logs=cluster.logs)
+    assert not cluster.n1.events("group-address-lost"), cluster.logs()
