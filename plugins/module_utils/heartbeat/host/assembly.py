@@ -104,7 +104,7 @@ class Host:
         self.probes = Probes(loop, self._duplicates.ask, feed)
         self._duplicates.on_answer = self._answered
         self._duplicates.is_held = self._addresses.is_up
-        self._told: tuple[object, ...] = ()
+        self._reported: tuple[object, ...] = ()
         self._foreign: dict[Spot, KernelAddress] = {}  # what the daemon did not add
         self._ip_versions: dict[str, frozenset[int]] = {}  # interface -> those of the own addresses that it has had
         self._speaking: frozenset[str] = frozenset()  # the interfaces of the heartbeat links
@@ -342,17 +342,17 @@ class Host:
             item for item in self._addresses.unmanaged if item.index in devices and not devices[item.index].hidden
         )
         mute = self.links.mute({device.name for device in devices.values() if device.carrier})
-        told = unmanaged, macs, self._duplicates.answers, self._duplicates.peers, mute, self._list_flushed()
-        if told == self._told:
+        facts = unmanaged, macs, self._duplicates.answers, self._duplicates.peers, mute, self._list_flushed()
+        if facts == self._reported:
             return
-        self._told = told
+        self._reported = facts
         own = self._own(unmanaged)
         described = tuple(
             Unmanaged(owner[1].name(), f"{item.ip}/{item.prefix} dev {devices[item.index].name}", item in own)
             for item in unmanaged
             if (owner := self._addresses.find_owner(item))
         )
-        self._feed(AddressesSeen(described, *told[1:]))
+        self._feed(AddressesSeen(described, *facts[1:]))
 
     def _list_flushed(self) -> frozenset[str]:
         """IPv6 addresses count only where there was no IPv4 one: routers hand them out, and take them back."""
