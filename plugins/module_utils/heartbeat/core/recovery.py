@@ -22,7 +22,7 @@ from ..protocol.events import Command, GroupReport, ServicesSeen, ServiceState, 
 from ..protocol.labels import strip_arguments
 from .membership import DEAD
 from .ownership import State
-from .services import OWNED, UNSTOPPABLE
+from .services import OWNED, SERVING, UNSTOPPABLE
 
 if TYPE_CHECKING:
     from ..settings.model import Group
@@ -66,6 +66,7 @@ class Recovery:
         self._failures: dict[str, _Failures] = {}
         self._next_stop: dict[str, int] = {}  # label of a service, or key of a removed group -> ns
         self._restarting: set[str] = set()  # services that wait for their start, and should have been running
+        self._started: set[str] = set()  # services that this run has started or seen running, and not stopped since
         self._unknown_since: dict[str, int] = {}  # label -> ns
         self._logged_blockers: dict[str, str] = {}  # label -> the silent peer that the log has named
 
@@ -73,6 +74,8 @@ class Recovery:
         """The host has reported the states of the services."""
         desk = self._desk
         before, desk.services.here = desk.services.here, dict(event.states)
+        self._started.update(label for label, state in before.items() if state in SERVING & OWNED)
+        self._started &= {label for label, state in event.states.items() if state in OWNED | {ServiceState.WAITING}}
         for label, state in event.states.items():
             if state is before.get(label):
                 continue
@@ -142,7 +145,8 @@ class Recovery:
             state = services.get_peer_state(peer.name, label) if peer.alive() else None
             if peer.pending() or state in blocking or (state is ServiceState.WAITING and peer.name < desk.name):
                 return peer.name
-        is_restart = label in self._restarting  # it was running here, whatever is unknown about a silent peer
+        # It was running here, whatever is unknown about a silent peer. A group that was left here proves no such thing.
+        is_restart = label in self._restarting and label in self._started
         runners = (desk.silent_peers.find_runner(group, known_only=is_restart) for group in self._list_groups(label))
         return next(filter(None, runners), None)
 
@@ -153,6 +157,7 @@ class Recovery:
         blocker = self.find_blocker(label)
         if blocker is None:
             if desk.services.is_shared(label) or dialect.is_start_acknowledged(label):
+                self._started.add(label)
                 desk.effect(AllowStart(label))
         elif desk.suspect() == blocker:
             desk.fence(blocker)

@@ -11,7 +11,8 @@ they cost the failover after a power loss nothing.
   stops before its address is removed. So the service counts as stopped only if the machine answers on the network of
   the group, and not for the group's address. The kernel drops IPv6 addresses when a link goes down, so for a group
   without an IPv4 address the peer must also have been without services when it fell silent. For a group without any
-  address, it must not have had the time to start one since.
+  address, it must not have had the time to start one since. A machine that still has the VIP of any group has not
+  been shut down in order, and its files may have the service in that group: it must have been without services, too.
 * Its heartbeats arrive, but the firewall of this node drops them: this node is the broken one, and takes nothing
   that the peer serves. It cannot know where a service runs, so it takes no group with one.
 """
@@ -175,7 +176,12 @@ class SilentPeers:
             return True
         if probed is None:
             return peer.name not in self.stopped - self.doubted
-        return ":" in probed.ip and peer.name not in self.stopped
+        is_unproven = ":" in probed.ip or self._had_any_vip(peer.name)
+        return is_unproven and peer.name not in self.stopped
+
+    def _had_any_vip(self, peer: str) -> bool:
+        addresses = (address for group in self._desk.table.groups.values() for address in group.addresses())
+        return any((peer, address.ip) in self._seen_addresses for address in addresses)
 
     def _is_visible(self, peer: str, device: str) -> bool:
         """Has the machine answered there for so long that it would have answered for a VIP, too?"""
