@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Container, Iterable, Sequence
+from dataclasses import dataclass, replace
 
 from .gossip import ADDRESSED, CONTENDERS, HOLDERS, IDLE_ENTRY, Entry, Letter
 
@@ -88,6 +88,16 @@ def target(others: Iterable[Party], *, willing: bool) -> Party | None:
         if party.reachable
         and not (party.deaf or party.holds() or party.broken or party.entry.unable or (willing and party.entry.standby))
     )
+
+
+def has_successor(me: Party, others: Iterable[Party], linked: Container[str]) -> bool:
+    """Can another node take a group whose service fails here? One that is ``linked`` to a network of the group may lack
+    the carrier on another one, if this node does too: a direct cable has two ends."""
+    parties = (
+        replace(party, entry=replace(party.entry, unable=False)) if me.entry.unable and party.name in linked else party
+        for party in others
+    )
+    return target(parties, willing=False) is not None
 
 
 def last_resort(others: Iterable[Party]) -> Party | None:

@@ -18,7 +18,7 @@ from ..settings.identity import successors
 from ..settings.model import Configuration
 from . import gossip
 from .agenda import Agenda
-from .arbitration import Party, prevailing, target
+from .arbitration import Party, has_successor, prevailing
 from .desk import Desk
 from .dialect import Pairs
 from .gossip import Entry, Gossip, Letter
@@ -168,7 +168,7 @@ class NativeDialect:
 
     def has_target(self, key: str) -> bool:
         """Also a node in standby serves better than one on which a service is dead."""
-        return target(self.parties(key)[1], willing=False) is not None
+        return has_successor(*self.parties(key), self._clues.earshot.list_linked(self._desk.table.groups[key]))
 
     def commanded(self, command: Command) -> None:
         """Accept or refuse; the answer comes when the groups have settled."""
@@ -417,6 +417,7 @@ class NativeDialect:
         claim = self._claims.get(key, 0) if hold.holding() or hold.state is State.CLAIMING else 0
         lost, group = self._desk.carrier_lost, self._desk.table.groups[key]
         is_unfit = self._desk.resetting or (bool(lost) and any(item.device in lost for item in group.addresses()))
+        is_unfit |= self._clues.battered(key) or self._clues.earshot.is_unlinked(group, self._views.list_running)
         is_former_here = not hold.holding() and self._desk.table.awaits(key)  # under its name before a reload
         return Entry(
             letter=Letter.RELEASING if is_former_here else gossip.letter(hold),
@@ -424,7 +425,7 @@ class NativeDialect:
             to=hold.to,
             standby=key in self._errands.standby,
             asked=key in self._errands.asked,
-            unable=is_unfit or self._clues.battered(key) or self._clues.earshot.is_unlinked(group),
+            unable=is_unfit,
         )
 
     def _pings(self) -> int:

@@ -137,12 +137,27 @@ class Earshot:
             return False
         return self._due(max(self._lost.get(device, 0) for device in used) + self._deadtime())
 
-    def is_unlinked(self, group: Group) -> bool:
-        """Are several live peers not heard on a heartbeat interface of the group? Then this node is cut off.
+    def may_be_cable_to_peer(self, group: Group) -> bool:
+        """Has one of several interfaces of the group just lost its carrier? If that is a direct cable, the peer has
+        lost it too, and needs a moment to say so."""
+        lost = devices(group) & self._desk.carrier_lost if self._desk.carrier_lost else frozenset()
+        if not lost or lost == devices(group):
+            return False
+        keepalive_ns = self._desk.configuration.settings.keepalive_ms * MS
+        return not self._due(max(self._lost.get(device, 0) for device in lost) + keepalive_ns)
 
-        With a single peer, neither node can tell."""
+    def list_linked(self, group: Group) -> list[str]:
+        """The live peers that are heard on an interface of the group."""
+        working = devices(group) - self._desk.carrier_lost
         peers = self._desk.membership.alive()
-        if len(peers) < 2:
+        return [peer.name for peer in peers if any(link.up and name in working for name, link in peer.links.items())]
+
+    def is_unlinked(self, group: Group, list_running: Callable[[], set[str]]) -> bool:
+        """Are several running nodes not heard on a heartbeat interface of the group? Then this node is cut off.
+
+        ``list_running``: the other nodes that this one or a peer hears. With a single one, neither node can tell."""
+        peers = self._desk.membership.alive()
+        if len(peers) < 2 and (len(self._desk.membership.peers) < 2 or len(list_running()) < 2):
             return False
         heard = {device for peer in peers for device, link in peer.links.items() if link.up}
         media = {medium.device for medium in self._desk.configuration.settings.media}

@@ -149,6 +149,11 @@ class Views:
         """Does its teller hear no node at all, while another peer hears us?"""
         return not view.echoes and any(self._desk.name in other.echoes for _peer, other in self.company())
 
+    def list_running(self) -> set[str]:
+        """The other nodes that this node hears, or that one of those hears."""
+        heard = {name for peer, view in self.company() for name in (peer.name, *view.echoes)}
+        return heard & self._desk.membership.peers.keys()
+
     def witness(self, key: str) -> str | None:
         """A node that holds a group, by the word of a peer that hears it, or its machine, while we do not."""
         company = {peer.name for peer, _view in self.company()} | {self._desk.name}

@@ -53,7 +53,8 @@ class Clues:
     word of a peer that hears it while we do not. ``suspect``: a silent peer that may hold it, and has to be fenced
     first. ``stranded``: its interface has had no carrier for a dead time. ``occupied``: the machine of a silent peer
     still serves it. ``failure_expired``: a failure is so old that the group may come here to escape a newer one.
-    ``addressless``: it is stuck, and its addresses are not here."""
+    ``addressless``: it is stuck, and its addresses are not here. ``carrier_just_lost``: on one of its several
+    interfaces, and the peer may not have said yet that it has lost the same."""
 
     adopt_due: bool = False
     offer_due: bool = False
@@ -77,6 +78,7 @@ class Clues:
     occupied: bool = False
     failure_expired: bool = False
     addressless: bool = False
+    carrier_just_lost: bool = False
 
 
 @dataclass(frozen=True)
@@ -149,7 +151,8 @@ def _held(me: Party, others: Others, clues: Clues) -> Decision:
         heir = willing or target(others, willing=False)
         return Decision(Act.GIVE, "standby", heir.name) if heir else NOTHING
     # even a node in standby serves better than one whose clients are cut off
-    heir = target((peer for peer in others if peer.steady), willing=False) if me.entry.unable else None
+    is_unable = me.entry.unable and not clues.carrier_just_lost
+    heir = target((peer for peer in others if peer.steady), willing=False) if is_unable else None
     if heir is None and clues.stranded:
         heir = last_resort(others)
     if heir:
