@@ -129,7 +129,9 @@ def test_a_broadcast_bond_loses_no_probe(manager: str, run: Call, guest: Call, c
 
 def test_chrony_replaces_timesyncd_sets_the_clock_and_leaves_again(run: Call, guest: Call, client: Host) -> None:
     guest("timedatectl ntp-servers eth0 192.0.2.2; systemctl restart systemd-timesyncd; date --set=+1hour")
-    assert "time from 192.0.2.1" in run(node_time_servers=["192.0.2.1"])
+    output = run(node_time_servers=["192.0.2.1"])
+    assert "time from 192.0.2.1" in output
+    assert "and remove the package systemd-timesyncd" in output
     assert int(guest("date +%s")) <= int(client.check_output("date +%s")) + 1
     assert guest("systemctl is-active systemd-timesyncd; true") == "inactive"
     run()

@@ -15,7 +15,7 @@ from ...pipeline.errors import ValidationError, raise_errors
 from ...pipeline.templates import Render
 from ...pipeline.types import CommonValidation
 from .change import Change
-from .prerequisites import disks, members, networks
+from .prerequisites import clock, disks, members, networks
 from .prerequisites.table import PREREQUISITES, UNRECORDED, compare, list_recorded
 from .types import Config, Guard, NodeHost, PlannedChange, State
 
@@ -64,6 +64,9 @@ def _find_changes(host: NodeHost) -> dict[str, Change]:
             change = dataclasses.replace(change, guard=guard)
         if change.reasons:
             changes[name] = change
+    if "time" in changes and "network" not in changes:
+        new_names = changes["hosts"].files.get(members.HOSTS, "").split() if "hosts" in changes else []
+        errors += clock.check_server_names(wanted.get("time") or {}, state, new_names)
     raise_errors(errors)
     if "firewall" in wanted:
         now, last = (members.plan_firewall(wanted["firewall"], state, is_last) for is_last in (False, True))

@@ -11,6 +11,7 @@ import os
 import platform
 import re
 import shutil
+import socket
 import time
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import TypedDict
@@ -71,6 +72,7 @@ def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
         "disks": [disk["wwid"] for disk in params["shared_disks"]],
         "packages": params["packages"],
         "services": list(params["services"]),
+        "time_servers": params["time_servers"],
     }
     return {"requested": {**requested, **{name: entries for name, entries in names.items() if entries}}}
 
@@ -139,6 +141,11 @@ def _add_requested(run: Run, state: State, names: Mapping[str, Collection[str]])
         state["is_guarded"] = any(os.path.exists(f"{GUARD_DIR}/{name}") for name in ("pending", "undoing"))
     if "time" in names:
         state["time"] = _read_clock(run, clock.find_daemon(state))
+        recorded = get_recorded(state).get("time", {}).get("servers", [])
+        # A lookup can take long, so those that are in use are looked up only if the clock has no source.
+        servers = set(names.get("time_servers", ()))
+        servers = servers.difference(recorded) if state["time"]["source"] else servers.union(recorded)
+        state["unknown_names"] = sorted(filter(_is_unknown_name, servers))
     if "watchdog" in names:
         state["watchdog"] = {
             "has_device": os.path.exists("/dev/watchdog"),
@@ -150,6 +157,14 @@ def _add_requested(run: Run, state: State, names: Mapping[str, Collection[str]])
         state["iscsi"] = {"sessions": _read_iscsi(run, "session"), "records": _read_iscsi(run, "node")}
         state["disks"] = _read_disks(run, set(names.get("disks", ())) - set(taken))
         state["disk_names"] = [os.path.basename(path) for path in glob.glob(f"{disks.NAMES}/*") if os.path.exists(path)]
+
+
+def _is_unknown_name(name: str) -> bool:
+    try:
+        socket.getaddrinfo(name, "123")
+    except (OSError, UnicodeError):
+        return True
+    return False
 
 
 def _read_connection() -> Connection:

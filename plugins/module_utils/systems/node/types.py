@@ -220,6 +220,8 @@ class _OptionalState(TypedDict, total=False):
     #: whether a network change waits for its rollback
     is_guarded: bool
     time: Clock
+    #: the time servers whose names do not resolve
+    unknown_names: list[str]
     watchdog: Watchdog
     iscsi: Iscsi
     #: by WWID

@@ -364,6 +364,22 @@ def test_a_wrong_time_stops_a_new_cluster_but_no_repair(state: dict[str, Any], t
     assert (repair.tasks, len(repair.warnings)) == ([], 1)
 
 
+def test_the_plan_names_the_time_daemon_whose_package_goes(state: dict[str, Any]) -> None:
+    state.update(active=["systemd-timesyncd.service"], programs=[])
+    action = done(state, time_servers=["192.0.2.1"])["time"]["action"]
+    assert action.endswith("and remove the package systemd-timesyncd")
+    state.update(active=["chrony.service"], programs=["chronyc"])
+    assert done(state)["time"]["action"].endswith("install it, and remove the package chrony")
+
+
+def test_time_servers_without_an_address_are_refused_before_any_change(state: dict[str, Any]) -> None:
+    state["unknown_names"] = ["ntp.invalid", "a"]
+    with pytest.raises(ValidationError, match=r"finds no address for ntp\.invalid"):
+        planned(state, time_servers=["ntp.invalid"])
+    assert planned(state, time_servers=["ntp.invalid", "192.0.2.1"]).steps
+    assert planned(state, time_servers=["a"], manage_hosts=True).steps
+
+
 def test_a_slow_answer_is_no_wrong_clock(state: dict[str, Any]) -> None:
     assert health.find_problems({"a": state, "b": {**state, "read_between": [-30, 9]}}) == []
     assert "b is 5 s ahead of a" in health.find_problems({"a": state, "b": {**state, "read_between": [-30, -5]}})[0]

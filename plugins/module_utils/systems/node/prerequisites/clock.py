@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 from ..blocks import DISABLED, append_block, remove_block
 from ..change import (
@@ -49,11 +49,17 @@ def plan_time(wanted: TimeWanted, state: State) -> Change:
         return _plan_undo(before["daemon"], files, state)
     stop = [command for other in OTHER_DAEMONS if other in state["active"] for command in _list_stop_commands(other)]
     verb = "restart" if servers or files[path] != text else "start"
+    packages = list_packages(state, "chronyc", "chrony")
+    replaced = find_daemon(state) if find_daemon(state) in OTHER_DAEMONS else ""
+    if replaced and packages and state["os_family"] == "Debian":
+        replacement = f", and remove the package {replaced.removesuffix('.service')}"
+    else:
+        replacement = f", and stop {replaced}" if replaced else ""
     return Change(
-        f"run chrony with {', '.join(servers) or 'the servers in ' + path}",
+        f"run chrony with {', '.join(servers) or 'the servers in ' + path}{replacement}",
         check_running(state, unit),
         clients="a wrong clock jumps",
-        packages=list_packages(state, "chronyc", "chrony"),
+        packages=packages,
         files=files,
         commands=[*stop, ["systemctl", "enable", unit], ["systemctl", verb, unit]],
         before=before,
@@ -71,18 +77,32 @@ def _plan_undo(earlier: str, files: Mapping[str, str], state: State) -> Change:
         return Change("restore the servers of chrony", files=files, commands=[["systemctl", "try-restart", unit]])
     commands = _list_stop_commands(unit)
     is_removed = earlier and earlier not in state["active"] and state["os_family"] == "Debian"
+    replacement = ": install it, and remove the package chrony" if is_removed else ""
     return Change(
-        f"leave the time to {earlier}" if earlier else "stop chrony",
+        f"leave the time to {earlier}{replacement}" if earlier else "stop chrony",
         packages=[earlier.removesuffix(".service")] if is_removed else [],
         files=files,
         commands=[*commands, ["systemctl", "enable", "--now", earlier]] if earlier else commands,
     )
 
 
+def check_server_names(wanted: TimeWanted, state: State, new_names: Collection[str]) -> list[str]:
+    """Return an error if chrony would have no server. ``new_names``: what this run adds to /etc/hosts."""
+    servers = wanted.get("servers", [])
+    if not servers or any(server not in state.get("unknown_names", ()) or server in new_names for server in servers):
+        return []
+    return [
+        f"node_time_servers: this node finds no address for {', '.join(servers)}. Correct the names or the DNS of the "
+        "node, or write addresses"
+    ]
+
+
 def observe(wanted: TimeWanted, state: State) -> Observation:
     """Return source and offset of the time, and what is wrong with them."""
     time = state["time"]
     if not time["source"]:
+        if unknown := check_server_names(wanted, state, ()):
+            return Observation(problems=[f"the clock is not synchronised. {unknown[0]}"])
         problem = (
             "the clock is not synchronised. See 'chronyc sources' or 'timedatectl'. Open UDP 123 to the time servers, "
             "or name others in node_time_servers"
