@@ -15,7 +15,8 @@ from typing import ClassVar, Literal, TypedDict
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import ValidationError, format_list
-from ..module_utils.pipeline.types import CommonState
+from ..module_utils.pipeline.types import CommonState, Findings
+from ..plugin_utils.clients import check_answers
 from ..plugin_utils.results import collect_cluster
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option
@@ -45,21 +46,28 @@ class ActionModule(StepAction):
     def run_step(self) -> Verdict:
         try:
             if self.arguments["results"] is None:
-                states = collect_cluster(self, "__cluster_state").states
+                cluster = collect_cluster(self, "__cluster_state")
+                states, findings = cluster.states, check_answers(self, cluster.states, "__cluster_answers")
+                absent = [f"{host} is absent, and was not checked" for host in cluster.members if host not in states]
+                findings = Findings(findings.errors, [*findings.warnings, *absent])
             else:
                 states = {state["item"]: state for state in self.arguments["results"]}
+                findings = Findings()  # A drill has its own client.
         except ValidationError as error:
-            return {"verdict": "unhealthy", "msg": format_list("Not all nodes could be asked.", error.messages)}
-        return {"holders": self._find_holders(states), **self._judge(states)}
+            return {
+                "verdict": "unhealthy",
+                "msg": format_list("The health of the cluster could not be checked.", error.messages),
+            }
+        return {"holders": self._find_holders(states), **self._judge(states, findings)}
 
     def _find_holders(self, states: Mapping[str, CommonState]) -> list[str]:
         served = {node: self.system.list_served(state) for node, state in states.items()}
         address = self.arguments["address"] and str(ipaddress.ip_interface(self.arguments["address"]).ip)
         return [node for node, names in served.items() if (address in names if address else names)]
 
-    def _judge(self, states: Mapping[str, CommonState]) -> Verdict:
+    def _judge(self, states: Mapping[str, CommonState], findings: Findings) -> Verdict:
         node_problems = [f"{node}: {problem}" for node, state in states.items() for problem in state["problems"]]
-        health = self.system.check_health(states)
+        health = self.system.check_health(states).add(findings)
         problems = node_problems if self.arguments["is_partial"] else health.problems
         if not problems:
             if not self.arguments["is_partial"]:

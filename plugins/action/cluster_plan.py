@@ -18,8 +18,9 @@ from ..module_utils.pipeline.errors import ValidationError, format_list, group_b
 from ..module_utils.pipeline.members import check_all_present
 from ..module_utils.pipeline.plan import Plan, Step, describe_health_before, format_steps
 from ..module_utils.pipeline.templates import mask_secrets
-from ..module_utils.pipeline.types import Health
+from ..module_utils.pipeline.types import Findings, Health
 from ..plugin_utils import prerequisites
+from ..plugin_utils.clients import check_answers
 from ..plugin_utils.no_log import Result
 from ..plugin_utils.results import AnyCluster, collect_cluster, raise_host_errors, read_results
 from ..plugin_utils.step import StepAction
@@ -61,6 +62,8 @@ class ActionModule(StepAction):
         try:
             cluster = self._collect()
             warnings = self._check(cluster)
+            states = {host: cluster.states[host] for host in cluster.configs}
+            clients = check_answers(self, states, f"__{self.system.name}_validation")
             plan = self.system.plan_change(cluster)
             warnings += self._check_programs(cluster, plan)
             if plan.install_tasks and "install" not in tags and not self._task.check_mode:
@@ -74,8 +77,8 @@ class ActionModule(StepAction):
         result.update(play=self._play_id, installed=self._list_installed(), _ansible_no_log=self.is_hidden)
         if is_dry_run:
             return {**result, **self._to_dry_run_result(plan)}
-        health = self.system.check_health({host: cluster.states[host] for host in cluster.configs})
-        self._show(cluster, plan, health, warnings)
+        health = self.system.check_health(states).add(clients)
+        self._show(cluster, plan, health, clients, warnings)
         return {**result, **self._to_result(cluster, plan, health)}
 
     def _collect(self) -> AnyCluster:
@@ -155,7 +158,9 @@ class ActionModule(StepAction):
     def _play_id(self) -> str:
         return str(self.task_vars["ansible_play_name"])
 
-    def _show(self, cluster: AnyCluster, plan: Plan, health: Health, warnings: Sequence[str]) -> None:
+    def _show(
+        self, cluster: AnyCluster, plan: Plan, health: Health, clients: Findings, warnings: Sequence[str]
+    ) -> None:
         """Print warnings, diffs, the health before the run, and the table of steps."""
         starts_nodes = bool(plan.steps) and not all(state["running"] for state in cluster.states.values())
         for warning in [*warnings, *plan.warnings, *(prerequisites.check_role_in_play(self) if starts_nodes else ())]:
@@ -171,7 +176,9 @@ class ActionModule(StepAction):
             self._print(plan.report)
         elif health.problems and any(cluster.states[host]["running"] for host in cluster.configs):
             states = {host: cluster.states[host] for host in cluster.configs}
-            self._print(describe_health_before(self.system.name, self.system.check_health, states, plan))
+            self._print(
+                describe_health_before(self.system.name, self.system.check_health, states, plan, clients.errors)
+            )
         elif not (plan.install_steps or plan.steps or plan.tasks or health.problems) and health.summary:
             self._print(f"Nothing to do. {health.summary}")
             for message in health.not_checked:

@@ -12,6 +12,7 @@ from ansible.errors import AnsibleActionFail
 from ..module_utils.host.systemd import UnitReport
 from ..module_utils.pipeline.templates import RenderedFile, mask_diff, mask_secrets
 from ..module_utils.pipeline.types import CommonValidation
+from ..plugin_utils.clients import ask_services
 from ..plugin_utils.step import SKIPPED, StepAction, StepResult
 from ..plugin_utils.variables import to_builtin
 
@@ -43,6 +44,8 @@ class ActionModule(StepAction):
             "changed": False,
             "validation": validation,
             "missing_programs": missing_programs,
+            # Here, so that a run with nothing to do needs no further task to see that clients are served.
+            "answers": ask_services(self, f"__{self.system.name}_state"),
             "_ansible_no_log": self.is_hidden,
         }
 

@@ -93,6 +93,11 @@ peers:
   returned: when running
   sample:
     node2: active
+offers:
+  description: For each group that this node holds, its C(name) and C(addresses), and the sockets of its services.
+  type: list
+  elements: dict
+  returned: always
 interfaces:
   description: Each interface to its addresses.
   type: dict

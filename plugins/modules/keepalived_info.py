@@ -126,6 +126,11 @@ is_in_maintenance:
   type: bool
   returned: always
   sample: false
+offers:
+  description: For each instance that this node holds, its C(name) and C(addresses), and the sockets of its services.
+  type: list
+  elements: dict
+  returned: always
 interfaces:
   description: Each interface to its addresses.
   type: dict

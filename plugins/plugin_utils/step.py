@@ -44,6 +44,8 @@ class StepResult(TypedDict, total=False):
     validation: object
     #: programs that a user's unit names and the node lacks; an error unless the run may still install them
     missing_programs: list[str]
+    #: what the node gets as a client of the services at the VIPs
+    answers: object
 
 
 #: The result of a step that cannot run, because an earlier one has errors or the tags leave it out.

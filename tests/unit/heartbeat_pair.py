@@ -41,7 +41,7 @@ class Pair:
     def make_idle(name: str) -> dict[str, Any]:
         """Return the state of a node where heartbeat does not run."""
         own = {"address": f"192.0.2.1{name[1:]}", "prefix": 24, "scope": "global", "label": "eth0"}
-        network = {"interfaces": {"lo": [], "eth0": [own]}, "default_interface": "eth0"}
+        network = {"interfaces": {"lo": [], "eth0": [own]}, "default_interface": "eth0", "offers": []}
         return {"running": False, "held_here": [], "problems": ["heartbeat is not running here"], **network}
 
     def make_running(self, name: str, holder: str = "n1") -> dict[str, Any]:

@@ -86,13 +86,17 @@ def shorten_reasons(reasons: Sequence[str]) -> str:
 
 
 def describe_health_before(
-    name: str, check_health: Callable[[Mapping[str, StateT]], Health], states: Mapping[str, StateT], plan: Plan
+    name: str,
+    check_health: Callable[[Mapping[str, StateT]], Health],
+    states: Mapping[str, StateT],
+    plan: Plan,
+    client_errors: Sequence[str] = (),
 ) -> str:
     """Return what is wrong with a running cluster before the run, or ''. That a new host does not run is no problem."""
     bare = {*plan.new_hosts, *(step.node for step in plan.package_steps)}
     new_hosts = [host for host, state in states.items() if host in bare and not state["running"]]
     problems = check_health({host: state for host, state in states.items() if host not in new_hosts}).problems
     lines = [f"{host} is new." for host in new_hosts]
-    if problems:
+    if problems := [*problems, *client_errors]:
         lines.append(format_list(f"Before this run, the {name} cluster is not healthy.", problems))
     return "\n".join(lines)

@@ -14,6 +14,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, Literal, Optional
 
+from ..host.listeners import Offer
 from .plan import Plan
 from .templates import Render, Template
 from .types import (
@@ -63,6 +64,8 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
 
     #: where the operator finds the logs, as in "See ... on these nodes"
     logs: str
+    #: For systems with VIPs: return what this node offers there. Another node then asks it as a client would.
+    list_offers: Optional[Callable[[StateT], Sequence[Offer]]] = None
     #: other roles whose variables belong to this system; they keep their prefix
     other_roles: Sequence[str] = ()
     #: subsets of facts that the role's defaults use; they are gathered if the play has not done so

@@ -75,6 +75,13 @@ def check_new_addresses(source: str, probes: Iterable[AddressProbe], members: It
     )
 
 
+def list_missing_standbys(held: Held, drained: Sequence[str] = ()) -> list[str]:
+    """Return a warning for each node that is drained, and one if no second node could serve."""
+    warnings = [f"{node} is drained, and takes no address if another node fails" for node in drained]
+    able = [node for node in held if node not in drained]
+    return [*warnings, f"no node can take over if {able[0]} fails"] if len(able) == 1 else warnings
+
+
 def describe_holders(held: Held, drained: Sequence[str] = ()) -> str:
     """Return one sentence that says which node holds what, and which nodes are ready to take over.
 

@@ -10,6 +10,11 @@
     expected: "{{ cluster_expected | default(__cluster_plan.expected[inventory_hostname] | default({})) }}"
   register: __cluster_state
 
+- name: Ask the services at the VIPs as a client would
+  steadfast.ha.cluster_client:
+    system: "{{ cluster_system }}"
+  register: __cluster_answers
+
 - name: Check the health of the whole cluster
   steadfast.ha.cluster_health:
     system: "{{ cluster_system }}"

@@ -20,7 +20,7 @@
 
 # Every host fails. If only one did, and the caller rescued it, the others would go on.
 - name: Stop if a host has failed
-  ansible.builtin.fail:
+  steadfast.ha.cluster_stop:
     msg: "STOPPED: the change failed {{ __cluster_failures | join('; ') }} -- {{ cluster_note }}"
   vars:
     __cluster_failures: "{{ cluster_hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) }}"

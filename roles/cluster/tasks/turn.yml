@@ -20,7 +20,7 @@
 
 # Every host fails. If only one did, and the caller rescued it, the others would go on to the next turn.
 - name: Stop the rolling change
-  ansible.builtin.fail:
+  steadfast.ha.cluster_stop:
     msg: "STOPPED: the change of {{ __cluster_turn.name }} failed {{ __cluster_failures | join('; ') }} -- {{ __cluster_progress }}"
   vars:
     __cluster_failures: "{{ __cluster_turn.hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) }}"

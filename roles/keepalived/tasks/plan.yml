@@ -35,8 +35,7 @@
   register: __keepalived_plan
   run_once: true
 
-# Every host fails, so that a rescue goes on with all of them. The first host prints the reason.
 - name: Stop if the change is refused
-  ansible.builtin.fail:
-    msg: "{{ (inventory_hostname == ansible_play_hosts[0]) | ternary(__keepalived_plan.error, 'See ' ~ ansible_play_hosts[0] ~ '.') }}"
+  steadfast.ha.cluster_stop:
+    msg: "{{ __keepalived_plan.error }}"
   when: __keepalived_plan.error | length > 0

@@ -15,8 +15,7 @@
   register: __node_health
   run_once: true
 
-# Every host fails, so that a rescue goes on with all of them. The first host prints the reason.
 - name: Stop unless the nodes are healthy
-  ansible.builtin.fail:
-    msg: "{{ (inventory_hostname == ansible_play_batch[0]) | ternary(__node_health.error, 'See ' ~ ansible_play_batch[0] ~ '.') }}"
+  steadfast.ha.cluster_stop:
+    msg: "{{ __node_health.error }}"
   when: __node_health.error | length > 0

@@ -41,8 +41,7 @@
   register: __node_plan
   run_once: true
 
-# Every host fails, so that a rescue goes on with all of them. The first host prints the reason.
 - name: Stop if the change is refused
-  ansible.builtin.fail:
-    msg: "{{ (inventory_hostname == ansible_play_batch[0]) | ternary(__node_plan.error, 'See ' ~ ansible_play_batch[0] ~ '.') }}"
+  steadfast.ha.cluster_stop:
+    msg: "{{ __node_plan.error }}"
   when: __node_plan.error | length > 0

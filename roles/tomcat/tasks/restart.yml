@@ -19,6 +19,6 @@
   when: cluster_turn.step_on_success is defined
 
 - name: Fail if Tomcat was rolled back
-  ansible.builtin.fail:
-    msg: "{{ (inventory_hostname == ansible_play_hosts[0]) | ternary(__tomcat_restart_failure, 'See ' ~ ansible_play_hosts[0] ~ '.') }}"
+  steadfast.ha.cluster_stop:
+    msg: "{{ __tomcat_restart_failure }}"
   when: __tomcat_restart_failure | length > 0

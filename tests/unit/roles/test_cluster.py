@@ -20,6 +20,7 @@ from staged import ROOT, conftest
 
 VIP = "192.0.2.100"
 NETWORK = {
+    "offers": [],
     "default_interface": "eth0",
     "interfaces": {"eth0": [{"address": "192.0.2.11", "prefix": 24, "scope": "global", "label": "eth0"}]},
 }
@@ -29,7 +30,7 @@ STATUS = {
 }  # fmt: skip
 MASTER = {
     "running": True, "pid": 0, "is_foreign": False, "is_in_maintenance": False, "shared_hash": "1", "members": ["n1"],
-    "is_edited": False, "not_checked": [],
+    "is_edited": False, "not_checked": [], "offers": [], "is_enabled": True,
     "macs": [], "neighbours": {}, "held_here": ["web"], "vips": [VIP], "os_family": "Debian",
     "default_interface": "eth0", "instances": {"web": {
         "state": "master", "virtual_router_id": 51, "addresses": [VIP], "version": 2, "advert_interval": 1,

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import Optional
 
 from ...pipeline.types import Health
-from ...pipeline.vips import describe_holders
+from ...pipeline.vips import describe_holders, list_missing_standbys
 from .status import GroupStatus, Status, get_holders, get_peer_states, list_addresses, list_held_groups
 from .types import State
 
@@ -87,7 +87,7 @@ def check_health(states: Mapping[str, State]) -> Health:
         groups = "; ".join(", ".join(nodes) for nodes in nodes_by_hash.values())
         problems.append(f"the nodes run different configurations: {groups}")
     held = {host: list_served(state) for host, state in states.items() if state["running"]}
-    return Health(problems, describe_holders(held))
+    return Health(problems, describe_holders(held), list_missing_standbys(held))
 
 
 def _check_holder(key: str, statuses: Sequence[Status]) -> list[str]:

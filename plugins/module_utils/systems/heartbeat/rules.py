@@ -21,6 +21,7 @@ from ...pipeline.errors import group_by_message
 from ...pipeline.templates import RenderedFile, format_location
 from ...pipeline.types import Findings
 from . import links
+from .risks import list_risks
 from .types import HeartbeatCluster
 from .values import describe_member
 
@@ -60,6 +61,7 @@ def check_configs(cluster: HeartbeatCluster) -> Findings:
     warnings: dict[str, list[str]] = {host: [] for host in nodes}
     for host, node in nodes.items():
         errors[host] += check_firewall(node, cluster.params[host]["open_ports"])
+        warnings[host] += [f"{node.locate('ha.cf')}: {risk}" for risk in list_risks(node.configuration)]
         first_host = next(iter(nodes))
         errors[host] += check_shared_settings(node, first_host, nodes[first_host])
     for (host, node), (peer_host, peer) in itertools.permutations(nodes.items(), 2):

@@ -9,10 +9,11 @@ from typing import Optional, TypedDict
 
 from ...host import network
 from ...host.files import read_text
+from ...host.listeners import build_offer, read_listeners
 from ...host.process import Run, poll
 from ...pipeline.types import StateQuery
 from .health import Expected, find_node_problems
-from .status import Ask, get_holders, get_peer_states, list_held_groups, read_status
+from .status import Ask, get_holders, get_peer_states, list_addresses, list_held_groups, read_status
 from .types import Params, RunningState, State
 
 LINUX_HA_RUNS = (
@@ -40,8 +41,16 @@ def read_state(run: Run, ask: Ask, expected: Expected, wait_s: float = 0.0) -> S
     Raises PermissionError if this user may not ask the daemon.
     """
     daemon = poll(lambda: ask_daemon(ask, expected), lambda state: not state["problems"], wait_s, _POLL_INTERVAL_S)
+    groups = list_held_groups(daemon["status"]) if daemon["running"] else []
+    sockets = read_listeners(run) if groups else []
     return {
         **daemon,
+        "offers": [
+            build_offer(
+                group["key"], list_addresses(group), [entry["name"] for entry in group.get("services", ())], sockets
+            )
+            for group in groups
+        ],
         "interfaces": network.read_interfaces(run),
         "default_interface": network.read_default_interface(run),
     }

@@ -20,6 +20,7 @@ HEARTBEAT: System[Params, State, Values, Config, Validation] = System(
     check_health=health.check_health,
     list_served=health.list_served,
     list_secrets=config.list_secrets,
+    list_offers=lambda state: state["offers"],
     logs="'journalctl -u heartbeat'",
     # A misspelt variable leaves a default in force, and that would show only in the next failover.
     misspelt="error",

@@ -7,6 +7,7 @@ from __future__ import annotations
 from typing import Literal, Optional, TypedDict
 
 from ...host.files import FileEntry
+from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
 from ...pipeline.templates import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Host
@@ -90,6 +91,7 @@ class RunningState(DaemonState, total=False):
 class State(RunningState):
     """The result of the module heartbeat_info."""
 
+    offers: list[Offer]
     interfaces: Interfaces
     default_interface: str
 

@@ -31,7 +31,7 @@ def decide_change(running: Optional[Running], wanted: Document) -> Change:
     """Return the least that is enough to run ``wanted``."""
     if running is None:
         reasons = ["keepalived does not run"]
-        return {"action": "start", "reasons": reasons, "split_brain_risks": [], "synchronized_changes": []}
+        return Change(action="start", reasons=reasons, split_brain_risks=[], synchronized_changes=[], removed=[])
     old_routers, unreadable = read_routers(running.document)
     new_routers = read_routers(wanted)[0]
     pairs = _pair_routers(old_routers, new_routers)
@@ -53,7 +53,16 @@ def decide_change(running: Optional[Running], wanted: Document) -> Change:
         "reasons": restart_reasons or reload_reasons,
         "split_brain_risks": risks,
         "synchronized_changes": _describe([(old, list_advert_differences(old, new)) for old, new in pairs]),
+        "removed": sorted(_list_forwardings(running.document) - _list_forwardings(wanted)),
     }
+
+
+def _list_forwardings(document: Document) -> set[str]:
+    """Return what clients use beside the addresses: virtual servers, and the routes of instances."""
+    servers = {" ".join(server.words) for server in find_all(document.statements, "virtual_server")}
+    instances = find_all(document.statements, "vrrp_instance")
+    routes = [line for instance in instances for line in merge_blocks(instance.block, "virtual_routes")]
+    return servers | {f"route {' '.join(route.words)}" for route in routes}
 
 
 def list_protocol_differences(first: Router, second: Router) -> list[str]:

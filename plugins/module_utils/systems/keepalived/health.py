@@ -60,6 +60,12 @@ def check_health(states: Mapping[str, State]) -> Health:
         return Health(problems, "keepalived runs, but no node holds an address.", not_checked)
     held = {node: [_describe_instance(state, name) for name in state["held_here"]] for node, state in states.items()}
     drained = [node for node, state in states.items() if state["is_in_maintenance"]]
+    not_checked += vips.list_missing_standbys(held, drained)
+    not_checked += [
+        f"{node}: keepalived does not start at boot. Set keepalived_enabled to true, or start it after each boot"
+        for node, state in running.items()
+        if not state["is_enabled"] and any(other["is_enabled"] for other in running.values())
+    ]
     return Health(problems, vips.describe_holders(held, drained), not_checked)
 
 

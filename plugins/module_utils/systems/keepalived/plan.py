@@ -191,7 +191,9 @@ def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool
     state, validation = cluster.states[host], cluster.validations[host]
     held, kept, wanted = state["held_here"], _list_kept(cluster, host), set(list_vips(validation["routers"]))
     ending = [name for name in held if name not in kept and wanted.isdisjoint(state["instances"][name]["addresses"])]
-    effects = [f"{', '.join(ending)} ends"] if ending else []
+    addresses = [address for name in held if name not in ending for address in state["instances"][name]["addresses"]]
+    lost = [*ending, *(address for address in addresses if address not in wanted), *validation["removed"] * bool(held)]
+    effects = [f"{', '.join(lost)} ends"] if lost else []
     moving = [name for name in held if name not in ending] if validation["action"] == "restart" else []
     if moving:
         is_interrupted = is_all_at_once or len(cluster.members) == 1

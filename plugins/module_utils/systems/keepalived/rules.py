@@ -49,14 +49,15 @@ def check_configs(cluster: KeepalivedCluster) -> Findings:
     disagreements = list(check_agreement(routers, cluster.states))
     if not cluster.shared_params["allow_unsafe_change"]:
         disagreements += _check_segments(routers, cluster.states)
-    return Findings(group_by_message(errors) or disagreements, [*warnings, *_check_weights(cluster, routers)])
+    return Findings(group_by_message(errors) or disagreements, [*warnings, *_check_tracking(cluster, routers)])
 
 
-def _check_weights(cluster: KeepalivedCluster, routers: Routers) -> list[str]:
+def _check_tracking(cluster: KeepalivedCluster, routers: Routers) -> list[str]:
     warnings = {}
     for host, validation in cluster.validations.items():
         others = [router for other in routers if other != host for router in routers[other]]
         warnings[host] = list(find_useless_checks(validation["weighted_checks"], routers[host], others))
+        warnings[host] += validation["unchecked_instances"] if others else []
     return group_by_message(warnings)
 
 

@@ -12,9 +12,11 @@ from typing import TypedDict
 
 from ...host import network, systemd
 from ...host.files import read_text
+from ...host.listeners import build_offer, read_listeners
 from ...host.packages import detect_os_family
 from ...host.process import HostError, Run, poll
 from ...pipeline.types import StateQuery
+from .checks import MAINTENANCE_SWITCH, list_checked_names
 from .dump import request_dump
 from .header import parse_header
 from .health import find_node_problems
@@ -23,8 +25,6 @@ from .preprocessor import read_matching_files
 from .routers import list_vips, read_routers
 from .types import Params, State
 
-#: the name of the ``track_file`` that drains a node
-_MAINTENANCE = "steadfast_maintenance"
 #: Seconds to wait for the dump. Without VRRP, as for virtual servers alone, there is no process that writes one.
 _DUMP_TIMEOUT_S, _UNLIKELY_DUMP_TIMEOUT_S = 5.0, 1.0
 _NEIGHBOUR_TIMEOUT_S = 3.0
@@ -98,7 +98,7 @@ def _read_once(run: Run, arguments: StateArguments, holds: Sequence[str]) -> Sta
         parse_config(content, options.config_file, options.config_id, read_matching_files),
     )
     routers, unreadable = read_routers(document)
-    switches = [entry for entry in find_all(document.statements, "track_file") if entry.value == _MAINTENANCE]
+    switches = [entry for entry in find_all(document.statements, "track_file") if entry.value == MAINTENANCE_SWITCH]
     maintenance_file = get_value(switches[0].block, "file") if switches else ""
     links = network.read_links(run)
     state: State = {
@@ -108,6 +108,7 @@ def _read_once(run: Run, arguments: StateArguments, holds: Sequence[str]) -> Sta
         "is_enabled": is_enabled,
         "instances": {},
         "held_here": [],
+        "offers": [],
         "vips": sorted(set(list_vips(routers))),
         "config_file": options.config_file,
         "is_foreign": bool(document.statements or unreadable) and not header.shared_hash and (pid > 0 or is_enabled),
@@ -123,7 +124,15 @@ def _read_once(run: Run, arguments: StateArguments, holds: Sequence[str]) -> Sta
         "os_family": detect_os_family(),
         "not_checked": unreadable,
     }
-    return _add_daemon_state(run, state, bool(routers or unreadable), holds) if pid else state
+    if not pid:
+        return state
+    state = _add_daemon_state(run, state, bool(routers or unreadable), holds)
+    sockets = read_listeners(run) if state["held_here"] else []
+    offers = [
+        build_offer(name, state["instances"][name]["addresses"], list_checked_names(document, name), sockets)
+        for name in state["held_here"]
+    ]
+    return {**state, "offers": offers}
 
 
 def _add_daemon_state(run: Run, state: State, expects_instances: bool, holds: Sequence[str]) -> State:

@@ -20,5 +20,6 @@ KEEPALIVED: System[Params, State, Values, Config, Validation] = System(
     check_health=health.check_health,
     list_served=health.list_served,
     list_secrets=config.list_secrets,
+    list_offers=lambda state: state["offers"],
     logs="'journalctl -u keepalived'",
 )

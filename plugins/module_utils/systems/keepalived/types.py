@@ -7,6 +7,7 @@ from __future__ import annotations
 from typing import TypedDict
 
 from ...host.files import FileEntry
+from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
 from ...host.packages import OsFamily
 from ...pipeline.templates import RenderedFile
@@ -97,6 +98,7 @@ class State(CommonState):
     is_enabled: bool
     instances: dict[str, InstanceState]
     held_here: list[str]
+    offers: list[Offer]
     vips: list[str]
     config_file: str
     is_foreign: bool
@@ -202,6 +204,8 @@ class Change(TypedDict):
     split_brain_risks: list[str]
     #: what all nodes have to load at the same moment
     synchronized_changes: list[str]
+    #: the virtual servers and routes that the new configuration no longer has
+    removed: list[str]
 
 
 class FileSummary(TypedDict):
@@ -214,6 +218,8 @@ class FileSummary(TypedDict):
     #: what is wrong with that file, judged without the other nodes
     file_errors: list[str]
     weighted_checks: list[WeightedCheck]
+    #: a warning for each instance that tracks nothing
+    unchecked_instances: list[str]
     #: the parts of that file that the parser does not understand
     unreadable: list[str]
 

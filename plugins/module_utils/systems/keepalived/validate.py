@@ -22,6 +22,7 @@ from ...host.process import Run
 from ...pipeline.templates import format_location, mask_secrets
 from ...pipeline.types import Unmet
 from .changes import Running, decide_change
+from .checks import find_unchecked_instances
 from .config_test import has_user, run_config_test
 from .file_rules import check_file
 from .header import parse_header
@@ -104,6 +105,7 @@ def describe_file(document: Document, salt: str) -> FileSummary:
         "has_dynamic_interfaces": find_last(global_defs, "dynamic_interfaces") is not None,
         "file_errors": check_file(document, routers),
         "weighted_checks": read_weighted_checks(document),
+        "unchecked_instances": find_unchecked_instances(document),
         "unreadable": unreadable,
     }
 

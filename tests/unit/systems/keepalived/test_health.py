@@ -103,7 +103,8 @@ def test_a_healthy_group_ends_with_who_holds_what() -> None:
             "n3": make_state("fault", is_in_maintenance=True),
         }
     )
-    assert (verdict.problems, verdict.not_checked) == ([], [])
+    assert verdict.problems == []
+    assert verdict.not_checked == ["n3 is drained, and takes no address if another node fails"]
     assert verdict.summary == "n1 holds web (192.0.2.100); n2 is ready to take over; n3 is drained."
 
 

@@ -1,0 +1,46 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action cluster_stop: fail on every host, and print the reason once, as the last message.
+
+Every host has to fail, so that a rescue goes on with all of them. With ``run_once``, Ansible would drop the others.
+"""
+
+from __future__ import annotations
+
+import time
+from typing import NoReturn, Optional, TypedDict
+
+from ansible.errors import AnsibleActionFail
+from ansible.plugins.action import ActionBase
+
+
+class _PlayVariables(TypedDict):
+    inventory_hostname: str
+    ansible_play_batch: list[str]
+
+
+#: Ansible starts the hosts one after the other, and prints results as they come. So the first host waits.
+_DELAY_PER_HOST_S = 0.3
+_LONGEST_DELAY_S = 5.0
+
+
+class _Stop(AnsibleActionFail):
+    """Since version 2.19, ansible-core prints a failure a second time, with an excerpt of our task file."""
+
+    omit_exception_key = True
+
+
+class ActionModule(ActionBase):
+    _requires_connection = False
+
+    def run(self, tmp: Optional[str] = None, task_vars: Optional[_PlayVariables] = None) -> NoReturn:
+        """Raise AnsibleActionFail."""
+        super().run(tmp, task_vars)
+        reason = self.validate_argument_spec(argument_spec={"msg": {"type": "str", "required": True}})[1]["msg"]
+        if task_vars is None:
+            raise _Stop(reason)
+        first_host, *other_hosts = task_vars["ansible_play_batch"]
+        if task_vars["inventory_hostname"] != first_host:
+            raise _Stop(f"The run stops on all hosts. {first_host} has the reason.")
+        time.sleep(min(_DELAY_PER_HOST_S * len(other_hosts), _LONGEST_DELAY_S))
+        raise _Stop(reason)

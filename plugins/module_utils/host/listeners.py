@@ -1,0 +1,93 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads which services of this node listen on which ports."""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+from collections.abc import Collection, Iterable
+from typing import TypedDict
+
+from .files import read_text
+from .process import Run
+
+_PROCESS = re.compile(r'\("([^"]*)",pid=(\d+),')
+#: The kernel keeps only so many characters of the name of a process.
+_PROCESS_NAME_LENGTH = 15
+
+
+class Listener(TypedDict):
+    """A socket that waits for clients."""
+
+    #: tcp or udp
+    protocol: str
+    #: 0.0.0.0 for all IPv4 addresses, :: for all IPv6 addresses, * for both
+    address: str
+    port: int
+    #: the names of the processes that have it, and of their units without ``.service``
+    owners: list[str]
+
+
+class Offer(TypedDict):
+    """What the holder of some VIPs offers to clients."""
+
+    #: of the group, instance or resource
+    name: str
+    #: without prefix lengths
+    addresses: list[str]
+    #: whether any service or check belongs to these addresses
+    has_services: bool
+    #: service -> its sockets; without the services that have none
+    listeners: dict[str, list[Listener]]
+
+
+def read_listeners(run: Run) -> list[Listener]:
+    """Return the TCP and UDP sockets of this node that wait for clients. Without root, owners are missing."""
+    output = run(["ss", "--no-header", "--listening", "--numeric", "--tcp", "--udp", "--processes"])[1]
+    pids = {pid for _name, pid in _PROCESS.findall(output)}
+    return parse_listeners(output, {pid: _read_unit_name(pid) for pid in pids})
+
+
+def parse_listeners(output: str, units: dict[str, str]) -> list[Listener]:
+    """Return the sockets in the output of ``ss -Hlntup``. ``units``: process id -> the name of its unit."""
+    listeners: list[Listener] = []
+    for line in output.splitlines():
+        fields = line.split()
+        host, _colon, port = "".join(fields[4:5]).rpartition(":")
+        if port.isdecimal():
+            owners = {owner for name, pid in _PROCESS.findall(line) for owner in (name, units.get(pid, "")) if owner}
+            address = _normalize(host.partition("%")[0].strip("[]"))
+            listeners.append({"protocol": fields[0], "address": address, "port": int(port), "owners": sorted(owners)})
+    return listeners
+
+
+def build_offer(name: str, addresses: Collection[str], services: Collection[str], sockets: Iterable[Listener]) -> Offer:
+    """Return the sockets that belong to some VIPs: those of ``services``, and those bound to one of the addresses.
+
+    ``services`` are names of units or programs, such as ``nginx``, ``systemd:nginx.service`` or ``/usr/sbin/nginx``.
+    """
+    names = {service.rpartition(":")[2].rpartition("/")[2].removesuffix(".service") for service in services}
+    listeners: dict[str, list[Listener]] = {}
+    for listener in sockets:
+        owners = [name for name in sorted(names) if {name, name[:_PROCESS_NAME_LENGTH]} & set(listener["owners"])]
+        if not owners and listener["protocol"] == "tcp" and listener["address"] in addresses:
+            owners = listener["owners"]
+        if owners and listener not in listeners.get(owners[0], ()):
+            listeners.setdefault(owners[0], []).append(listener)
+    return {"name": name, "addresses": list(addresses), "has_services": bool(services), "listeners": listeners}
+
+
+def is_listening_at(listener: Listener, address: str) -> bool:
+    """Tell whether a client that asks for ``address`` arrives at this socket."""
+    return listener["address"] in (address, "*", "::" if ":" in address else "0.0.0.0")
+
+
+def _normalize(host: str) -> str:
+    """Java listens on IPv4 addresses as ``::ffff:192.0.2.10``."""
+    return str(ipaddress.IPv6Address(host).ipv4_mapped or host) if ":" in host else host
+
+
+def _read_unit_name(pid: str) -> str:
+    units = re.findall(r"/([^/\n]+)\.service(?=/|$)", read_text(f"/proc/{pid}/cgroup"), re.MULTILINE)
+    return units[-1] if units else ""

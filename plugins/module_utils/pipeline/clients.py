@@ -1,0 +1,154 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decides who asks which service at the VIPs as a client would, and judges the answers.
+
+The holder asks, and so does one other node. The answer of the other node counts. That of the holder tells the cause.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Optional
+
+from ..host.client import Answer, Endpoint
+from ..host.listeners import Listener, Offer, is_listening_at
+from .errors import ValidationError
+from .types import Findings
+
+VARIABLE = "ha_client_ports"
+#: MySQL and MariaDB block a host after 100 connections without a login (``max_connect_errors``).
+_MYSQL_PORT = 3306
+_ADVICE = f"To name the ports that clients use, set {VARIABLE}"
+
+#: running node -> what it offers
+Offers = Mapping[str, Sequence[Offer]]
+#: The entries of ``ha_client_ports``. An empty address means every VIP. None if the variable is not set.
+Declared = Optional[Sequence[Endpoint]]
+
+
+@dataclass(frozen=True)
+class _Service:
+    """It serves if one of its endpoints answers. Others may be for administrators, and closed by a firewall."""
+
+    name: str
+    holder: str
+    endpoints: Sequence[Endpoint]
+
+
+def parse_client_ports(value: object) -> Declared:
+    """Return the entries of ``ha_client_ports``, such as 443 or ``192.0.2.10:5432``. Raises ValidationError."""
+    if value is None:
+        return None
+    example = "such as [80, '192.0.2.10:5432', '[2001:db8::10]:443']"
+    if not isinstance(value, list):
+        raise ValidationError(f"{VARIABLE}: write a list, {example}")
+    endpoints: list[Endpoint] = []
+    for entry in value:
+        host, _colon, port = str(entry).rpartition(":")
+        try:
+            endpoints.append({"address": host and str(ipaddress.ip_address(host.strip("[]"))), "port": int(port)})
+            is_valid = 0 < int(port) < 65536
+        except ValueError:
+            is_valid = False
+        if not is_valid:
+            raise ValidationError(f"{VARIABLE}: '{entry}' is not a TCP port or ADDRESS:PORT. Write a list, {example}")
+    return endpoints
+
+
+def list_endpoints(host: str, offers: Offers, declared: Declared) -> list[Endpoint]:
+    """Return what a node has to ask."""
+    services = [service for holder in offers for service in _list_services(holder, offers[holder], declared)]
+    own = [service for service in services if host in (service.holder, _choose_client(service.holder, offers))]
+    return [endpoint for service in own for endpoint in service.endpoints]
+
+
+def check_clients(offers: Offers, declared: Declared, answers: Mapping[str, Sequence[Answer]]) -> Findings:
+    """Return an error for each service that does not serve. ``answers``: node -> what it got."""
+    errors, warnings = [], []
+    for holder, held in offers.items():
+        for service in _list_services(holder, held, declared):
+            client = _choose_client(holder, offers)
+            failures = list(filter(None, (_judge(point, service, client, answers) for point in service.endpoints)))
+            if len(failures) == len(service.endpoints):
+                errors += [f"clients are not served by {service.name}: {failure}" for failure in failures]
+            else:
+                warnings += [f"{service.name} serves, but not everywhere: {failure}" for failure in failures]
+        for offer in held if declared is None else ():
+            findings = _check_sockets(holder, offer)
+            errors += findings.errors
+            warnings += findings.warnings
+    return Findings(errors, warnings)
+
+
+def _choose_client(holder: str, offers: Offers) -> str:
+    return next((host for host in offers if host != holder), holder)
+
+
+def _list_services(holder: str, offers: Sequence[Offer], declared: Declared) -> Iterator[_Service]:
+    for offer in offers:
+        # A link-local address cannot be asked without its interface.
+        addresses = [address for address in offer["addresses"] if not ipaddress.ip_address(address).is_link_local]
+        for entry in declared or ():
+            for address in (address for address in addresses if entry["address"] in ("", address)):
+                yield _Service(offer["name"], holder, [{"address": address, "port": entry["port"]}])
+        for name, listeners in offer["listeners"].items() if declared is None else ():
+            endpoints = sorted(
+                {
+                    (address, listener["port"])
+                    for address in addresses
+                    for listener in listeners
+                    if _may_ask(listener) and is_listening_at(listener, address)
+                }
+            )
+            if endpoints:
+                yield _Service(name, holder, [{"address": address, "port": port} for address, port in endpoints])
+
+
+def _may_ask(listener: Listener) -> bool:
+    return listener["protocol"] == "tcp" and listener["port"] != _MYSQL_PORT
+
+
+def _judge(endpoint: Endpoint, service: _Service, client: str, answers: Mapping[str, Sequence[Answer]]) -> str:
+    """Return why clients are not served at an endpoint, or ''."""
+
+    def find_answer(host: str) -> Optional[Answer]:
+        key = endpoint["address"], endpoint["port"]
+        return next((answer for answer in answers.get(host, ()) if (answer["address"], answer["port"]) == key), None)
+
+    holder, place = service.holder, _format_endpoint(endpoint["address"], endpoint["port"])
+    inside, outside = find_answer(holder), find_answer(client)
+    if inside is None or outside is None:
+        silent = client if outside is None else holder
+        return f"not checked: {silent} has not asked {place}. Set {VARIABLE} for all nodes alike"
+    if inside["error"] and (outside["error"] or outside["is_local"]):
+        return f"{place}: {inside['error']}. Look at the service on {holder}"
+    # With direct routing every node has the VIP on lo, and reaches only itself.
+    if outside["error"] and not outside["is_local"]:
+        return (
+            f"{place} answers on {holder} itself, but {client} gets: {outside['error']}. Check the firewall and the "
+            f"cable of {holder}. If other nodes must not reach this port, leave it out of {VARIABLE}"
+        )
+    return ""
+
+
+def _check_sockets(holder: str, offer: Offer) -> Findings:
+    """Return what follows if no port of the services can be asked."""
+    if not offer["addresses"] or not offer["has_services"] or any(_list_services(holder, [offer], None)):
+        return Findings()
+    vips = ", ".join(offer["addresses"])
+    sockets = [(name, listener) for name, listeners in offer["listeners"].items() for listener in listeners]
+    if not sockets or any(is_listening_at(entry, vip) for _name, entry in sockets for vip in offer["addresses"]):
+        return Findings(warnings=[f"not checked whether the service at {vips} answers clients. {_ADVICE}"])
+    places = ", ".join(f"{name} on {_format_endpoint(entry['address'], entry['port'])}" for name, entry in sockets)
+    return Findings(
+        errors=[
+            f"clients are not served at {vips}: on {holder}, the services listen only elsewhere ({places}). Let one "
+            f"listen on that address, or on all. If clients need no port, set {VARIABLE} to []"
+        ]
+    )
+
+
+def _format_endpoint(address: str, port: int) -> str:
+    return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"

@@ -1,0 +1,60 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Finds what the checks of an instance watch, in a parsed keepalived.conf."""
+
+from __future__ import annotations
+
+from .file_rules import TRACKED
+from .parser import Document, Statement, find_all, merge_blocks
+
+#: the name of the ``track_file`` that drains a node
+MAINTENANCE_SWITCH = "steadfast_maintenance"
+#: the block that tracks something -> the block that defines it, and the keyword there that names the program
+_WATCHERS = {"track_script": ("vrrp_script", "script"), "track_process": ("vrrp_track_process", "process")}
+
+
+def list_sections(document: Document, instance: str) -> list[Statement]:
+    """Return the block of an instance, and that of its sync group with the blocks of the other instances there."""
+    names, groups = {instance}, []
+    for group in find_all(document.statements, "vrrp_sync_group"):
+        members = {word for line in merge_blocks(group.block, "group") for word in line.words}
+        if instance in members:
+            names |= members
+            groups.append(group)
+    return [*(entry for entry in find_all(document.statements, "vrrp_instance") if entry.value in names), *groups]
+
+
+def find_unchecked_instances(document: Document) -> list[str]:
+    """Return a warning for each instance whose addresses stay on a node on which the service is dead.
+
+    Virtual servers have checks of their own.
+    """
+    instances = (
+        [] if find_all(document.statements, "virtual_server") else find_all(document.statements, "vrrp_instance")
+    )
+    return [
+        f"{instance.location}: {instance.value} tracks no script, process or file, so its addresses stay on a node "
+        "whose service is dead. If a service runs there, add a check: keepalived_scripts and track_scripts"
+        for instance in instances
+        if not any(
+            entry.keyword != MAINTENANCE_SWITCH
+            for section in list_sections(document, instance.value)
+            for keyword in TRACKED
+            for entry in merge_blocks(section.block, keyword)
+        )
+    ]
+
+
+def list_checked_names(document: Document, instance: str) -> list[str]:
+    """Return the words of the checks that decide about an instance.
+
+    The name of the service is usually one of them: ``killall -0 haproxy``, ``steadfast-check nginx.service``.
+    """
+    words = []
+    for keyword, (definition, setting) in _WATCHERS.items():
+        sections = list_sections(document, instance)
+        tracked = {entry.keyword for section in sections for entry in merge_blocks(section.block, keyword)}
+        for check in find_all(document.statements, definition):
+            lines = find_all(check.block, setting) if check.value in tracked else []
+            words += [word for line in lines for word in line.value.split()]
+    return words

@@ -1,0 +1,55 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Module cluster_client: connects to TCP services as a client would."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: cluster_client
+short_description: Ask the services at the VIPs as a client would
+version_added: 0.2.0
+description:
+  - Internal. Connects to each port, sends nothing, and waits until the program answers or closes the connection.
+  - A task gives O(system). Its action takes the ports from the states that are registered as C(__cluster_state).
+author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: steadfast.ha.reading
+options:
+  system:
+    description: Name of the system, which is that of its role.
+    type: str
+  endpoints:
+    description: Set by the action. Each has C(address) and C(port).
+    type: list
+    elements: dict
+    default: []
+"""
+
+EXAMPLES = r"""
+- name: Ask the services as a client would
+  steadfast.ha.cluster_client:
+    system: keepalived
+"""
+
+RETURN = r"""
+answers:
+  description: For each endpoint its C(address) and C(port), C(error) if it did not serve, and C(is_local).
+  type: list
+  elements: dict
+  returned: success
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.client import ask_services
+
+
+def main() -> None:
+    """Run the module."""
+    spec = {"system": {"type": "str"}, "endpoints": {"type": "list", "elements": "dict", "default": []}}
+    module = AnsibleModule(argument_spec=spec, supports_check_mode=True)
+    module.exit_json(changed=False, answers=ask_services(module.params["endpoints"]))
+
+
+if __name__ == "__main__":
+    main()

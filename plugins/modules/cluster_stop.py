@@ -1,0 +1,33 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Documentation of the action plugin cluster_stop."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: cluster_stop
+short_description: Fail on every host, and print the reason once
+version_added: 0.2.0
+description:
+  - Internal. The first host of the play fails last, and only its result has O(msg).
+author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: steadfast.ha.reading
+attributes:
+  action:
+    description: Runs on the controller.
+    support: full
+options:
+  msg:
+    description: What is wrong, where, and what to do next.
+    type: str
+    required: true
+"""
+
+EXAMPLES = r"""
+- name: Stop if the change is refused
+  steadfast.ha.cluster_stop:
+    msg: "{{ plan.error }}"
+  when: plan.error | length > 0
+"""

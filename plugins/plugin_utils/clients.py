@@ -1,0 +1,53 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Lets the nodes ask the services at the VIPs, for the actions that judge a cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ansible.errors import AnsibleActionFail
+
+from ..module_utils.host.client import Answer
+from ..module_utils.pipeline import clients
+from ..module_utils.pipeline.errors import ValidationError
+from ..module_utils.pipeline.types import CommonState, Findings
+from .results import read_results
+from .step import StepAction
+from .variables import to_builtin
+
+
+def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
+    """Return what this host gets as a client. No module runs if it has nothing to ask."""
+    if action.system.list_offers is None:
+        return []
+    offers = _list_offers(action, to_builtin(read_results(action, state_variable)))
+    try:
+        endpoints = clients.list_endpoints(action.host, offers, _read_client_ports(action))
+    except ValidationError:
+        return []  # The step that judges the answers reports it, once.
+    if not endpoints:
+        return []
+    result = action.run_module("steadfast.ha.cluster_client", {"endpoints": endpoints})
+    if result.get("failed"):
+        raise AnsibleActionFail(f"cannot ask the services as a client: {result.get('msg')}")
+    answers: list[Answer] = to_builtin(result["answers"])
+    return answers
+
+
+def check_answers(action: StepAction, states: Mapping[str, CommonState], answers_variable: str) -> Findings:
+    """Judge the ``answers`` that the hosts have registered. Raises ValidationError if ``ha_client_ports`` is wrong."""
+    if action.system.list_offers is None:
+        return Findings()
+    answers = {host: result["answers"] for host, result in read_results(action, answers_variable).items()}
+    return clients.check_clients(_list_offers(action, states), _read_client_ports(action), answers)
+
+
+def _read_client_ports(action: StepAction) -> clients.Declared:
+    """Return the entries of ``ha_client_ports``. Raises ValidationError."""
+    return clients.parse_client_ports(to_builtin(action._templar.template(action.task_vars.get(clients.VARIABLE))))
+
+
+def _list_offers(action: StepAction, states: Mapping[str, CommonState]) -> clients.Offers:
+    list_offers = action.system.list_offers
+    return {host: list_offers(state) for host, state in states.items() if list_offers and state["running"]}

@@ -1,0 +1,148 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Asking the services at the VIPs as a client would: real sockets on loopback, and the verdict on the answers."""
+
+from __future__ import annotations
+
+import socket
+import socketserver
+import subprocess
+import threading
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+import pytest
+from module_utils.host.client import Answer, ask_services
+from module_utils.host.listeners import Offer, build_offer, parse_listeners, read_listeners
+from module_utils.pipeline.clients import check_clients, list_endpoints, parse_client_ports
+from module_utils.pipeline.errors import ValidationError
+
+VIP, VIP6 = "192.0.2.10", "2001:db8::10"
+#: as iproute2 6.1 prints them
+SOCKETS = f"""\
+udp UNCONN 0 0    127.0.0.53%lo:53    0.0.0.0:* users:(("systemd-resolve",pid=7,fd=13))
+udp UNCONN 0 0          0.0.0.0:1812  0.0.0.0:* users:(("freeradius",pid=8,fd=8))
+tcp LISTEN 0 511        0.0.0.0:80    0.0.0.0:* users:(("nginx",pid=11,fd=5),("nginx",pid=10,fd=5))
+tcp LISTEN 0 511           [::]:80       [::]:* users:(("nginx",pid=11,fd=6),("nginx",pid=10,fd=6))
+tcp LISTEN 0 511        0.0.0.0:8404  0.0.0.0:* users:(("nginx",pid=10,fd=7))
+tcp LISTEN 0 128        0.0.0.0:22    0.0.0.0:* users:(("sshd",pid=12,fd=3))
+tcp LISTEN 0 128      127.0.0.1:9000  0.0.0.0:* users:(("php-fpm8.2",pid=13,fd=3))
+tcp LISTEN 0 80         0.0.0.0:3306  0.0.0.0:* users:(("mariadbd",pid=14,fd=3))
+tcp LISTEN 0 100 [::ffff:192.0.2.11]:8080   *:* users:(("java",pid=15,fd=3))
+tcp LISTEN 0 100              *:8009        *:* users:(("java",pid=16,fd=3))
+tcp LISTEN 0 100 [{VIP6}]:25             [::]:* users:(("master",pid=17,fd=3))
+"""
+UNITS = {"10": "nginx", "11": "nginx", "13": "php8.2-fpm", "14": "mariadb", "15": "app", "16": "tomcat10"}
+
+
+def make_offers(*services: str, addresses: Sequence[str] = (VIP,)) -> dict[str, list[Offer]]:
+    return {"n1": [], "n2": [build_offer("web", addresses, services, parse_listeners(SOCKETS, UNITS))], "n3": []}
+
+
+def answer_all(offers: dict[str, list[Offer]], **errors: dict[int, str]) -> dict[str, list[Answer]]:
+    """``errors``: node -> port -> what it gets there."""
+    return {
+        host: [
+            {**endpoint, "error": errors.get(host, {}).get(endpoint["port"], ""), "is_local": host == "n2"}
+            for endpoint in list_endpoints(host, offers, None)
+        ]
+        for host in offers
+    }
+
+
+@pytest.mark.parametrize(
+    ("services", "addresses", "asked"),
+    [
+        (["nginx"], [VIP], [(VIP, 80), (VIP, 8404)]),
+        (["systemd:nginx.service", "php8.2-fpm"], [VIP], [(VIP, 80), (VIP, 8404)]),
+        (["/usr/bin/killall", "-0", "nginx"], [VIP6, "fe80::1"], [(VIP6, 80), (VIP6, 25)]),
+        (["tomcat10.service"], [VIP], [(VIP, 8009)]),
+        (["mariadb", "freeradius"], [VIP], []),
+        ([], [VIP], []),
+    ],
+)
+def test_the_holder_and_one_other_node_ask_the_ports_of_the_services(
+    services: list[str], addresses: list[str], asked: list[tuple[str, int]]
+) -> None:
+    offers = make_offers(*services, addresses=addresses)
+    endpoints = {host: [tuple(entry.values()) for entry in list_endpoints(host, offers, None)] for host in offers}
+    assert endpoints == {"n1": asked, "n2": asked, "n3": []}
+
+
+@pytest.mark.parametrize(
+    ("errors", "error", "warning"),
+    [
+        ({}, "", ""),
+        ({"n1": {8404: "no answer"}}, "", f"nginx serves, but not everywhere: {VIP}:8404 answers on n2 itself"),
+        ({"n1": {80: "no answer", 8404: "no answer"}}, "but n1 gets: no answer. Check the firewall", ""),
+        ({host: {80: "frozen", 8404: "frozen"} for host in ("n1", "n2")}, "frozen. Look at the service on n2", ""),
+    ],
+)
+def test_a_service_has_to_answer_another_node(errors: dict[str, dict[int, str]], error: str, warning: str) -> None:
+    offers = make_offers("nginx")
+    findings = check_clients(offers, None, answer_all(offers, **errors))
+    assert (bool(findings.errors), bool(findings.warnings)) == (bool(error), bool(warning))
+    assert error in "".join(findings.errors)
+    assert warning in "".join(findings.warnings)
+
+
+def test_a_node_with_the_vip_on_lo_is_no_witness_and_a_missing_answer_is_no_success() -> None:
+    offers = make_offers("tomcat10")
+    answers = answer_all(offers, n1={8009: "connection refused"})
+    answers["n1"][0]["is_local"] = True
+    assert not check_clients(offers, None, answers).errors
+    assert "not checked: n1 has not asked" in check_clients(offers, None, {"n2": answers["n2"]}).errors[0]
+
+
+def test_a_service_that_listens_only_elsewhere_fails_and_one_that_cannot_be_asked_is_a_warning() -> None:
+    (error,) = check_clients(make_offers("app"), None, {}).errors
+    assert f"not served at {VIP}" in error
+    assert "app on 192.0.2.11:8080" in error
+    for service in ("mariadb", "freeradius", "unknown"):
+        findings = check_clients(make_offers(service), None, {})
+        assert (findings.errors, len(findings.warnings)) == ([], 1)
+    assert check_clients(make_offers("app"), [], {}) == check_clients(make_offers(), None, {})
+
+
+def test_each_declared_port_has_to_answer() -> None:
+    offers, declared = make_offers(addresses=[VIP, "192.0.2.20"]), parse_client_ports([80, f"{VIP}:443"])
+    endpoints = list_endpoints("n1", offers, declared)
+    assert [tuple(entry.values()) for entry in endpoints] == [(VIP, 80), ("192.0.2.20", 80), (VIP, 443)]
+    answers: list[Answer] = [
+        {**entry, "error": "connection refused" * (entry["port"] == 443), "is_local": False} for entry in endpoints
+    ]
+    (error,) = check_clients(offers, declared, {"n1": answers, "n2": answers}).errors
+    assert f"{VIP}:443: connection refused" in error
+
+
+@pytest.mark.parametrize("value", [80, "80", ["http"], [0], [70000], ["web:80"], [{"port": 80}], [None], [True]])
+def test_a_wrong_list_of_ports_is_named(value: object) -> None:
+    with pytest.raises(ValidationError, match=r"ha_client_ports: .*rite a list"):
+        parse_client_ports(value)
+
+
+@pytest.fixture
+def live_port() -> Iterator[int]:
+    with socketserver.TCPServer(("127.0.0.1", 0), socketserver.BaseRequestHandler) as server:
+        threading.Thread(target=server.serve_forever, args=[0.01]).start()
+        yield server.server_address[1]
+        server.shutdown()
+
+
+def test_only_a_program_that_reacts_counts_as_serving(live_port: int) -> None:
+    (live,) = ask_services([{"address": "127.0.0.1", "port": live_port}], 30)
+    assert (live["error"], live["is_local"]) == ("", True)
+    with socket.create_server(("127.0.0.1", 0)) as frozen, socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        endpoints = [{"address": "127.0.0.1", "port": entry.getsockname()[1]} for entry in (frozen, closed)]
+        errors = [answer["error"] for answer in ask_services(endpoints, 0.5)]  # type: ignore[arg-type]
+    assert errors == ["the port is open, but the program does not react within 0.5 s", "connection refused"]
+
+
+def test_the_sockets_of_this_machine_are_read_with_their_program(live_port: int) -> None:
+    def run(command: Sequence[str]) -> tuple[int, str, str]:
+        return 0, subprocess.run(command, capture_output=True, text=True, check=True).stdout, ""
+
+    (listener,) = (entry for entry in read_listeners(run) if (entry["protocol"], entry["port"]) == ("tcp", live_port))
+    assert listener["address"] == "127.0.0.1"
+    assert Path("/proc/self/comm").read_text().strip() in listener["owners"]

@@ -1,0 +1,51 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a configuration and its change mean for clients."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from keepalived_group import VIP, WEB, Group
+from module_utils.systems.keepalived.checks import list_checked_names
+from module_utils.systems.keepalived.parser import parse_config
+
+SERVER = "virtual_server 192.0.2.100 80 {\nreal_server 192.0.2.50 80 {\n}\n}"
+CHECKED = {
+    "instances": [{**WEB, "track_scripts": ["chk"]}],
+    "scripts": [{"name": "chk", "service": "nginx.service"}, {"name": "unused", "command": "/bin/pidof exim"}],
+}
+
+
+@pytest.mark.parametrize(
+    ("before", "effect"),
+    [
+        ({"instances": [{**WEB, "addresses": [{"ip": VIP}, {"ip": "192.0.2.101"}]}]}, "192.0.2.101 ends"),
+        ({"extra": SERVER}, "virtual_server 192.0.2.100 80 ends"),
+        (
+            {"instances": [{**WEB, "extra": "virtual_routes {\n10.0.0.0/8 via 192.0.2.1\n}"}]},
+            "route 10.0.0.0/8 via 192.0.2.1 ends",
+        ),
+        (CHECKED, "nothing"),
+    ],
+)
+def test_the_plan_names_what_ends_on_the_master(before: dict[str, Any], effect: str) -> None:
+    group = Group(2, **before).start()
+    group.set_variables()
+    assert {step.node: step.clients for step in group.plan().steps} == {"n1": effect, "n2": "nothing"}
+
+
+@pytest.mark.parametrize(("variables", "count"), [({}, 1), (CHECKED, 0), ({"extra": SERVER}, 0)])
+def test_an_instance_without_a_check_gets_a_warning(variables: dict[str, Any], count: int) -> None:
+    group = Group(2, **variables)
+    group.plan()
+    assert sum("web tracks no script" in warning for warning in group.warnings) == count
+
+
+def test_the_service_of_an_instance_is_found_by_its_checks_and_those_of_its_sync_group() -> None:
+    both = {**CHECKED["instances"][0], "addresses": [{"ip": VIP}, {"ip": "2001:db8::100"}]}  # type: ignore[dict-item]
+    text = Group(2, **{**CHECKED, "instances": [both]}).render()
+    document = parse_config(text, "keepalived.conf", "n2", lambda _pattern: [])
+    for instance in ("web", "web_6"):
+        assert {"nginx.service", "exim"}.intersection(list_checked_names(document, instance)) == {"nginx.service"}
