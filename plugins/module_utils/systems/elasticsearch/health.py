@@ -11,10 +11,10 @@ from collections.abc import Collection, Iterable, Mapping
 
 from ...pipeline.errors import group_by_message
 from ...pipeline.plan import shorten_reasons
-from ...pipeline.types import Health
+from ...pipeline.types import Findings, Health
 from .allocation import ALLOCATION, LIMIT
 from .shards import MOVING, NO_PLACE, STUCK
-from .types import NodeView, State, UnassignedShard
+from .types import NodeView, State, UnassignedShard, View
 
 
 def list_served(state: NodeView) -> list[str]:
@@ -75,7 +75,7 @@ def check_stop(state: NodeView, name: str, size: int) -> list[str]:
     return problems
 
 
-def is_needed(state: NodeView, name: str) -> bool:
+def is_needed(state: View, name: str) -> bool:
     """Tell whether the cluster has no master without this node."""
     votes = set(state["voting"] or state["eligible"])
     return name in votes and 2 * len(votes.intersection(state["members"]) - {name}) <= len(votes)
@@ -122,7 +122,37 @@ def check_health(states: Mapping[str, State]) -> Health:
     for text, values in comparisons.items():
         if len(set(values.values())) > 1:
             problems.append(f"the nodes {text}: " + ", ".join(f"{host}: {value}" for host, value in values.items()))
-    return Health(problems, describe_cluster(states))
+    health = Health(problems, describe_cluster(states))
+    for view in list(joined.values())[:1]:
+        health = health.add(Findings(check_write_blocks(view), list_lost_redundancy(view)))
+    return health
+
+
+def check_write_blocks(view: View) -> list[str]:
+    """Return why writes are refused. The colour of the cluster does not show that."""
+    problems = [f"all writes are refused. Remove the cluster setting {name}" for name in view["read_only_settings"]]
+    if view["flooded_indices"]:
+        problems.append(
+            f"writes to {shorten_reasons(view['flooded_indices'])} are refused, because a disk is or was too full. "
+            "See GET _cat/allocation, and make room. If the block stays, remove index.blocks.read_only_allow_delete"
+        )
+    return problems
+
+
+def list_lost_redundancy(view: View) -> list[str]:
+    """Return what the loss of one node would cost, because of the layout or of a setting that an operator has made."""
+    if len(view["members"]) == 1:
+        return [f"no node can take over if {view['members'][0]} fails"]
+    warnings = [
+        f"the only copy of {shorten_reasons(indices)} is on {name}. Give each index a replica, and a place for it"
+        for name, indices in view["only_copies"].items()
+    ]
+    if needed := [name for name in view["members"] if is_needed(view, name)]:
+        warnings.append(f"no master can be elected if {' or '.join(needed)} fails. Run three master-eligible nodes")
+    limit = view["cluster_settings"].get(ALLOCATION, "all")
+    if limit.lower() != "all":
+        warnings.append(f"lost copies are not replaced, because the cluster setting {ALLOCATION} is {limit}")
+    return warnings
 
 
 def describe_cluster(states: Mapping[str, State]) -> str:

@@ -11,6 +11,7 @@ from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
 from ...pipeline.templates import format_location
 from . import bootstrap, health, settings
 from .allocation import ALLOCATION, EXCLUDED, LIMIT
+from .clients import list_client_changes
 from .config import CONFIG
 from .members import has_data, is_eligible
 from .rules import RESTART_ALL, is_secured, list_members, locate
@@ -71,6 +72,9 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             clients = _describe_effect(view, names[host])
         elif host in inside:
             action, clients = "restart, all at once", "no service until the nodes are back"
+        if host in inside:
+            effects = list_client_changes(states[host]["settings"], cluster.configs[host]["settings"])
+            clients = "; ".join([*effects, clients] if clients != "nothing" else effects) or clients
         steps.append(Step(host, action, shorten_reasons(reasons), clients))
     is_limited = view["cluster_settings"].get(ALLOCATION) == LIMIT
     objects = list(dict.fromkeys(entry for validation in validations.values() for entry in validation["objects"]))
@@ -79,7 +83,10 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     steps += [Step("cluster", "allow allocation", "an interrupted run has limited it")] if is_limited else []
     steps += [Step(host, "finish", shorten_reasons(validations[host]["finish"])) for host in finishing]
     steps += [Step("cluster", "write", shorten_reasons(objects))] if objects else []
-    steps += [Step(host, "move its shards away, and stop", "it is in elasticsearch_leaving") for host in leaving]
+    steps += [
+        Step(host, "move its shards away, and stop", "it is in elasticsearch_leaving", "they have to use other nodes")
+        for host in leaving
+    ]
     tasks = {
         "stage": changing,
         "all_at_once": together,

@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Optional
 
-from ...pipeline.errors import group_by_message
+from ...pipeline.errors import find_duplicates, group_by_message
 from ...pipeline.templates import RenderedFile, format_location
 from ...pipeline.types import Findings
 from . import heap
@@ -36,6 +36,7 @@ RESTART_ALL = (
 _REQUIRED = ("cluster.name", "node.name", "path.data", "path.logs")
 #: The plan depends on these, so it has to know their values.
 _LITERAL = (*_REQUIRED, *READ_ON_NODE, *TRANSPORT_HOSTS, "path.repo", "discovery.type", SECURITY)
+_SAME_HOST = "cluster.routing.allocation.same_shard.host"
 _QUORUM = "discovery.zen.minimum_master_nodes"
 
 
@@ -90,9 +91,10 @@ def check_configs(cluster: ElasticsearchCluster) -> Findings:
         ]
         warnings[host] = [*discovery.warnings, *list_not_checked(config)]
     version = parse_version(shared["version"])
+    separates_hosts = all(config["settings"].get(_SAME_HOST) == "true" for config in cluster.configs.values())
     return Findings(
         group_by_message(errors) + check_majority(members, shared["leaving"], version),
-        group_by_message(warnings) + list_layout_warnings(members),
+        group_by_message(warnings) + list_layout_warnings(members, separates_hosts),
     )
 
 
@@ -266,8 +268,8 @@ def list_not_checked(config: Config) -> list[str]:
     return [f"{locate(config, name)}: {name} is not checked, because it contains ${{...}}" for name in names]
 
 
-def list_layout_warnings(members: Sequence[Member]) -> list[str]:
-    """Return warnings about the number of master-eligible nodes, and about zones."""
+def list_layout_warnings(members: Sequence[Member], separates_hosts: bool) -> list[str]:
+    """Return warnings about the number of master-eligible nodes, shared machines, and zones."""
     count, warnings = sum(map(is_eligible, members)), []
     if count == 2:
         warnings.append(
@@ -275,6 +277,13 @@ def list_layout_warnings(members: Sequence[Member]) -> list[str]:
         )
     elif count > 2 and count % 2 == 0:
         warnings.append(f"{count} master-eligible nodes tolerate no more failures than {count - 1}. Use an odd number")
+    addresses = [member["transport"].rpartition(":")[0] for member in members if has_data(member)]
+    warnings += [
+        f"Several data nodes have the address {address}, so one machine can have all copies of a shard. Set "
+        f"{_SAME_HOST}: true in elasticsearch_config"
+        for address in find_duplicates(addresses)
+        if not separates_hosts
+    ]
     zones = {member["zone"] for member in members if has_data(member)}
     if len(zones) > 1 and "" in zones:
         warnings.append("Some data nodes have no zone. Set elasticsearch_zone on all of them")

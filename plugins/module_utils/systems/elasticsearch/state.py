@@ -17,13 +17,16 @@ from ...pipeline.types import Arguments, StateQuery
 from . import allocation, disk, health, shards
 from .api import ApiError, Client, Unreachable
 from .local import LOCAL_NODE, PACKAGE_DATA, ROLE_MARK, Node, read_listeners, read_version
-from .settings import SHARED, compute_longest_election_ms
+from .settings import FOR_CLIENTS, SHARED, compute_longest_election_ms
 from .types import NodeView, Params, State, View
 
 _FILTER = (
-    "master_node,nodes.*.name,metadata.cluster_uuid,metadata.cluster_coordination,"
+    "blocks,master_node,nodes.*.name,metadata.cluster_uuid,metadata.cluster_coordination,"
     "metadata.indices.*.settings.index.auto_expand_replicas,routing_table"
 )
+#: Elasticsearch's numbers for blocks: of the cluster, with the settings behind them; and of an index on a full disk
+_READ_ONLY_BLOCKS = {"6": "cluster.blocks.read_only", "13": "cluster.blocks.read_only_allow_delete"}
+_FLOOD_BLOCK = "12"
 #: the variables that the module takes
 _OPTIONS = ("user", "password", "service_name", "work_dir")
 #: the view of a node that does not answer
@@ -42,6 +45,8 @@ NO_VIEW: View = {
     "only_copies": {},
     "copies": {},
     "cluster_settings": {},
+    "read_only_settings": [],
+    "flooded_indices": [],
 }
 
 
@@ -82,7 +87,7 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         "problems": problems,
         "is_listening": node.unit.get("UID") in read_listeners(node.port),
         "version": read_version(node.home),
-        "settings": {name: node.settings[name] for name in SHARED if name in node.settings},
+        "settings": {name: node.settings[name] for name in (*SHARED, *FOR_CLIENTS) if name in node.settings},
         "longest_election_ms": compute_longest_election_ms(node.settings),
         "is_foreign": bool(data and node.settings) and ROLE_MARK not in node.unit_text,
         "data": data,
@@ -111,7 +116,7 @@ def read_view(client: Client) -> View:
     metadata = cluster_state["metadata"]
     votes = metadata.get("cluster_coordination", {}).get("last_committed_config", [])
     eligible = client.call("GET", "/_nodes/master:true/os", query={"filter_path": "nodes.*.name", "timeout": "5s"})
-    settings = allocation.read_settings(client)
+    settings, blocks = allocation.read_settings(client), cluster_state.get("blocks", {})
     return {
         **view,
         "cluster_uuid": metadata["cluster_uuid"],
@@ -120,6 +125,10 @@ def read_view(client: Client) -> View:
         "eligible": sorted(entry["name"] for entry in eligible.get("nodes", {}).values()),
         "voting": sorted(names.get(node_id, node_id) for node_id in votes),
         "cluster_settings": settings,
+        "read_only_settings": [
+            name for number, name in _READ_ONLY_BLOCKS.items() if number in blocks.get("global", ())
+        ],
+        "flooded_indices": sorted(name for name, own in blocks.get("indices", {}).items() if _FLOOD_BLOCK in own),
         **shards.summarize_shards(
             cluster_state, lambda shard: client.call("POST", "/_cluster/allocation/explain", shard), settings
         ),

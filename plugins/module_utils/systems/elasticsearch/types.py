@@ -135,6 +135,10 @@ class View(ShardSummary):
     eligible: list[str]
     voting: list[str]
     cluster_settings: dict[str, str]
+    #: the cluster settings that refuse all writes
+    read_only_settings: list[str]
+    #: the indices that refuse writes, because a disk is or was too full
+    flooded_indices: list[str]
 
 
 class NodeView(View):
@@ -156,7 +160,7 @@ class State(View, CommonState):
     service_name: str
     is_listening: bool
     version: str
-    #: only those of settings.SHARED
+    #: only those of settings.SHARED and settings.FOR_CLIENTS
     settings: Settings
     longest_election_ms: int
     is_foreign: bool

@@ -1,0 +1,62 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What clients notice of a change, and what health says of a green cluster that does not serve or cannot fail over."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from elasticsearch_world import HOSTS, SECURED, TLS, World, state
+from module_utils.systems.elasticsearch import health
+from module_utils.systems.elasticsearch.allocation import ALLOCATION
+from module_utils.systems.elasticsearch.settings import FOR_CLIENTS, SHARED
+
+
+def change(before: dict[str, Any], after: dict[str, Any]) -> str:
+    """Return what clients notice at es2, which is not the master."""
+    world = World(**{**before, **after})
+    for host, config in World(**before, allow_unsafe_change=True).check().configs.items():
+        settings = {name: value for name, value in config["settings"].items() if name in (*SHARED, *FOR_CLIENTS)}
+        world.seeing(host, settings=settings)
+    return next(step.clients for step in world.plan().steps if step.node == "es2")
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "effect"),
+    [
+        ({}, {"heap": "1g"}, "nothing"),
+        ({}, {"http_port": 9201}, "port 9200 ends, use 9201"),
+        ({"bind": ["127.0.0.1", "0.0.0.0"]}, {"bind": ["127.0.0.1"]}, "it no longer listens on 0.0.0.0"),
+        ({}, {"bind": ["0.0.0.0"]}, "nothing"),
+        (SECURED, {"http_tls": TLS}, "they have to use https"),
+        ({}, {**SECURED, "allow_unsafe_change": True}, "they need a password; no service until the nodes are back"),
+    ],
+)
+def test_the_plan_names_what_clients_have_to_change(before: dict[str, Any], after: dict[str, Any], effect: str) -> None:
+    assert change(before, after) == effect
+
+
+@pytest.mark.parametrize(
+    ("view", "problem", "warning"),
+    [
+        ({}, "", ""),
+        ({"flooded_indices": ["logs"]}, "writes to logs are refused, because a disk", ""),
+        ({"read_only_settings": ["cluster.blocks.read_only"]}, "Remove the cluster setting cluster.blocks", ""),
+        ({"only_copies": {"es2": ["logs"]}}, "", "the only copy of logs is on es2"),
+        ({"eligible": ["es1", "es2"], "voting": ["es1"]}, "", "no master can be elected if es1 fails"),
+        ({"cluster_settings": {ALLOCATION: "none"}}, "", "lost copies are not replaced"),
+    ],
+)
+def test_green_is_not_enough(view: dict[str, Any], problem: str, warning: str) -> None:
+    verdict = health.check_health({host: state(host, **view) for host in HOSTS})
+    assert [problem in message for message in verdict.problems] == [True] * bool(problem)
+    assert [warning in message for message in verdict.not_checked] == [True] * bool(warning)
+
+
+def test_two_data_nodes_on_one_machine_get_a_warning() -> None:
+    for config, count in (({}, 1), ({"cluster.routing.allocation.same_shard.host": True}, 0)):
+        world = World(config=config)
+        world.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
+        world.seeing("es2", interfaces=world.states["es1"]["interfaces"], members=["es2"]).check()
+        assert sum("one machine can have all copies" in warning for warning in world.warnings) == count
