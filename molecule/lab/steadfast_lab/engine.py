@@ -18,6 +18,7 @@ from functools import lru_cache
 from typing import Any
 
 from . import realtime, weight
+from .entering import WITHOUT_CLOCK
 from .errors import LabError
 from .run import run
 
@@ -84,7 +85,7 @@ class Engine:
         else:
             arguments += ["--cgroupns", "private", "--tmpfs", "/run", "--tmpfs", "/run/lock"]
             arguments += ["--stop-signal", "SIGRTMIN+3", "--env", "container=docker"]
-        self.call(*arguments, image, *INIT)
+        self.call(*arguments, image, *WITHOUT_CLOCK, *INIT)
 
     def prepare(self, name: str) -> int:
         """Bring a stopped container to the point just before (Docker: just after) its init runs; return its pid."""
@@ -129,11 +130,11 @@ class Engine:
 
     def exec_command(self, name: str, command: Sequence[str], *, tty: bool = False) -> list[str]:
         """Return the command line that runs `command` in a container."""
-        return [*self.command, "exec", "--interactive", *(["--tty"] if tty else []), name, *command]
+        return [*self.command, "exec", "--interactive", *(["--tty"] if tty else []), name, *WITHOUT_CLOCK, *command]
 
     def execute(self, name: str, *command: str, timeout: float = 60.0) -> tuple[int, str]:
         """Run a command in a container; return its exit code and standard output."""
-        done = run([*self.command, "exec", name, *command], timeout=timeout, check=False)
+        done = run([*self.command, "exec", name, *WITHOUT_CLOCK, *command], timeout=timeout, check=False)
         return done.returncode, done.stdout.strip()
 
 

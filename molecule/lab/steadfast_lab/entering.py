@@ -25,6 +25,8 @@ ENVIRONMENT = {
     "PYTHONPATH": SCRIPTS,
     "LAB_BYTECODE": BYTECODE,
 }
+#: In front of whatever starts in a machine. Containers share the clock of their host, so none of them may set it.
+WITHOUT_CLOCK = ("/usr/bin/setpriv", "--bounding-set=-sys_time", "--inh-caps=-sys_time", "--")
 
 
 def groups_of(pid: int) -> list[Path]:
@@ -52,7 +54,7 @@ def run_in(pid: int, command: Sequence[str], data: bytes | None = None, **stream
             group.write_text(str(os.getpid()), encoding="ascii")
 
     with subprocess.Popen(
-        ["nsenter", "--target", str(pid), "--all", "--", *command],
+        ["nsenter", "--target", str(pid), "--all", "--", *WITHOUT_CLOCK, *command],
         stdout=streams.pop("stdout", subprocess.PIPE),
         stderr=subprocess.PIPE,
         stdin=streams.pop("stdin", subprocess.PIPE),

@@ -67,6 +67,9 @@ FILES = {
     'APT::Periodic::Enable "0";\n',
     "/etc/systemd/journald.conf.d/steadfast-lab.conf": "[Journal]\nStorage=persistent\nSystemMaxUse=64M\n"
     "ReadKMsg=no\nAudit=no\n",
+    # No machine may set the clock. With -x, chrony only follows its servers.
+    "/etc/systemd/system/chrony.service.d/steadfast-lab.conf": "[Unit]\nConditionCapability=\n[Service]\nExecStart=\n"
+    "ExecStart=!/usr/sbin/chronyd -x\nType=forking\nPIDFile=/run/chrony/chronyd.pid\n",
     "/etc/hosts": "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nff02::1\tip6-allnodes\n"
     "ff02::2\tip6-allrouters\n",
 }

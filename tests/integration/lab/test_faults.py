@@ -10,6 +10,7 @@ from typing import Callable
 
 import pytest
 from steadfast_lab import Lab, LabError
+from steadfast_lab.entering import run_in
 from steadfast_lab.inventory import POWER_PORT
 from steadfast_lab.nodes import PACKAGE_PORT
 
@@ -172,6 +173,14 @@ def test_there_is_no_way_out_but_the_archive(lab: Lab) -> None:
     assert code != 0
     code, _ = lab.execute("node1", "apt-get", "-o", "Acquire::Retries=0", "update", timeout=120)
     assert code == 0
+
+
+def test_no_process_of_a_machine_may_set_the_clock(lab: Lab) -> None:
+    """Not its init, not a command of the engine, and not one of Ansible. CAP_SYS_TIME is number 25."""
+    command = ["sed", "-n", "s/^CapBnd://p", "/proc/1/status", "/proc/self/status"]
+    init = lab.engine.state(lab.container("node1"))["pid"]
+    masks = [*lab.execute("node1", *command)[1].split(), *run_in(init, command)[1].decode().split()]
+    assert [int(mask, 16) >> 25 & 1 for mask in masks] == [0] * 4
 
 
 def test_a_wrong_name_is_told(lab: Lab) -> None:
