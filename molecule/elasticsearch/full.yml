@@ -86,6 +86,9 @@
     watch_text: Shards and vote of a node taken, the node stopped and started again
     watch_budgets: "{{ scenario_planned }}"
 
+- name: Block writes
+  ansible.builtin.import_playbook: blocked.yml
+
 - name: Take a snapshot and restore it
   ansible.builtin.import_playbook: snapshot.yml
 

@@ -19,6 +19,9 @@
 - name: Track a check with a weight
   ansible.builtin.import_playbook: weight.yml
 
+- name: Keep clients from being served
+  ansible.builtin.import_playbook: clients.yml
+
 - name: Take over a node that somebody has set up by hand
   ansible.builtin.import_playbook: by_hand.yml
 
