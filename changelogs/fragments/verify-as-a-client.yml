@@ -17,4 +17,6 @@ bugfixes:
   - heartbeat - a holder that is cut off from the network of its VIP also gives way if it hears only one of two peers.
   - elasticsearch - a run and verify fail while writes are blocked. The plan says when clients need another port, address, scheme or a password.
   - keepalived - the plan names a single address, a virtual server or a route that ends.
+  - keepalived - a change that would end the maintenance of a drained node, or start a second daemon on one file, is refused.
+  - heartbeat - another ``heartbeat_config_dir`` is refused until it has the files of the running daemon. The role would have made a new key.
   - node - the plan names the time daemon whose package is removed. Time servers whose names do not resolve are refused before that.

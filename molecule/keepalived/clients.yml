@@ -10,6 +10,10 @@
   vars:
     scenario_haproxy_interval: 1
   tasks:
+    - name: Keep the instances for a later play
+      ansible.builtin.set_fact:
+        scenario_instances: "{{ keepalived_instances }}"
+
     - name: Expect a failure that names the cause
       ansible.builtin.include_tasks: tasks/unserved.yml
       loop:
@@ -24,6 +28,17 @@
       loop_control:
         loop_var: fault
         label: "{{ fault.break }}"
+
+- name: Try to start a second daemon under another name
+  hosts: keepalived
+  gather_facts: false
+  vars:
+    keepalived_service_name: other
+  tasks:
+    - name: Expect a refusal
+      ansible.builtin.include_tasks: tasks/refused.yml
+      vars:
+        asked: {words: "runs with /etc/keepalived/keepalived.conf, but not in other.service", instances: "{{ scenario_instances }}"}
 
 - name: Verify that clients are served again
   ansible.builtin.import_playbook: steadfast.ha.keepalived_verify

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from module_utils.pipeline.errors import ValidationError, raise_errors
 from module_utils.pipeline.plan import Plan
-from module_utils.systems.keepalived import changes, header, parser, routers, validate
+from module_utils.systems.keepalived import changes, checks, header, parser, routers, validate
 from module_utils.systems.keepalived.system import KEEPALIVED
 from pipeline_run import PipelineRun
 
@@ -108,6 +108,7 @@ class Group:
             }
             for router in present
         }
+        self.states[name]["maintenance_file"] = checks.find_maintenance_file(self._parse(name, content))
         self.states[name].update(
             running=True, pid=7, shared_hash=shared_hash, is_foreign=not shared_hash, instances=instances, vips=vips,
             problems=[], held_here=list(instances) if is_master else [], members=header.parse_header(content).members,

@@ -38,6 +38,15 @@ def poll(
     return result
 
 
+def read_arguments(pid: int) -> list[str]:
+    """Return the command line of a process; empty if there is none. Process 0 has none."""
+    try:
+        with open(f"/proc/{pid:d}/cmdline", "rb") as file:
+            return file.read().decode(errors="replace").split("\0")[:-1]
+    except OSError:
+        return []
+
+
 def read_environment(pid: int) -> dict[str, str]:
     """Return the environment that a process was started with; empty if it cannot be read."""
     try:

@@ -23,7 +23,7 @@ from ...heartbeat.settings.this_machine import ThisMachine
 from ...host import systemd
 from ...host.files import diff_entries, find_differing, hash_file, read_text, write_atomically
 from ...host.network import probe_addresses
-from ...host.process import Run
+from ...host.process import Run, read_arguments
 from ...pipeline.types import Action, Prerequisite, Unmet
 from . import support
 from .changes import find_split_brain_risks
@@ -104,6 +104,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
     unit = systemd.read_unit(run, os.path.basename(config["unit_path"]), *support.UNIT_PROPERTIES)
     status = _read_status(ask, unit, warnings)
     errors += _check_foreign_daemon(config, unit, status)
+    errors += check_moved_files(config["config_dir"], read_arguments(systemd.get_main_pid(unit)))
     new_hash = configuration_hash(new) if new else ""
     daemon = Daemon(
         is_running=status is not None or systemd.is_running(unit),
@@ -197,6 +198,17 @@ def _check_foreign_daemon(config: Config, unit: systemd.Unit, status: Optional[S
     if status is not None and not systemd.get_main_pid(unit):
         return [f"a heartbeat daemon runs outside of {name}. Stop it first, or set heartbeat_service_name to its unit"]
     return []
+
+
+def check_moved_files(config_dir: str, arguments: Sequence[str]) -> list[str]:
+    """``arguments``: those of the daemon that runs. Without its files, the role would make a new key."""
+    present_dir = dict(zip(arguments, arguments[1:])).get("--config-dir", config_dir)
+    if present_dir == config_dir or os.path.exists(f"{config_dir}/authkeys"):
+        return []
+    return [
+        f"heartbeat_config_dir: the daemon runs with the key and the scripts in {present_dir}. Copy them first: "
+        f"cp -a {present_dir}/. {config_dir}"
+    ]
 
 
 def _is_foreign(path: str) -> bool:

@@ -5,10 +5,10 @@
 from __future__ import annotations
 
 from .file_rules import TRACKED
-from .parser import Document, Statement, find_all, merge_blocks
+from .parser import Document, Statement, find_all, get_value, merge_blocks
 
 #: the name of the ``track_file`` that drains a node
-MAINTENANCE_SWITCH = "steadfast_maintenance"
+_MAINTENANCE_SWITCH = "steadfast_maintenance"
 #: the block that tracks something -> the block that defines it, and the keyword there that names the program
 _WATCHERS = {"track_script": ("vrrp_script", "script"), "track_process": ("vrrp_track_process", "process")}
 
@@ -24,6 +24,12 @@ def list_sections(document: Document, instance: str) -> list[Statement]:
     return [*(entry for entry in find_all(document.statements, "vrrp_instance") if entry.value in names), *groups]
 
 
+def find_maintenance_file(document: Document) -> str:
+    """Return the file that drains the node while it exists; '' without such a switch."""
+    switches = [entry for entry in find_all(document.statements, "track_file") if entry.value == _MAINTENANCE_SWITCH]
+    return get_value(switches[0].block, "file") if switches else ""
+
+
 def find_unchecked_instances(document: Document) -> list[str]:
     """Return a warning for each instance whose addresses stay on a node on which the service is dead.
 
@@ -37,7 +43,7 @@ def find_unchecked_instances(document: Document) -> list[str]:
         "whose service is dead. If a service runs there, add a check: keepalived_scripts and track_scripts"
         for instance in instances
         if not any(
-            entry.keyword != MAINTENANCE_SWITCH
+            entry.keyword != _MAINTENANCE_SWITCH
             for section in list_sections(document, instance.value)
             for keyword in TRACKED
             for entry in merge_blocks(section.block, keyword)

@@ -56,7 +56,7 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
         [state["interfaces"] for state in cluster.states.values()],
     )
     outages = [] if is_unsafe_allowed else _check_outages(cluster)
-    raise_errors([*_check_foreign_files(cluster), *new_addresses.errors, *outages])
+    raise_errors([*_check_foreign_files(cluster), *_check_drained(cluster), *new_addresses.errors, *outages])
 
     is_synchronized = any(validation["synchronized_changes"] for validation in validations.values())
     is_all_at_once = is_unsafe_allowed or is_synchronized or not any(state["pid"] for state in cluster.states.values())
@@ -116,6 +116,16 @@ def _check_foreign_files(cluster: KeepalivedCluster) -> list[str]:
         + ". To replace it, set keepalived_replace_config=true; a dated copy is kept"
         for host, state in cluster.states.items()
         if state["is_foreign"] and not cluster.params[host]["replace_config"]
+    ]
+
+
+def _check_drained(cluster: KeepalivedCluster) -> list[str]:
+    """A node that an operator has drained stays so."""
+    return [
+        f"{host} is drained by {state['maintenance_file']}, which its new configuration does not track. End that "
+        f"first (keepalived_drain -e node={host} -e drained=false), or keep keepalived_maintenance_file as it is"
+        for host, state in cluster.states.items()
+        if state["is_in_maintenance"] and cluster.validations[host]["maintenance_file"] != state["maintenance_file"]
     ]
 
 

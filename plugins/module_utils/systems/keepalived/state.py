@@ -14,13 +14,13 @@ from ...host import network, systemd
 from ...host.files import read_text
 from ...host.listeners import build_offer, read_listeners
 from ...host.packages import detect_os_family
-from ...host.process import HostError, Run, poll
+from ...host.process import HostError, Run, poll, read_arguments
 from ...pipeline.types import StateQuery
-from .checks import MAINTENANCE_SWITCH, list_checked_names
+from .checks import find_maintenance_file, list_checked_names
 from .dump import request_dump
 from .header import parse_header
 from .health import find_node_problems
-from .parser import find_all, get_value, parse_config
+from .parser import parse_config
 from .preprocessor import read_matching_files
 from .routers import list_vips, read_routers
 from .types import Params, State
@@ -63,7 +63,7 @@ def read_state(run: Run, arguments: StateArguments, wait_s: float = 0.0, holds: 
 
 def read_options(pid: int, default_file: str) -> Options:
     """Return the options of a process. Process 0 has none."""
-    return parse_options(read_text(f"/proc/{pid}/cmdline").split("\0") if pid else [], default_file)
+    return parse_options(read_arguments(pid), default_file)
 
 
 def parse_options(arguments: Sequence[str], default_file: str) -> Options:
@@ -98,8 +98,7 @@ def _read_once(run: Run, arguments: StateArguments, holds: Sequence[str]) -> Sta
         parse_config(content, options.config_file, options.config_id, read_matching_files),
     )
     routers, unreadable = read_routers(document)
-    switches = [entry for entry in find_all(document.statements, "track_file") if entry.value == MAINTENANCE_SWITCH]
-    maintenance_file = get_value(switches[0].block, "file") if switches else ""
+    maintenance_file = find_maintenance_file(document)
     links = network.read_links(run)
     state: State = {
         "running": False,

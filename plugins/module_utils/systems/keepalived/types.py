@@ -218,6 +218,8 @@ class FileSummary(TypedDict):
     #: what is wrong with that file, judged without the other nodes
     file_errors: list[str]
     weighted_checks: list[WeightedCheck]
+    #: the file that drains the node, or ''
+    maintenance_file: str
     #: a warning for each instance that tracks nothing
     unchecked_instances: list[str]
     #: the parts of that file that the parser does not understand

@@ -18,11 +18,11 @@ from typing import Optional
 
 from ...host import network, packages, systemd
 from ...host.files import diff_entries, diff_texts, find_differing, read_text
-from ...host.process import Run
+from ...host.process import Run, read_arguments
 from ...pipeline.templates import format_location, mask_secrets
 from ...pipeline.types import Unmet
 from .changes import Running, decide_change
-from .checks import find_unchecked_instances
+from .checks import find_maintenance_file, find_unchecked_instances
 from .config_test import has_user, run_config_test
 from .file_rules import check_file
 from .header import parse_header
@@ -30,11 +30,12 @@ from .listen import find_id_conflicts
 from .parser import Document, find_all, find_last, merge_blocks, parse_config
 from .preprocessor import read_matching_files
 from .routers import list_passwords, list_vips, read_routers
-from .state import Options, read_options
+from .state import Options, parse_options, read_options
 from .types import Config, FileSummary, Validation
 from .weights import read_weighted_checks
 
 _PROPERTIES = ("LoadState", "ActiveState", "MainPID", "UnitFileState", "NeedDaemonReload", "StateChangeTimestamp")
+_PID_FILE = "/run/keepalived.pid"
 #: errors of keepalived's test that may go away when the node has its interfaces and packages
 _IS_MISSING = re.compile(r"(?i)not found|n.t exist|non-existent|unable to access|cannot find|no such file")
 #: The hashes in the header would allow to guess a short password.
@@ -58,6 +59,7 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
     errors, unmet = _describe_test_errors(config, test_errors)
     if not is_installed and (other_binary := shutil.which("keepalived")):
         errors.append(f"keepalived_binary: {config['binary']} does not exist. Set it to {other_binary}")
+    errors += [] if systemd.is_running(unit) else _check_other_daemon(config)
     errors += find_id_conflicts(routers, present_routers, config["member_addresses"], config["listen_seconds"])
     new_addresses = network.probe_addresses(run, set(list_vips(routers)) - set(list_vips(present_routers)))
     warnings = [
@@ -105,6 +107,7 @@ def describe_file(document: Document, salt: str) -> FileSummary:
         "has_dynamic_interfaces": find_last(global_defs, "dynamic_interfaces") is not None,
         "file_errors": check_file(document, routers),
         "weighted_checks": read_weighted_checks(document),
+        "maintenance_file": find_maintenance_file(document),
         "unchecked_instances": find_unchecked_instances(document),
         "unreadable": unreadable,
     }
@@ -116,6 +119,20 @@ def check_services(run: Run, names: Sequence[str]) -> list[str]:
         f"keepalived_scripts: {name} is not installed, so its check would fail. Correct the name, or install it first"
         for name, unit in systemd.read_units(run, names, "LoadState").items()
         if unit.get("LoadState") == "not-found"
+    ]
+
+
+def _check_other_daemon(config: Config) -> list[str]:
+    """Two daemons with one file would each become master."""
+    pid = read_text(_PID_FILE).strip()
+    arguments = read_arguments(int(pid)) if pid.isdecimal() else []
+    if not arguments or os.path.basename(arguments[0]) != "keepalived":
+        return []
+    if parse_options(arguments, "/etc/keepalived/keepalived.conf").config_file != config["conf"]["path"]:
+        return []
+    return [
+        f"keepalived (process {pid}) runs with {config['conf']['path']}, but not in {config['service_name']}.service. "
+        "Set keepalived_service_name to its unit, or stop it first"
     ]
 
 

@@ -13,7 +13,7 @@ import pytest
 from module_utils.host import systemd
 from module_utils.host.systemd import add_revision, parse_revision
 from module_utils.systems.heartbeat.config import MARK
-from module_utils.systems.heartbeat.validate import validate_node
+from module_utils.systems.heartbeat.validate import check_moved_files, validate_node
 
 HA_CF = "node n1 n2\nbcast lo\nkeepalive 1\ndeadtime 5\n"
 AUTHKEYS = "auth 1\n1 sha256 secretx\n"
@@ -96,7 +96,15 @@ def test_a_bare_node_has_to_start(node: Node) -> None:
     assert "secretx" not in str(validation)
 
 
-def test_scripts_are_validation_in_the_resource_d_of_the_node(node: Node) -> None:
+def test_another_directory_needs_the_files_of_the_daemon_that_runs(node: Node) -> None:
+    running, directory = ["python3", "heartbeat.pyz", "run", "--config-dir", "/etc/ha.d"], str(node.directory)
+    assert check_moved_files("/etc/ha.d", running) == check_moved_files(directory, []) == []
+    assert check_moved_files(directory, running)[0].endswith(f"cp -a /etc/ha.d/. {directory}")
+    node.write()
+    assert check_moved_files(directory, running) == []
+
+
+def test_scripts_are_found_in_the_resource_d_of_the_node(node: Node) -> None:
     node.set_file("haresources", "n1 drbddisk::r0\n")
     assert "install the package drbd-utils" in node.list_errors()[0]
     (node.directory / "resource.d").mkdir()

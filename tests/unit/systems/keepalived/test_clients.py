@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 from keepalived_group import VIP, WEB, Group
+from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.keepalived.checks import list_checked_names
 from module_utils.systems.keepalived.parser import parse_config
 
@@ -41,6 +42,16 @@ def test_an_instance_without_a_check_gets_a_warning(variables: dict[str, Any], c
     group = Group(2, **variables)
     group.plan()
     assert sum("web tracks no script" in warning for warning in group.warnings) == count
+
+
+@pytest.mark.parametrize("path", ["", "/run/other"])
+def test_a_drained_node_does_not_lose_its_switch(path: str) -> None:
+    group = Group(2).start()
+    group.states["n2"]["is_in_maintenance"] = True
+    assert group.plan().steps == []
+    group.set_variables(maintenance_file=path)
+    with pytest.raises(ValidationError, match="n2 is drained by /etc/keepalived/maintenance"):
+        group.plan()
 
 
 def test_the_service_of_an_instance_is_found_by_its_checks_and_those_of_its_sync_group() -> None:
