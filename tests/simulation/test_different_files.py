@@ -7,8 +7,9 @@ from __future__ import annotations
 from itertools import product
 
 import pytest
-from service_oracle import is_served
+from service_oracle import is_served, list_problems
 from service_schedule import Run
+from service_world import Script
 
 from heartbeat.protocol.events import Command, Verb
 from heartbeat.settings.model import Failback
@@ -42,6 +43,18 @@ def test_a_service_runs_once_whatever_group_each_node_has_it_in(returning: str, 
         run.world.boot(returning)
         run.wait(10_000)  # the oracle raises at a second start
         assert len(run.world.runners) <= 1
+
+
+def test_the_status_tells_when_a_reload_meets_a_script_that_hangs() -> None:
+    run = Run(1, auto_failback=Failback.OFF)
+    run.world.ask("n1", Command(Verb.TAKEOVER))
+    run.wait(2000)
+    run.world.scripts["n1"] = Script.STATUS_HANGS
+    run.world.stop_service("n1")
+    for name in run.world.machines:
+        run.world.reload(name, run.build(2))
+    run.wait(10_000)
+    assert "service-unknown" in list_problems(run.world)["n2"]
 
 
 def test_a_machine_without_any_vip_does_not_hold_up_a_service_that_has_died() -> None:

@@ -62,6 +62,7 @@ class _Record:
     state: ServiceState = ServiceState.UNCHECKED
     owned: bool = False
     busy: bool = False  # a start or a stop is under way
+    busy_since: int = 0  # when that began, or a status call of the monitor that had not ended by then (ns)
     operations: int = 0  # counts them, to tell whether a status call is still current
     stop_failed: bool = False  # and it has been running ever since
     changing_ns: int = 0  # the time in which systemd was starting or stopping it, less the time in which it ran
@@ -274,6 +275,9 @@ class Services:
             return
         self._schedule_check(record, self._interval_ns)
         if record.busy:
+            # A start begins with a status call. While that hangs, an earlier "running" says nothing.
+            if record.state is ServiceState.RUNNING and self._loop.now() >= record.busy_since + STATUS_PATIENCE_NS:
+                self._note_status(record, Status.UNKNOWN)
             return
         if record.checking_since is not None:
             is_late = self._loop.now() >= record.checking_since + STATUS_PATIENCE_NS
@@ -322,6 +326,7 @@ class Services:
         # A restart gives a unit some time again, but not so much that the earlier restarts are forgotten meanwhile.
         record.busy, record.changing_ns = True, min(record.changing_ns, CHANGING_LIMIT_NS * 3 // 4)
         record.operations += 1
+        record.busy_since = self._loop.now() if record.checking_since is None else record.checking_since
         return record
 
     def _mark_stopped(self, record: _Record) -> None:

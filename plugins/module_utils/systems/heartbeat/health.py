@@ -14,7 +14,7 @@ from typing import Optional
 
 from ...pipeline.types import Health
 from ...pipeline.vips import describe_holders, list_missing_standbys
-from .status import GroupStatus, Status, get_holders, get_peer_states, list_addresses, list_held_groups
+from .status import GroupStatus, Problem, Status, get_holders, get_peer_states, list_addresses, list_held_groups
 from .types import State
 
 
@@ -46,7 +46,8 @@ def find_node_problems(status: Status, expected: Expected) -> list[str]:
         if group["state"] == "failed":
             problems.append(f"{me} failed to start group {group['key']}")
         if group.get("holder") is None:
-            problems.append(f"{me} knows no holder of group {group['key']}")
+            if not any(entry["node"] in expected.absent for entry in _list_left_behind(status, group["key"])):
+                problems.append(f"{me} knows no holder of group {group['key']}")
         elif group["state"] not in ("held", "idle"):
             problems.append(f"{me} is still {group['state']} group {group['key']}")
         elif group["state"] == "held":
@@ -60,6 +61,11 @@ def find_node_problems(status: Status, expected: Expected) -> list[str]:
         problems += [entry["why"] for entry in status.get("duplicates", ()) if entry["at"] not in expected.absent]
         problems += [entry["why"] for entry in status.get("problems", ()) if entry["node"] not in expected.absent]
     return list(dict.fromkeys(problems))
+
+
+def _list_left_behind(status: Status, key: str) -> list[Problem]:
+    """A group with a service stays on a machine whose daemon has crashed or hangs. Clients are served there."""
+    return [entry for entry in status.get("problems", ()) if (entry["code"], entry["group"]) == ("machine-alive", key)]
 
 
 def check_health(states: Mapping[str, State]) -> Health:
@@ -101,7 +107,8 @@ def _check_holder(key: str, statuses: Sequence[Status]) -> list[str]:
     if len(holders) > 1:
         problems.append(f"group {key} is held by {len(holders)} nodes at once: {', '.join(holders)}")
     elif not holders and all(holder is None or holder in asked for holder in views):
-        problems.append(f"group {key} is held by none of the nodes asked")
+        causes = [entry["why"] for status in statuses for entry in _list_left_behind(status, key)]
+        problems.append(": ".join([f"group {key} is held by none of the nodes asked", *causes[:1]]))
     if len(views) > 1:
         details = "; ".join(f"{', '.join(nodes)} say {holder or 'none'}" for holder, nodes in views.items())
         problems.append(f"the nodes disagree about the holder of group {key}: {details}")

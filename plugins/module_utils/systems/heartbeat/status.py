@@ -59,7 +59,10 @@ class Duplicate(TypedDict):
 class Problem(TypedDict):
     """One reason why ``hbctl status`` does not exit with 0."""
 
+    code: str
     why: str
+    #: the key of the group that it is about, or ''
+    group: str
     #: the node that it is about, or ''
     node: str
 
