@@ -15,6 +15,7 @@ from .process import Run
 _PROCESS = re.compile(r'\("([^"]*)",pid=(\d+),')
 #: The kernel keeps only so many characters of the name of a process.
 _PROCESS_NAME_LENGTH = 15
+_SSH_PORT = 22
 
 
 class Listener(TypedDict):
@@ -40,6 +41,8 @@ class Offer(TypedDict):
     has_services: bool
     #: service -> its sockets; without the services that have none
     listeners: dict[str, list[Listener]]
+    #: whether another socket at these addresses may belong to one of the services, under a name that is not known
+    may_have_more: bool
 
 
 def read_listeners(run: Run) -> list[Listener]:
@@ -69,13 +72,22 @@ def build_offer(name: str, addresses: Collection[str], services: Collection[str]
     """
     names = {service.rpartition(":")[2].rpartition("/")[2].removesuffix(".service") for service in services}
     listeners: dict[str, list[Listener]] = {}
+    has_other_port = False
     for listener in sockets:
         owners = [name for name in sorted(names) if {name, name[:_PROCESS_NAME_LENGTH]} & set(listener["owners"])]
         if not owners and listener["protocol"] == "tcp" and listener["address"] in addresses:
             owners = listener["owners"]
         if owners and listener not in listeners.get(owners[0], ()):
             listeners.setdefault(owners[0], []).append(listener)
-    return {"name": name, "addresses": list(addresses), "has_services": bool(services), "listeners": listeners}
+        elif not owners and listener["protocol"] == "tcp" and listener["port"] != _SSH_PORT:
+            has_other_port |= any(is_listening_at(listener, address) for address in addresses)
+    return {
+        "name": name,
+        "addresses": list(addresses),
+        "has_services": bool(services),
+        "listeners": listeners,
+        "may_have_more": has_other_port and not names <= listeners.keys(),
+    }
 
 
 def is_listening_at(listener: Listener, address: str) -> bool:

@@ -139,7 +139,8 @@ def _check_sockets(holder: str, offer: Offer) -> Findings:
         return Findings()
     vips = ", ".join(offer["addresses"])
     sockets = [(name, listener) for name, listeners in offer["listeners"].items() for listener in listeners]
-    if not sockets or any(is_listening_at(entry, vip) for _name, entry in sockets for vip in offer["addresses"]):
+    is_at_vip = any(is_listening_at(entry, vip) for _name, entry in sockets for vip in offer["addresses"])
+    if is_at_vip or not sockets or offer["may_have_more"]:
         return Findings(warnings=[f"not checked whether the service at {vips} answers clients. {_ADVICE}"])
     places = ", ".join(f"{name} on {_format_endpoint(entry['address'], entry['port'])}" for name, entry in sockets)
     return Findings(

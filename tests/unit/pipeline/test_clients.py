@@ -98,8 +98,8 @@ def test_a_service_that_listens_only_elsewhere_fails_and_one_that_cannot_be_aske
     (error,) = check_clients(make_offers("app"), None, {}).errors
     assert f"not served at {VIP}" in error
     assert "app on 192.0.2.11:8080" in error
-    for service in ("mariadb", "freeradius", "unknown"):
-        findings = check_clients(make_offers(service), None, {})
+    for services in (["mariadb"], ["freeradius"], ["unknown"], ["php8.2-fpm", "ocf:heartbeat:apache"]):
+        findings = check_clients(make_offers(*services), None, {})
         assert (findings.errors, len(findings.warnings)) == ([], 1)
     assert check_clients(make_offers("app"), [], {}) == check_clients(make_offers(), None, {})
 

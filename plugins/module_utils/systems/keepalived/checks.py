@@ -52,7 +52,7 @@ def find_unchecked_instances(document: Document) -> list[str]:
 
 
 def list_checked_names(document: Document, instance: str) -> list[str]:
-    """Return the words of the checks that decide about an instance.
+    """Return the arguments of the checks that decide about an instance, or their programs if they have none.
 
     The name of the service is usually one of them: ``killall -0 haproxy``, ``steadfast-check nginx.service``.
     """
@@ -62,5 +62,7 @@ def list_checked_names(document: Document, instance: str) -> list[str]:
         tracked = {entry.keyword for section in sections for entry in merge_blocks(section.block, keyword)}
         for check in find_all(document.statements, definition):
             lines = find_all(check.block, setting) if check.value in tracked else []
-            words += [word for line in lines for word in line.value.split()]
+            for program, *arguments in (line.value.split() or [""] for line in lines):
+                names = [] if keyword == "track_process" else [word for word in arguments if not word.startswith("-")]
+                words += names or [program]
     return words
