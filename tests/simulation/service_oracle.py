@@ -145,6 +145,8 @@ class ServiceOracle(Watcher):
             statuses = list_problems(world)
             # A daemon can neither notice nor tell anything while it does not run.
             resumed = max((self._not_running.get(name, 0) for name in statuses), default=0)
+            # A start script that reports success is believed until the next status call.
+            resumed = max(resumed, world.start_ended)
             for name, problems in statuses.items():
                 if not problems and world.now > resumed + bound:
                     raise Violation(f"the status of {name} is 0, and the service is unserved or doubled")

@@ -107,6 +107,8 @@ class ScriptHost(Host):
                 world.stop_service(name)
             fails = script is {"start": Script.START_FAILS, "stop": Script.STOP_FAILS}.get(action)
             runs = name in world.runners
+            if action == "start" and not fails:
+                world.start_ended = world.now
             outcome = Outcome(None, timed_out=True) if hangs else Outcome(int(fails), "running" if runs else "stopped")
             self.call_at(world.now, lambda: done(outcome))
 
@@ -129,6 +131,7 @@ class ServiceWorld(HostedWorld):
         self.lock_until = dict.fromkeys(self.machines, 0)
         self.stop_hangs_until = dict.fromkeys(self.machines, 0)  # a repair does not end a call that hangs already
         self.runners: dict[str, int] = {}
+        self.start_ended = 0  # when a start script has last reported success
         self.strays: set[str] = set()
         self.cuts: set[frozenset[str]] = set()  # two nodes that get nothing from each other
         self.memories: dict[str, tuple[Memory, int]] = {}  # and when it was saved
