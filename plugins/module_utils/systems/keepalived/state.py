@@ -25,6 +25,8 @@ from .preprocessor import read_matching_files
 from .routers import list_vips, read_routers
 from .types import Params, State
 
+#: as keepalived is built
+_DEFAULT_CONFIG_DIR, _DEFAULT_PID_FILE = "/etc/keepalived", "/run/keepalived.pid"
 #: Seconds to wait for the dump. Without VRRP, as for virtual servers alone, there is no process that writes one.
 _DUMP_TIMEOUT_S, _UNLIKELY_DUMP_TIMEOUT_S = 5.0, 1.0
 _NEIGHBOUR_TIMEOUT_S = 3.0
@@ -49,7 +51,7 @@ def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
     """Return the arguments for the module keepalived_info."""
     return {
         "service_name": query.get_variable(query.host, "keepalived_service_name") or "keepalived",
-        "config_dir": query.get_variable(query.host, "keepalived_config_dir") or "/etc/keepalived",
+        "config_dir": query.get_variable(query.host, "keepalived_config_dir") or _DEFAULT_CONFIG_DIR,
     }
 
 
@@ -64,6 +66,15 @@ def read_state(run: Run, arguments: StateArguments, wait_s: float = 0.0, holds: 
 def read_options(pid: int, default_file: str) -> Options:
     """Return the options of a process. Process 0 has none."""
     return parse_options(read_arguments(pid), default_file)
+
+
+def find_daemon(config_file: str) -> int:
+    """Return the process in keepalived's default pid file if it runs with this file, whatever its unit is; or 0."""
+    pid = read_text(_DEFAULT_PID_FILE).strip()
+    arguments = read_arguments(int(pid)) if pid.isdecimal() else []
+    is_keepalived = bool(arguments) and os.path.basename(arguments[0]) == "keepalived"
+    options = parse_options(arguments, f"{_DEFAULT_CONFIG_DIR}/keepalived.conf")
+    return int(pid) if is_keepalived and options.config_file == config_file else 0
 
 
 def parse_options(arguments: Sequence[str], default_file: str) -> Options:

@@ -18,7 +18,7 @@ from typing import Optional
 
 from ...host import network, packages, systemd
 from ...host.files import diff_entries, diff_texts, find_differing, read_text
-from ...host.process import Run, read_arguments
+from ...host.process import Run
 from ...pipeline.templates import format_location, mask_secrets
 from ...pipeline.types import Unmet
 from .changes import Running, decide_change
@@ -30,12 +30,11 @@ from .listen import find_id_conflicts
 from .parser import Document, find_all, find_last, merge_blocks, parse_config
 from .preprocessor import read_matching_files
 from .routers import list_passwords, list_vips, read_routers
-from .state import Options, parse_options, read_options
+from .state import Options, find_daemon, read_options
 from .types import Config, FileSummary, Validation
 from .weights import read_weighted_checks
 
 _PROPERTIES = ("LoadState", "ActiveState", "MainPID", "UnitFileState", "NeedDaemonReload", "StateChangeTimestamp")
-_PID_FILE = "/run/keepalived.pid"
 #: errors of keepalived's test that may go away when the node has its interfaces and packages
 _IS_MISSING = re.compile(r"(?i)not found|n.t exist|non-existent|unable to access|cannot find|no such file")
 #: The hashes in the header would allow to guess a short password.
@@ -124,11 +123,8 @@ def check_services(run: Run, names: Sequence[str]) -> list[str]:
 
 def _check_other_daemon(config: Config) -> list[str]:
     """Two daemons with one file would each become master."""
-    pid = read_text(_PID_FILE).strip()
-    arguments = read_arguments(int(pid)) if pid.isdecimal() else []
-    if not arguments or os.path.basename(arguments[0]) != "keepalived":
-        return []
-    if parse_options(arguments, "/etc/keepalived/keepalived.conf").config_file != config["conf"]["path"]:
+    pid = find_daemon(config["conf"]["path"])
+    if not pid:
         return []
     return [
         f"keepalived (process {pid}) runs with {config['conf']['path']}, but not in {config['service_name']}.service. "
