@@ -31,6 +31,10 @@ def test_a_service_runs_once_and_the_status_tells(seeds: Iterable[int]) -> None:
     assert excused == set(Excuse), "the faults of the three exceptions have to stay in the schedules"
 
 
+def test_a_stop_that_has_lied_is_not_believed_when_the_status_then_hangs() -> None:
+    play_seed(6000825)
+
+
 @pytest.mark.fault("A service dies again and again", "It is restarted `service_restarts` times, then the group moves")
 @pytest.mark.parametrize("restarts", [0, 2])
 def test_a_dead_service_is_restarted_and_then_moved(restarts: int) -> None:

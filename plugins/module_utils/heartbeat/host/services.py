@@ -233,7 +233,7 @@ class Services:
             return None
         record.owned = record.owned or record.state is ServiceState.STRAY
         self._set_state(record, ServiceState.STUCK if record.stop_failed else ServiceState.CHANGING)
-        attempts, detail = 0, ""
+        attempts, detail, is_exit_code_wrong = 0, "", False
         while attempts < STOP_RETRIES:
             outcome = yield from self._call(record, agent, "stop")
             # Some scripts of Linux-HA installations always say "running", so only recovery checks a successful stop.
@@ -241,7 +241,10 @@ class Services:
             status = Status.STOPPED
             if not is_trusted:
                 status = _read_status(record, agent, (yield from self._call(record, agent, "status")))
-            if _has_stopped(outcome, status, owned=record.owned):
+            # A script that has once reported a stop that did not happen is believed only with a status.
+            is_exit_code_wrong |= outcome.ok and status is Status.RUNNING
+            is_unproven = is_exit_code_wrong and status is Status.UNKNOWN
+            if not is_unproven and _has_stopped(outcome, status, owned=record.owned):
                 self._mark_stopped(record)
                 code = "service-stopped" if outcome.ok else "service-not-lsb"
                 self._log(Level.INFO if outcome.ok else Level.WARNING, code, {**facts, "detail": outcome.describe()})
