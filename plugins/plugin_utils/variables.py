@@ -28,7 +28,11 @@ class Option(TypedDict, total=False):
 
 
 #: The variables of the role node that the systems read, if they are set.
-NODE_OPTIONS: dict[str, Option] = {"node_cluster_address": {"type": "raw"}, "node_manage_firewall": {"type": "bool"}}
+NODE_OPTIONS: dict[str, Option] = {
+    "node_cluster_address": {"type": "raw"},
+    "node_manage_firewall": {"type": "bool"},
+    "node_services": {"type": "dict"},
+}
 
 
 def to_builtin(value: Any) -> Any:
