@@ -252,7 +252,7 @@
     - name: Fail unless only what the inventory declares is left
       ansible.builtin.assert:
         that:
-          - everything_gone.resources.keys() | sort == ['power', 'web-server', 'web-vip']
+          - everything_gone.resources.keys() | sort == ['power', 'steadfast-link-eth0', 'web-server', 'web-vip']
           - everything_gone.problems | length == 0
         fail_msg: "{{ everything_gone.resources.keys() | list }}; {{ everything_gone.problems }}"
         quiet: true

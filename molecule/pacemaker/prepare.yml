@@ -12,17 +12,12 @@
   hosts: pacemaker
   gather_facts: false
   tasks:
-    # it is the cluster that starts it, and nobody else
+    # The package enables its unit. The role has to disable it.
     - name: Install nginx without starting it
       ansible.builtin.apt:
         name: nginx-light
         install_recommends: false
         policy_rc_d: 101
-
-    - name: Leave starting to the cluster
-      ansible.builtin.systemd_service:
-        name: nginx.service
-        enabled: false
 
     - name: Serve a page that names its node
       ansible.builtin.copy:

@@ -114,7 +114,7 @@
     - name: Fail unless only the declared resources are left
       ansible.builtin.assert:
         that:
-          - scopes_gone.resources.keys() | sort == ['power', 'web-server', 'web-vip']
+          - scopes_gone.resources.keys() | sort == ['power', 'steadfast-link-eth0', 'web-server', 'web-vip']
           - scopes_gone.problems | length == 0
         fail_msg: "{{ scopes_gone.resources.keys() | list }}; {{ scopes_gone.problems }}"
         quiet: true

@@ -16,6 +16,9 @@
 - name: Do without the third party for a while
   ansible.builtin.import_playbook: without_device.yml
 
+- name: Play the common faults on a pair without the third party
+  ansible.builtin.import_playbook: common_faults.yml
+
 - name: Rename a host
   ansible.builtin.import_playbook: ../pacemaker/renamed.yml
 

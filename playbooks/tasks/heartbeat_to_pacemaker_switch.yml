@@ -131,7 +131,7 @@
   steadfast.ha.pacemaker_info:
     wait: "{{ pacemaker_operation_timeout | default(120) }}"
     # no reason to go back
-    tolerates: [probes, corosync, device]
+    tolerates: [probes, corosync, device, takeover]
   register: from_heartbeat_after
   failed_when: false
 

@@ -8,7 +8,7 @@
   steadfast.ha.pacemaker_info:
     wait: "{{ ansible_check_mode | ternary(0, 30) }}"
     absent: "{{ pacemaker_absent_members | default([]) }}"
-    tolerates: [failures, maintenance, probes]
+    tolerates: [failures, maintenance, probes, takeover]
     layout: "{{ __pacemaker_params.params.layout | default(omit) }}"
   register: operation_state
 

@@ -29,11 +29,21 @@ options:
     elements: str
     default: []
   tolerates:
-    description: Kinds of findings that go into RV(notes) instead of RV(problems). V(failures) are past failed actions.
+    description:
+      - Kinds of findings that go into RV(notes) instead of RV(problems). V(failures) are past failed actions.
+      - V(takeover) is what would fail in the next failover or reboot, such as a unit that starts at boot.
     type: list
     elements: str
-    choices: [resources, fencing, corosync, device, failures, maintenance, probes]
+    choices: [resources, fencing, corosync, device, failures, maintenance, probes, takeover]
     default: []
+  expected_resources:
+    description: Name of each primitive or fence device that has to run, to its address or an empty string.
+    type: dict
+    default: {}
+  simulates_failover:
+    description: Whether to ask C(crm_simulate) if other nodes would take over the resources of this one.
+    type: bool
+    default: false
   wait:
     description: Seconds to wait until there are no problems any more.
     type: float
@@ -155,6 +165,23 @@ notes:
   elements: str
   returned: always
   sample: []
+lost_redundancy:
+  description: Redundancy that an operator has given up, such as a node in standby.
+  type: list
+  elements: str
+  returned: always
+  sample: ["the cluster has one node, so nothing can fail over"]
+offers:
+  description: For each address that this node has, its C(name) and C(addresses), and the sockets of its services.
+  type: list
+  elements: dict
+  returned: always
+  sample: []
+local:
+  description: Name of each primitive to what this node really has of it, such as its unit or its address.
+  type: dict
+  returned: always
+  sample: {web-server: {unit: nginx.service, is_active: true, is_enabled: false}}
 corosync:
   description: The keys of its file, the keys that it has loaded, its node id, its quorum, and links that are down.
   type: dict
@@ -193,8 +220,15 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.process import H
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cib.export import Export
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.health import KINDS, judge_node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.health import (
+    KINDS,
+    judge_node,
+    list_awaited_nodes,
+)
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import LAYOUT_OPTION
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.serving import (
+    list_stranded_resources,
+)
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.state import read_state
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.types import State
 
@@ -206,6 +240,8 @@ def main() -> None:
             "expected_nodes": {"type": "list", "elements": "str", "default": []},
             "absent": {"type": "list", "elements": "str", "default": []},
             "tolerates": {"type": "list", "elements": "str", "choices": list(KINDS), "default": []},
+            "expected_resources": {"type": "dict", "default": {}},
+            "simulates_failover": {"type": "bool", "default": False},
             "wait": {"type": "float", "default": 0},
             "wants_fencing": {"type": "bool", "default": False},
             "export": {"type": "bool", "default": False},
@@ -222,10 +258,17 @@ def main() -> None:
             params["absent"],
             params["tolerates"],
             wants_fencing=params["wants_fencing"],
+            expected_resources=params["expected_resources"],
         )
 
+    def is_final(state: State) -> bool:
+        awaited = set(list_awaited_nodes(state))
+        return not state["problems"] or bool(awaited and awaited <= set(params["absent"]))
+
     try:
-        state = poll(read, lambda state: not state["problems"], params["wait"], 1)
+        state = poll(read, is_final, params["wait"], 1)
+        if params["simulates_failover"] and not state["problems"]:
+            state["lost_redundancy"] += list_stranded_resources(cli, state)
         result = dict(state)
         if params["export"] and state["running"]:
             export = Export(cli.query_cib())

@@ -30,7 +30,8 @@ from pipeline_run import ROOT
 NOTHING_PENDING = {
     **dict.fromkeys(("missing_packages", "upgrades", "restart_reasons", "cib_changes", "cib_moves", "undeclared"), ()),
     **dict.fromkeys(("certificate_reason", "pcs_reason")),
-    "environment_differs": False,
+    **dict.fromkeys(("enabled_units", "active_resources", "join_moves"), ()),
+    **dict.fromkeys(("environment_differs", "link_agent_differs"), False),
 }
 
 

@@ -33,12 +33,16 @@ def compose_variables(configuration: Mapping[str, Any], secrets: Any, agents: An
 def make_bare_state() -> dict[str, Any]:
     """Return the state of a machine without cluster software."""
     corosync = {"loaded": {}, "id": 0, "quorate": False, "links_down": [], "device": "", "is_key_loaded": True}
+    corosync["waits_for_all"] = False
     return {
         **make_stopped_status(),
         "cib": summarize_cib(None),
         "corosync": {**corosync, "file": summarize_file("", "")},
         "units": {service: {"pid": 0, "is_enabled": False} for service in DEFAULT_LAYOUT["services"]},
         "interfaces": {},
+        "local": {},
+        "offers": [],
+        "lost_redundancy": [],
         "host_name": "machine",
     }
 

@@ -81,6 +81,8 @@ pacemaker_operation_defaults: {}
 pacemaker_secrets: {}
 pacemaker_fence_devices: []
 pacemaker_fence_levels: []
+pacemaker_fence_delay: 10
+pacemaker_link_monitor_enabled: true
 pacemaker_resources: []
 pacemaker_web_servers: []
 pacemaker_groups: []

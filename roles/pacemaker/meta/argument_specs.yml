@@ -522,6 +522,17 @@ argument_specs:
             elements: str
             required: true
             description: Devices that all have to succeed.
+      pacemaker_fence_delay:
+        type: int
+        default: 10
+        description:
+          - For two nodes without a quorum device. Seconds to wait before the node whose name sorts first is fenced, so that it survives a split.
+            A failover after the loss of that node takes so much longer.
+          - It has no effect if it is V(0), if a fence device has a delay of its own, or with the property C(priority-fencing-delay).
+      pacemaker_link_monitor_enabled:
+        type: bool
+        default: true
+        description: Move the address of a C(vip) or a web server away from a node whose interface has no carrier?
       pacemaker_resources:
         type: list
         elements: dict
@@ -556,7 +567,7 @@ argument_specs:
                 description: Interface. Without it, the agent takes the one with a route to the address.
           service:
             type: dict
-            description: A systemd unit. It must not be enabled, the cluster starts it.
+            description: A systemd unit. The role disables it at boot, because the cluster starts it.
             options:
               unit:
                 type: str
@@ -655,7 +666,7 @@ argument_specs:
           unit:
             type: str
             required: true
-            description: The systemd unit, e.g. V(nginx.service). It must not be enabled, the cluster starts it.
+            description: The systemd unit, e.g. V(nginx.service). The role disables it at boot, because the cluster starts it.
           start_timeout:
             type: str
             description: >-

@@ -4,7 +4,7 @@
 
 - name: Push the changes of the CIB
   steadfast.ha.pacemaker_cib:
-    configuration: "{{ __pacemaker_params.params.configuration }}"
+    configuration: "{{ __pacemaker_render.config.configuration }}"
     secrets: "{{ pacemaker_secrets }}"
     scope: "{{ pacemaker_scope }}"
     nodes: "{{ __pacemaker_render.config.node_names.values() | list }}"
@@ -14,9 +14,8 @@
   diff: false
   when: inventory_hostname == __pacemaker_coordinator
 
-# Every host fails, so that a rescue goes on with all of them.
 - name: Stop if a declared resource could not be started
-  ansible.builtin.fail:
+  steadfast.ha.cluster_stop:
     msg: "The cluster has the new configuration. {{ __pacemaker_not_started | join('. ') }}"
   when: __pacemaker_not_started | length > 0
   vars:

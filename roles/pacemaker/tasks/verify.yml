@@ -18,3 +18,5 @@
     # Unlike a run, verify fails for past failures, and for a maintenance that is not declared.
     cluster_expected:
       tolerates: "{{ __pacemaker_params.params.tolerates | default([]) }}"
+      expected_resources: "{{ __pacemaker_params.params.expected_resources | default({}) }}"
+      simulates_failover: true

@@ -10,10 +10,13 @@ from staged import ROOT
 
 PATH = re.compile(r"(?<![\w.}/])/(?:etc|opt|run|srv|usr|var)/[\w./-]*")
 #: Paths that the operating system fixes, and those at which programs of Linux-HA look for heartbeat.
-FIXED = re.compile(r"/etc/(apt/|shadow|$)|/run/systemd/|/usr/s?bin($|/nologin|/env)|.*/(heartbeat|cl_\w+|ha\.d)\b")
+FIXED = re.compile(
+    r"/etc/(apt/|fstab|hosts|shadow|$)|/run/systemd/|/usr/s?bin($|/nologin|/env)|.*/(heartbeat|cl_\w+|ha\.d)\b"
+)
 #: file -> why it has paths
 EXCEPTIONS = {
     "pacemaker/layout.py": "defaults of variables",
+    "pacemaker/templates/link.j2": "the state of the agent has to be gone after a reboot",
     "elasticsearch/local.py": "defaults for modules that run without the role, and the layout of the package",
     "elasticsearch/params.py": "names the default in a message",
     "keepalived/state.py": "default for drills, which run without the role",

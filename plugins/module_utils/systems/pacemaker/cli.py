@@ -23,7 +23,7 @@ from ...host import systemd
 from ...host.process import HostError, run_checked
 from ...pipeline.errors import ValidationError, find_nearest
 from .cib.agents import Agent, parse_metadata
-from .cib.elements import to_text
+from .cib.elements import complete_unit_name, to_text
 from .cib.simulate import Move, parse_moves
 from .layout import Layout, get_cib_path
 from .status import parse_status
@@ -36,7 +36,6 @@ NOT_INSTALLED = 127
 #: the exit code of ``cibadmin --patch`` for a CIB that has changed since the patch was made (CRM_EX_OLD)
 _OUTDATED_PATCH = 103
 _TOOLS = ("cibadmin", "crm_diff", "crm_verify", "crm_simulate", "crm_resource", "crm_mon")
-_UNIT_SUFFIXES = (".service", ".socket", ".mount", ".timer", ".path")
 
 
 class MissingAgentError(ValidationError):
@@ -80,8 +79,7 @@ class Cli:
 
     def has_unit(self, name: str) -> bool:
         """Return whether systemd knows a unit."""
-        unit = name if name.endswith(_UNIT_SUFFIXES) else f"{name}.service"
-        return systemd.read_unit(self.run, unit, "LoadState").get("LoadState") != "not-found"
+        return systemd.read_unit(self.run, complete_unit_name(name), "LoadState").get("LoadState") != "not-found"
 
     def find_agent(self, name: str) -> Optional[Agent]:
         """Return the metadata of an agent, or None if it is not installed. Raises ValidationError."""
@@ -120,10 +118,11 @@ class Cli:
             return []
         return errors or [(error_output or output).strip() or f"crm_verify failed with exit code {code}"]
 
-    def simulate(self, cib: Element) -> list[Move]:
-        """Return what the cluster would do with a CIB."""
+    def simulate(self, cib: Element, *events: str) -> list[Move]:
+        """Return what the cluster would do with a CIB. ``events`` are options such as ``--node-fail=NAME``."""
         with self.temporary_file(to_text(cib)) as path:
-            return parse_moves(self.check_output("crm_simulate", "--simulate", "--output-as=xml", "--xml-file", path))
+            output = self.check_output("crm_simulate", "--simulate", "--output-as=xml", "--xml-file", path, *events)
+        return parse_moves(output)
 
     def make_patch(self, before: Element, after: Element) -> str:
         """Return the patch between two CIBs, or ''. It applies only to the version of ``before``."""

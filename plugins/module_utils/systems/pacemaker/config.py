@@ -10,17 +10,19 @@ from collections.abc import Iterator
 from ...pipeline.errors import ValidationError
 from ...pipeline.templates import NoValues, Render, RenderedFile, Template, format_location
 from ...pipeline.types import Host
+from .cib.rules import do_both_halves_fence
 from .corosync import qdevice
 from .corosync.changes import COMPARED_SECTIONS, compare_keys, find_secret_keys, needs_restart
 from .corosync.parser import Config as ParsedConfig
 from .corosync.parser import Keys, ParseError, index_nodes, parse_config
 from .environment import parse_environment
-from .layout import get_config_path
+from .layout import LINK_AGENT_PATH, get_config_path
 from .types import Config, CorosyncAction, CorosyncValues, NodeChange, Params, State, Values
 
 COROSYNC_CONF = Template("pacemaker", "corosync.conf.j2", CorosyncValues, "pacemaker_config_template")
 #: becomes a marked block in the distribution's file: its text, without the header
 ENVIRONMENT = Template("pacemaker", "pacemaker.j2", NoValues, "pacemaker_environment_template")
+LINK_AGENT = Template("pacemaker", "link.j2", NoValues)
 
 PacemakerHost = Host[Params, State, Values]
 
@@ -35,10 +37,25 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
     except ParseError as error:
         raise ValidationError(f"{format_location(environment, error.line)}: {error}") from None
     keys = parse_rendered(corosync_conf).keys
-    nodes = index_nodes(keys)
+    nodes, state, configuration = index_nodes(keys), host.state, params["configuration"].copy()
+    if not do_both_halves_fence(keys, str(configuration["properties"].get("no-quorum-policy"))):
+        configuration["fence_delay"] = 0
+    online_ids = {
+        node_id
+        for node_id, node in index_nodes(state["corosync"]["loaded"]).items()
+        if node.name in state["nodes"] and state["nodes"][node.name]["online"]
+    }
     return Config(
         corosync_conf=corosync_conf,
         environment=environment,
+        link_agent=render(LINK_AGENT, NoValues(), LINK_AGENT_PATH),
+        configuration=configuration,
+        current_keys=state["corosync"]["loaded"] or state["corosync"]["file"]["keys"],
+        joining_nodes={
+            str(node_id): node.name
+            for node_id, node in nodes.items()
+            if state["quorate"] and node_id not in online_ids and node.name in values["present_nodes"]
+        },
         change=_derive_change(host, keys, corosync_conf["content"]),
         params=params,
         values=values,

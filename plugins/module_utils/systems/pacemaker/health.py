@@ -5,27 +5,22 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
-from typing import NamedTuple
+from typing import Optional
 
 from ...pipeline.errors import group_by_message
 from ...pipeline.types import Health
 from ...pipeline.vips import describe_holders
+from .cib.elements import LINK_ID_PREFIX
 from .corosync import qdevice
 from .corosync.changes import compare_keys
-from .corosync.parser import get_link_port, index_nodes
+from .corosync.parser import get_link_port, get_number, index_nodes
 from .daemons import RESTART_COMMAND
+from .serving import check_declared_resources, check_local_resources, list_leftovers
 from .state import list_own_addresses
-from .types import Failure, State, Status
+from .types import Failure, Finding, State, Status
 
 #: The kinds of findings that a caller may tolerate. A missing node or quorum is never tolerated.
-KINDS = ("resources", "fencing", "corosync", "device", "failures", "maintenance", "probes")
-
-
-class Finding(NamedTuple):
-    """Something that is wrong. ``kind`` is one of ``KINDS``, or 'nodes'."""
-
-    kind: str
-    message: str
+KINDS = ("resources", "fencing", "corosync", "device", "failures", "maintenance", "probes", "takeover")
 
 
 def judge_node(
@@ -35,17 +30,27 @@ def judge_node(
     tolerates: Collection[str] = (),
     *,
     wants_fencing: bool = False,
+    expected_resources: Optional[Mapping[str, str]] = None,
 ) -> State:
-    """Return the state with its ``problems`` and ``notes``. By default, all nodes that are not absent are expected."""
+    """Return the state with ``problems``, ``notes`` and ``lost_redundancy``.
+
+    By default, all nodes that are not absent are expected.
+    """
     if not state["running"]:
-        return {**state, "problems": ["pacemaker does not run here"], "notes": []}
+        return {**state, "problems": ["pacemaker does not run here", *list_leftovers(state)], "notes": []}
     absent_names = {name.lower() for name in absent}
     expected = expected_nodes or [name for name in state["nodes"] if name.lower() not in absent_names]
     findings = [
         *_check_corosync(state, expected),
         *check_status(state, expected, wants_fencing=wants_fencing),
         *_check_switches(state),
+        *check_local_resources(state),
+        *check_declared_resources(state, expected_resources or {}),
     ]
+    if awaited := list_awaited_nodes(state):
+        # that no resource runs, and that these nodes are unclean, are only consequences
+        links = [finding for finding in _check_corosync(state, expected) if finding.kind == "nodes"]
+        findings = [Finding("nodes", _describe_wait_for_all(awaited)), *links]
     moves = [
         f"a move has left the constraint {name}. Remove it with steadfast.ha.pacemaker_clear -e resource={resource}"
         for name, resource in state["cib"]["moves"].items()
@@ -54,7 +59,48 @@ def judge_node(
         **state,
         "problems": [message for kind, message in findings if kind not in tolerates],
         "notes": [message for kind, message in findings if kind in tolerates] + moves,
+        "lost_redundancy": list(_list_lost_redundancy(state)),
     }
+
+
+def list_awaited_nodes(state: State) -> list[str]:
+    """Return the nodes that wait_for_all waits for, if the others have enough votes for a quorum."""
+    if state["quorate"] or not state["corosync"]["waits_for_all"] or not state["dc"]:
+        return []
+    keys = state["corosync"]["loaded"]
+    nodes = index_nodes(keys).values()
+    missing = [node for node in nodes if node.name not in state["nodes"] or not state["nodes"][node.name]["online"]]
+    has_majority = 2 * sum(node.votes for node in missing) < sum(node.votes for node in nodes)
+    has_tie_breaker = get_number(keys, "quorum.two_node") or "Connected" in state["corosync"]["device"]
+    return [node.name for node in missing] if has_majority or has_tie_breaker else []
+
+
+def _describe_wait_for_all(awaited: Collection[str]) -> str:
+    names = " and ".join(awaited)
+    confirm = "; ".join(f"stonith_admin --confirm {name}" for name in awaited)
+    return (
+        f"no quorum, so nothing runs: corosync has not seen {names} since its start, and waits (wait_for_all). "
+        f"Start {names}, or repair the network. To go on alone, make sure that {names} is switched off. "
+        f"Then run here: '{confirm}; corosync-cmapctl -s quorum.cancel_wait_for_all u8 1'"
+    )
+
+
+def _list_lost_redundancy(state: State) -> Iterator[str]:
+    if len(state["nodes"]) == 1:
+        yield "the cluster has one node, so nothing can fail over"
+    for name, node in state["nodes"].items():
+        if node["standby"] or node["maintenance"]:
+            switch = "standby" if node["standby"] else "maintenance"
+            yield (
+                f"{name} is in {switch}, and cannot take over. "
+                f"To end that, run steadfast.ha.pacemaker_{switch} -e node={name} -e {switch}=false"
+            )
+    for name, resource in state["resources"].items():
+        is_on_held_node = any(node["maintenance"] for host, node in state["nodes"].items() if host in resource["nodes"])
+        if not resource["managed"] and not state["maintenance_mode"] and not is_on_held_node:
+            yield f"{name} is unmanaged (is-managed or maintenance), so it is neither restarted nor moved"
+    for name in state["cib"]["paused_monitors"]:
+        yield f"a monitor of {name} is disabled, so a failure may go unnoticed"
 
 
 def check_health(states: Mapping[str, State]) -> Health:
@@ -70,7 +116,8 @@ def check_health(states: Mapping[str, State]) -> Health:
         for host, state in running.items()
         if (error := state["corosync"]["file"]["error"]) and not state["corosync"]["file"]["is_managed"]
     }
-    return Health(problems, _summarize(states), group_by_message(not_checked))
+    lost_redundancy = dict.fromkeys(message for state in running.values() for message in state["lost_redundancy"])
+    return Health(problems, _summarize(states), [*lost_redundancy, *group_by_message(not_checked)])
 
 
 def _summarize(states: Mapping[str, State]) -> str:
@@ -84,9 +131,14 @@ def _summarize(states: Mapping[str, State]) -> str:
 
 
 def list_resources_on(status: Status, node: str) -> list[str]:
-    """Return the resources that run on a node, without fence devices."""
-    devices = status["fencing"]["devices"]
-    return [name for name, resource in status["resources"].items() if node in resource["nodes"] and name not in devices]
+    """Return the resources that run on a node, without fence devices and link monitors."""
+    return [
+        name
+        for name, resource in status["resources"].items()
+        if node in resource["nodes"]
+        and name not in status["fencing"]["devices"]
+        and not name.startswith(LINK_ID_PREFIX)
+    ]
 
 
 def list_served_addresses(state: State) -> list[str]:
@@ -159,6 +211,12 @@ def _check_switches(state: State) -> Iterator[Finding]:
         yield Finding(
             "maintenance", f"maintenance-mode is on: nothing fails over. To end it, run steadfast.ha.{playbook}"
         )
+    if state["cib"]["stops_all"]:
+        yield Finding(
+            "resources",
+            "stop-all-resources is on, so nothing runs. "
+            "Run 'crm_attribute --type crm_config --name stop-all-resources --delete'",
+        )
     if not state["cib"]["has_probes"]:
         yield Finding(
             "probes",
@@ -180,7 +238,8 @@ def check_status(status: Status, expected_nodes: Collection[str] = (), *, wants_
 
 def _check_nodes(status: Status, expected_nodes: Collection[str]) -> Iterator[str]:
     if not status["quorate"]:
-        yield "this part of the cluster has no quorum"
+        offline = [name for name, node in status["nodes"].items() if not node["online"]]
+        yield "this part of the cluster has no quorum" + (f" without {' and '.join(offline)}" if offline else "")
     if not status["dc"]:
         yield "no node has been elected as coordinator (DC)"
     for name in expected_nodes or status["nodes"]:
@@ -223,8 +282,13 @@ def _check_resources(status: Status) -> Iterator[str]:
 def _explain_stop(status: Status, *names: str) -> str:
     if not _list_available_nodes(status):
         return ": every node is offline, in standby or in maintenance"
+    unclean = [name for name, node in status["nodes"].items() if node["unclean"]]
+    if unclean:
+        return f": the cluster waits until {' and '.join(unclean)} is fenced"
     bans = dict.fromkeys(ban["id"] for ban in status["bans"] if ban["resource"] in names)
-    return f": see the constraints {', '.join(bans)}" if bans else ""
+    if bans:
+        return f": see the constraints {', '.join(bans)}"
+    return "" if status["quorate"] else ": the cluster has no quorum"
 
 
 def _check_failures(status: Status) -> Iterator[str]:
@@ -273,4 +337,6 @@ def _check_fencing(status: Status, expected_nodes: Collection[str], wants_fencin
     for name in fencing["devices"]:
         # maintenance mode starts no device, and is a finding of its own
         if not status["resources"][name]["active"] and not status["maintenance_mode"]:
-            yield f"fence device {name} runs nowhere"
+            is_disabled = status["resources"][name]["target_role"] == "Stopped"
+            cause = f": it is disabled. Run 'crm_resource --resource {name} --meta --delete-parameter target-role'"
+            yield f"fence device {name} runs nowhere{cause if is_disabled else ''}"

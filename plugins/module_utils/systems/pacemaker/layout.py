@@ -33,6 +33,9 @@ DEFAULT_LAYOUT = Layout(
         "pcsd": "pcsd.service",
     },
 )
+#: fixed by the OCF standard
+AGENT_DIR = "/usr/lib/ocf/resource.d"
+LINK_AGENT_PATH = f"{AGENT_DIR}/steadfast/link"
 LAYOUT_OPTION = {
     "type": "dict",
     "apply_defaults": True,

@@ -10,7 +10,7 @@ from xml.etree.ElementTree import Element
 
 from ...pipeline.errors import ValidationError
 from .cib.checks import require_known
-from .cib.elements import find_resources, get_id, read_pairs
+from .cib.elements import LINK_ID_PREFIX, find_resources, get_id, read_pairs
 from .cib.existing import RUN_MAINTENANCE_ID, is_in_run_maintenance, read_member_names
 from .cib.schema import parse_boolean
 from .health import describe_unclean_node
@@ -102,13 +102,13 @@ def plan_run_maintenance(status: Status, cib: Element, *, enable: bool) -> Opera
 
 
 def read_placement(status: Status, cib: Element) -> dict[str, list[str]]:
-    """Return resource -> the ids of the nodes that run it for certain. Fence devices are left out."""
+    """Return resource -> the ids of the nodes that run it for certain. Without fence devices and link monitors."""
     node_ids = {name: node_id for node_id, name in read_member_names(cib).items()}
     clean = [name for name, node in status["nodes"].items() if name in node_ids and not node["unclean"]]
     return {
         name: [node_ids[node] for node in resource["nodes"] if node in clean]
         for name, resource in status["resources"].items()
-        if name not in status["fencing"]["devices"]
+        if name not in status["fencing"]["devices"] and not name.startswith(LINK_ID_PREFIX)
     }
 
 

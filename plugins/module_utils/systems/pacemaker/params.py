@@ -8,14 +8,15 @@ import base64
 import dataclasses
 import re
 from collections.abc import Iterator, Mapping
-from typing import Optional
+from typing import Optional, Union
 
 from ...pipeline.errors import check_single_line, raise_errors, suggest
 from ...pipeline.members import check_members
 from ...pipeline.types import HostInput, Variables, select_keys
-from .cib.elements import to_xml_value
+from .cib.elements import complete_unit_name, normalize_address, to_xml_value
+from .cib.link_monitors import list_containers, list_vips
 from .cib.schema import parse_boolean
-from .cib.types import Configuration
+from .cib.types import Clone, Configuration, Group, Primitive, WebServer
 from .layout import DEFAULT_LAYOUT, Layout, get_key_path
 from .types import Params, VariableParams
 
@@ -60,6 +61,9 @@ def parse_params(host_input: HostInput) -> Params:
     maintenance_mode = configuration["properties"].get("maintenance-mode")
     if maintenance_mode is not None and parse_boolean(to_xml_value(maintenance_mode)) is None:
         errors.append(f"pacemaker_properties.maintenance-mode: must be true or false, not {maintenance_mode!r}")
+    if configuration["fence_delay"] < 0:
+        errors.append(f"pacemaker_fence_delay: must be 0 or more seconds, not {configuration['fence_delay']}")
+    errors += _check_node_services(configuration, variables.get("node_services") or {})
     raise_errors(errors)
 
     layout = select_keys(Layout, variables)
@@ -70,7 +74,35 @@ def parse_params(host_input: HostInput) -> Params:
         "current_authkey": base64.b64encode(host_input.read_node_file(get_key_path(layout))).decode(),
         "open_ports": _list_open_ports(variables),
         "tolerates": _list_declared_findings(configuration),
+        "expected_resources": _list_expected_resources(configuration),
     }
+
+
+def _list_expected_resources(configuration: Configuration) -> dict[str, str]:
+    servers = configuration["web_servers"]
+    entries: list[Union[Primitive, Group, Clone, WebServer]] = [
+        *configuration["resources"],
+        *configuration["fence_devices"],
+        *configuration["groups"],
+        *configuration["clones"],
+        *servers,
+    ]
+    stopped = {entry["name"] for entry in entries if (entry.get("meta") or {}).get("target-role") == "Stopped"}
+    names = [entry["name"] for entry in (*configuration["resources"], *configuration["fence_devices"])]
+    names += [f"{server['name']}-{part}" for server in servers for part in ("vip", "server")]
+    addresses = {name: normalize_address(vip["address"]) for name, vip in list_vips(configuration)}
+    return {name: addresses.get(name, "") for name in names if stopped.isdisjoint(list_containers(configuration, name))}
+
+
+def _check_node_services(configuration: Configuration, modes: Mapping[str, str]) -> Iterator[str]:
+    units = [server["unit"] for server in configuration["web_servers"]]
+    for resource in configuration["resources"]:
+        service, agent = resource.get("service"), resource.get("agent") or ""
+        if service or agent.startswith("systemd:"):
+            units.append(service["unit"] if service else agent.removeprefix("systemd:"))
+    for name, mode in modes.items():
+        if mode == "started" and complete_unit_name(name) in map(complete_unit_name, units):
+            yield f"node_services.{name}: would start it on every node, but Pacemaker starts it. Remove the entry"
 
 
 def _check_member_lists(params: VariableParams) -> Iterator[str]:

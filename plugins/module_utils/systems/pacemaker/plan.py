@@ -18,6 +18,7 @@ from .types import PacemakerCluster
 class Phase(enum.Enum):
     """The phases of a run, in their order. The value is the key in ``details.hosts``."""
 
+    PREPARE = "prepare"
     CERTIFICATE = "certificate"
     REMOVE = "remove"
     RESET = "reset"
@@ -146,6 +147,10 @@ def _select_reloading_hosts(change: ClusterChange) -> list[str]:
 
 def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iterator[_PhaseStep]:
     change, validation, state = cluster.configs[host]["change"], cluster.validations[host], cluster.states[host]
+    if validation["link_agent_differs"]:
+        yield Phase.PREPARE, Step(host, "install the link monitor", "it is missing, or has another version")
+    for unit in validation["enabled_units"]:
+        yield Phase.PREPARE, Step(host, f"disable {unit} at boot", "Pacemaker starts it, and it must not run twice")
     if validation["certificate_reason"]:
         yield Phase.CERTIFICATE, Step(host, "get a certificate from qnetd", validation["certificate_reason"])
     if change["stops_first"]:
@@ -161,10 +166,12 @@ def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iter
     service_changes = list(change["service_changes"])
     if validation["environment_differs"] and not validation["restart_reasons"]:
         service_changes.append("the environment of pacemaker changes")
+    join_moves = cluster.validations[cluster.values[host]["coordinator"]]["join_moves"]
+    clients = "; ".join(join_moves) if join_moves and not state["quorate"] else "nothing"
     if restarts_all or change["action"] == "start":
-        yield Phase.START, Step(host, "start", "corosync is stopped")
+        yield Phase.START, Step(host, "start", "corosync is stopped", clients)
     elif service_changes:
-        yield Phase.START, Step(host, "set up the services", shorten_reasons(service_changes))
+        yield Phase.START, Step(host, "set up the services", shorten_reasons(service_changes), clients)
     if validation["pcs_reason"]:
         yield Phase.PCS, Step(host, "set up pcs", validation["pcs_reason"])
 
@@ -225,6 +232,12 @@ def _list_warnings(change: ClusterChange, restarts_all: bool) -> Iterator[str]:
                 f"{host}: the node name is {name}, but the host name is {host_name}. Some agents need both equal. "
                 "Set pacemaker_node_name, or node_manage_hostname=true"
             )
+    for name in change.config["params"]["expected_resources"]:
+        hosts = [host for host, validation in cluster.validations.items() if name in validation["active_resources"]]
+        if len(hosts) > 1 and name not in change.state["resources"] and not change.state["maintenance_mode"]:
+            yield f"{name} is active on {' and '.join(hosts)}. Pacemaker will stop it there, and start it on one node"
+    if manual := [host for host, params in cluster.params.items() if not params["enabled"]]:
+        yield f"pacemaker_enabled is false: after a reboot, {' and '.join(manual)} must be started by hand"
     for host in cluster.members:
         if restarts_all and host not in cluster.params:
             yield f"{host} is absent. The restarted cluster will fence it. Run this again when it is back"

@@ -73,8 +73,18 @@ class ClusterChange:
 
 def check_preconditions(change: ClusterChange) -> Iterator[str]:
     """Yield every reason against the change."""
-    for check in (_check_machines, _check_replacements, _check_removed_nodes, _check_quorum, _check_links, _check_dlm):
+    of_nodes = _check_services, _check_machines, _check_replacements, _check_removed_nodes
+    for check in (*of_nodes, _check_quorum, _check_links, _check_dlm):
         yield from check(change)
+
+
+def _check_services(change: ClusterChange) -> Iterator[str]:
+    """The role would start a second daemon, or could not stop the one that runs."""
+    for host, state in change.cluster.states.items():
+        for service in ("corosync", "pacemaker"):
+            if state["running"] and not state["units"][service]["pid"]:
+                unit = change.cluster.params[host]["layout"]["services"][service]
+                yield f"pacemaker_services.{service}: {service} runs on {host}, but not as {unit}. Correct the name"
 
 
 def _check_machines(change: ClusterChange) -> Iterator[str]:

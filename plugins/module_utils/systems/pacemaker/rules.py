@@ -8,7 +8,7 @@ Sources: corosync.conf(5), votequorum(5) and corosync-qdevice(8).
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from ...pipeline.errors import find_nearest
@@ -28,6 +28,7 @@ from .corosync.parser import (
 
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
 _NAME_HINT = "Use letters, digits, '.', '-' and '_'"
+_SHORTEST_TOKEN_MS = 1000
 #: options of votequorum that a quorum device replaces
 _CONFLICTS_WITH_DEVICE = (
     "two_node",
@@ -51,18 +52,54 @@ class Finding(NamedTuple):
 
 def find_errors(config: Config) -> Iterator[Finding]:
     """Yield why this file cannot give a working cluster."""
-    for rule in (_check_totem, _check_nodes, _check_node_uniqueness, _check_links, _check_quorum, _check_device):
+    for rule in ERROR_RULES.values():
         yield from rule(config)
 
 
 def find_warnings(config: Config) -> Iterator[Finding]:
     """Yield what works but is unsafe, and what these rules do not check."""
+    for rule in WARNING_RULES.values():
+        yield from rule(config)
+
+
+def _check_link_count(config: Config) -> Iterator[Finding]:
+    nodes = [node for _id, node in list_nodes(config.keys)]
+    if len(nodes) > 1 and len(nodes[0].addresses) == 1:
+        message = "there is one link, so one cable or switch can split the cluster. Add a link on another network"
+        yield Finding(find_node_line(config, nodes[0], "ring"), message, "pacemaker_addresses")
+
+
+def _check_wait_for_all(config: Config) -> Iterator[Finding]:
+    if _is_set(config.keys, "quorum.two_node") and not get_number(config.keys, "quorum.wait_for_all", 1):
+        message = "without wait_for_all, a fenced node that boots during a split fences the other one. Enable it"
+        yield Finding(config.find_line("quorum.wait_for_all"), message, "pacemaker_quorum")
+
+
+def _check_device_host(config: Config) -> Iterator[Finding]:
+    host = config.keys.get("quorum.device.net.host")
+    for _id, node in list_nodes(config.keys):
+        if host in (node.name, *node.addresses.values()):
+            message = f"qnetd runs on the member {node.name}, so its vote is lost with that node. Use a third host"
+            yield Finding(config.find_line("quorum.device.net.host"), message, "pacemaker_qdevice")
+
+
+def _check_token(config: Config) -> Iterator[Finding]:
+    if get_number(config.keys, "totem.token", _SHORTEST_TOKEN_MS) < _SHORTEST_TOKEN_MS:
+        message = f"with a token below {_SHORTEST_TOKEN_MS} ms, a node that is only busy can be fenced. Raise it"
+        yield Finding(config.find_line("totem.token"), message, "pacemaker_totem")
+
+
+def _check_tie_breaker(config: Config) -> Iterator[Finding]:
     keys = config.keys
     has_tie_breaker = _is_set(keys, "quorum.two_node") or _is_set(keys, "quorum.auto_tie_breaker")
     votes = [node.votes for _id, node in list_nodes(keys)]
     if len(votes) == 2 and votes[0] == votes[1] and not has_tie_breaker and not qdevice.has_device(keys):
         message = "if one of the two nodes fails, the other has no quorum. Set two_node, or add a quorum device"
         yield Finding(config.find_line("quorum."), message, "pacemaker_quorum")
+
+
+def _check_unknown_options(config: Config) -> Iterator[Finding]:
+    keys = config.keys
     for section in dict.fromkeys(key.partition(".")[0] for key in keys if not key.startswith(COMPARED_SECTIONS)):
         message = (
             f"not checked: the role reloads corosync when '{section}' changes, but cannot tell whether that is enough"
@@ -229,3 +266,23 @@ def _check_device(config: Config) -> Iterator[Finding]:
         yield Finding(line, "the quorum device has no host. Set the address of qnetd", "pacemaker_qdevice")
     if qdevice.get_algorithm(keys) == "ffsplit" and any(node.votes != 1 for _id, node in list_nodes(keys)):
         yield Finding(line, "the algorithm ffsplit needs one vote for each node", "pacemaker_votes")
+
+
+_Rules = dict[str, Callable[[Config], Iterator[Finding]]]
+#: name -> rule. Those for the CIB are in ``cib/rules.py``.
+ERROR_RULES: _Rules = {
+    "invalid-totem": _check_totem,
+    "invalid-node": _check_nodes,
+    "node-listed-twice": _check_node_uniqueness,
+    "invalid-link": _check_links,
+    "contradictory-quorum": _check_quorum,
+    "invalid-quorum-device": _check_device,
+}
+WARNING_RULES: _Rules = {
+    "two-nodes-without-tie-breaker": _check_tie_breaker,
+    "two-nodes-without-wait-for-all": _check_wait_for_all,
+    "single-link": _check_link_count,
+    "quorum-device-on-member": _check_device_host,
+    "short-token": _check_token,
+    "unknown-option": _check_unknown_options,
+}

@@ -12,6 +12,7 @@ from xml.etree.ElementTree import Element
 
 from ...host import network, systemd
 from ...host.files import hash_file, read_text
+from ...host.listeners import read_listeners
 from ...host.process import HostError
 from ...pipeline.templates import format_mark
 from . import daemons
@@ -24,6 +25,7 @@ from .corosync import qdevice
 from .corosync.changes import COMPARED_SECTIONS, find_secret_keys
 from .corosync.parser import Keys, ParseError, parse_cmap, parse_config
 from .layout import Layout, get_config_path, get_key_path
+from .local import list_offers, read_local_resources
 from .status import make_stopped_status
 from .types import CibSummary, ConfigFile, CorosyncState, State
 
@@ -41,6 +43,10 @@ def read_state(cli: Cli, layout: Layout) -> State:
         cli.run, list(layout["services"].values()), "MainPID", "UnitFileState", "ActiveEnterTimestamp"
     )
     units = {service: by_name.get(name, {}) for service, name in layout["services"].items()}
+    links = network.read_links(cli.run)
+    resources = [] if cib is None else cib.findall("configuration/resources/*")
+    local = read_local_resources(cli.run, resources, links)
+    held = [name for name, resource in local.items() if resource["address"] and resource["is_active"]]
     return {
         **status,
         "cib": summarize_cib(cib),
@@ -49,10 +55,13 @@ def read_state(cli: Cli, layout: Layout) -> State:
             service: {"pid": systemd.get_main_pid(unit), "is_enabled": unit.get("UnitFileState") == "enabled"}
             for service, unit in units.items()
         },
-        "interfaces": network.read_interfaces(cli.run),
+        "interfaces": network.parse_interfaces(links),
+        "local": local,
+        "offers": list_offers(cib, held, read_listeners(cli.run)) if cib is not None and held else [],
         "host_name": os.uname().nodename,
         "problems": [],
         "notes": [],
+        "lost_redundancy": [],
     }
 
 
@@ -77,6 +86,12 @@ def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
         addresses=[pair.get("value", "") for pair in cib.findall(".//primitive[@class='ocf']/*/nvpair[@name='ip']")],
         moves={get_id(entry): entry.get("rsc", "") for entry in cib.iter("rsc_location") if is_move_constraint(entry)},
         has_probes=parse_boolean(properties.get("enable-startup-probes")) is not False,
+        stops_all=bool(parse_boolean(properties.get("stop-all-resources"))),
+        paused_monitors=[
+            get_id(primitive)
+            for primitive in cib.findall("configuration/resources//primitive")
+            if any(parse_boolean(op.get("enabled")) is False for op in primitive.findall("*/op[@name='monitor']"))
+        ],
         in_run_maintenance=is_in_run_maintenance(cib),
     )
 
@@ -109,6 +124,7 @@ def _read_corosync(cli: Cli, layout: Layout, started_at: float) -> CorosyncState
         loaded={key: value for key, value in cmap.items() if key.startswith(COMPARED_SECTIONS)},
         id=int(own_id[1]) if own_id else 0,
         quorate=bool(re.search(r"(?m)^Quorate:\s+Yes", cli.try_output("corosync-quorumtool", "-s", "-i"))),
+        waits_for_all=cmap.get("runtime.votequorum.wait_for_all_status") == "1",
         links_down=parse_links_down(link_status),
         device=cli.try_output("corosync-qdevice-tool", "-s", "-v") if qdevice.has_device(cmap) else "",
         is_key_loaded=not os.path.exists(key_path) or os.path.getmtime(key_path) <= started_at,

@@ -7,7 +7,7 @@ from __future__ import annotations
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
 from .checks import check_configs
-from .config import COROSYNC_CONF, ENVIRONMENT, list_secrets, render_config
+from .config import COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, list_secrets, render_config
 from .health import check_health, list_served_addresses
 from .params import parse_params
 from .plan import plan_change
@@ -25,14 +25,14 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
         "layout": query.params["layout"],
         "absent": query.absent,
         "wants_fencing": not query.params["configuration"]["without_fencing"],
-        # a run reports past failures and an operator's maintenance as notes
-        "tolerates": ["failures", "maintenance", "probes", *checked_later],
+        # what a run cannot or must not repair is a note
+        "tolerates": ["failures", "maintenance", "probes", "takeover", *checked_later],
     }
 
 
 PACEMAKER = System(
     name="pacemaker",
-    templates=(COROSYNC_CONF, ENVIRONMENT),
+    templates=(COROSYNC_CONF, ENVIRONMENT, LINK_AGENT),
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
     compute_values=compute_values,
@@ -42,6 +42,7 @@ PACEMAKER = System(
     check_health=check_health,
     list_served=list_served_addresses,
     list_secrets=list_secrets,
+    list_offers=lambda state: state["offers"],
     logs="'journalctl -u corosync -u pacemaker'",
     facts=("distribution", "network", "platform"),
 )

@@ -4,8 +4,9 @@
 
 from __future__ import annotations
 
-from typing import Literal, Optional, TypedDict
+from typing import Literal, NamedTuple, Optional, TypedDict
 
+from ...host.listeners import Offer
 from ...host.network import Interfaces
 from ...host.packages import OsFamily
 from ...pipeline.templates import RenderedFile
@@ -68,6 +69,8 @@ class Params(VariableParams):
     open_ports: Optional[dict[str, list[list[int]]]]
     #: the kinds of findings that the variables ask for, and that verify therefore tolerates
     tolerates: list[str]
+    #: each primitive and fence device that is not declared as stopped -> the address of its shortcut, or ''
+    expected_resources: dict[str, str]
 
 
 class NodeStatus(TypedDict):
@@ -180,6 +183,10 @@ class CibSummary(TypedDict):
     #: constraint that a move has left -> its resource
     moves: dict[str, str]
     has_probes: bool
+    #: the property stop-all-resources
+    stops_all: bool
+    #: the resources with a monitor that is disabled
+    paused_monitors: list[str]
     #: whether a run of the role has enabled maintenance mode, and not yet disabled it
     in_run_maintenance: bool
 
@@ -207,6 +214,8 @@ class CorosyncState(TypedDict):
     #: the id of this node; 0 while it is stopped
     id: int
     quorate: bool
+    #: whether wait_for_all withholds the quorum, because a node has not been seen since the start
+    waits_for_all: bool
     #: [link, node id] of each peer that is not connected
     links_down: list[list[int]]
     #: the output of ``corosync-qdevice-tool -s -v``
@@ -222,6 +231,33 @@ class UnitState(TypedDict):
     is_enabled: bool
 
 
+class LocalResource(TypedDict):
+    """What one node really has of a primitive."""
+
+    #: its own name, then those of its group and clone
+    containers: list[str]
+    #: its address or its systemd unit; empty for other agents
+    address: str
+    unit: str
+    #: what the node lacks to start it, or ''
+    missing: str
+    #: whether the unit runs, or the node has the address; None for other agents
+    is_active: Optional[bool]
+    #: whether the unit starts at boot, although not all nodes may run it
+    is_enabled: bool
+    #: its mount point if /etc/fstab mounts that at boot, or ''
+    boot_mount: str
+    #: the interface of its address if that has no carrier, or ''
+    dead_interface: str
+
+
+class Finding(NamedTuple):
+    """Something that is wrong. ``kind`` is one of ``health.KINDS``, or 'nodes'."""
+
+    kind: str
+    message: str
+
+
 class State(Status, CommonState):  # type: ignore[misc]  # both bases declare 'running: bool'
     """What the module pacemaker_info returns."""
 
@@ -230,7 +266,11 @@ class State(Status, CommonState):  # type: ignore[misc]  # both bases declare 'r
     #: by the keys of ``pacemaker_services``
     units: dict[str, UnitState]
     interfaces: Interfaces
+    local: dict[str, LocalResource]
+    offers: list[Offer]
     host_name: str
+    #: redundancy that an operator has given up
+    lost_redundancy: list[str]
     #: tolerated findings, and constraints that moves have left
     notes: list[str]
 
@@ -315,6 +355,13 @@ class Config(TypedDict):
 
     corosync_conf: RenderedFile
     environment: RenderedFile
+    link_agent: RenderedFile
+    #: that of the params, without the fence delay if corosync.conf lets only one node go on
+    configuration: Configuration
+    #: the keys of corosync before this run
+    current_keys: dict[str, str]
+    #: node id -> name, for the nodes that this run adds to a running cluster
+    joining_nodes: dict[str, str]
     change: NodeChange
     params: Params
     values: Values
@@ -344,6 +391,11 @@ class Validation(CommonValidation):
     #: packages for which a newer version is available
     upgrades: list[str]
     environment_differs: bool
+    link_agent_differs: bool
+    #: units of declared resources that start at boot
+    enabled_units: list[str]
+    #: declared resources that are active on this node already
+    active_resources: list[str]
     #: why pacemakerd has to restart
     restart_reasons: list[str]
     #: why the node needs a new certificate from qnetd, and why pcs has to be set up
@@ -352,6 +404,8 @@ class Validation(CommonValidation):
     #: only on the coordinator
     cib_changes: list[str]
     cib_moves: list[str]
+    #: what happens to resources when stopped or new nodes join
+    join_moves: list[str]
     undeclared: list[str]
 
 

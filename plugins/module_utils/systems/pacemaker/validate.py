@@ -5,27 +5,38 @@
 from __future__ import annotations
 
 import base64
+import ipaddress
 import os
 import re
+import socket
+from collections.abc import Iterator
 from typing import Optional
+from xml.etree.ElementTree import Element
 
 from ansible.module_utils.common.sys_info import get_distribution, get_distribution_version
 
+from ...host import network
 from ...host.files import diff_texts, read_text
 from ...host.packages import detect_os_family
 from ...host.process import HostError, read_environment
 from ...pipeline.errors import ValidationError
 from ...pipeline.templates import RenderedFile, format_location
 from . import environment, packages
-from .cib.elements import make_empty_cib
+from .cib.elements import LINK_ID_PREFIX, get_id, list_primitives, make_empty_cib
 from .cib.merge import Scope
 from .cib.patch import CibPatcher
 from .cib.rename import rename_nodes
-from .cli import NOT_INSTALLED, Cli, MissingAgentError
+from .cib.resources import AgentInputs, build_resources
+from .cib.rules import Setup, judge_change
+from .cib.schema import parse_boolean
+from .cib.simulate import Move
+from .cli import NOT_INSTALLED, Cli, MissingAgentError, are_tools_installed
 from .corosync import qdevice
-from .corosync.parser import Keys, find_value_line, parse_config
+from .corosync.parser import Keys, find_value_line, list_nodes, parse_config
 from .layout import get_pcs_tokens_path
+from .local import read_local_resources
 from .password import read_password_hash, verify_password
+from .serving import describe_boot_mount
 from .types import Config, Validation
 
 #: the time, level and subsystem of a log line, and the line that follows each error
@@ -48,10 +59,10 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
     ]
     test_errors = run_corosync_test(cli, file)
     validation = Validation(
-        errors=[error for error in test_errors if not is_about_names(error)],
+        errors=[*(error for error in test_errors if not is_about_names(error)), *check_directories(config)],
         unmet=[
             {"prerequisites": ["network", "hosts", "hostname"], "message": error}
-            for error in filter(is_about_names, test_errors)
+            for error in (*filter(is_about_names, test_errors), *check_loopback_addresses(file, keys))
         ],
         warnings=[],
         is_pending=False,
@@ -60,11 +71,15 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         missing_packages=missing,
         upgrades=packages.find_upgrades(cli, platform, upgradable),
         environment_differs=old_block != new_block,
+        link_agent_differs=read_text(config["link_agent"]["path"]) != config["link_agent"]["content"],
+        enabled_units=[],
+        active_resources=[],
         restart_reasons=_list_restart_reasons(config["units"]["pacemaker"]["pid"], old_block, new_block),
         certificate_reason=_check_certificate(cli, config, keys),
         pcs_reason=_check_pcs(cli, config) if params["manage_pcs"] else None,
         cib_changes=[],
         cib_moves=[],
+        join_moves=[],
         undeclared=[],
     )
     # in check mode, qnetd may not be set up yet
@@ -99,6 +114,33 @@ def run_corosync_test(cli: Cli, file: RenderedFile) -> list[str]:
 def is_about_names(error: str) -> bool:
     """Return whether corosync cannot resolve a name, or cannot find this node in the nodelist."""
     return re.search(r"No valid name found for local host|failed to parse (bindnet|node) address", error) is not None
+
+
+def check_loopback_addresses(file: RenderedFile, keys: Keys) -> Iterator[str]:
+    """Yield an error for each address that is a loopback address on this node. ``corosync -t`` accepts it."""
+    nodes = [node for _id, node in list_nodes(keys)]
+    for address in (address for node in nodes for address in node.addresses.values() if len(nodes) > 1):
+        try:
+            resolved = [str(entry[4][0]) for entry in socket.getaddrinfo(address, None)]
+        except (OSError, UnicodeError):
+            # corosync -t reports it
+            continue
+        if ipaddress.ip_address(resolved[0]).is_loopback:
+            yield (
+                f"{format_location(file, find_value_line(file['text'], address))}: {address} is {resolved[0]} on this "
+                "node, so corosync would stay alone. Correct /etc/hosts, or put IP addresses into pacemaker_addresses"
+            )
+
+
+def check_directories(config: Config) -> Iterator[str]:
+    """These variables tell the role where the daemons look. They cannot move anything."""
+    layout = config["params"]["layout"]
+    for name, directory in (("config_dir", layout["config_dir"]), ("cib_dir", layout["cib_dir"])):
+        if config["units"]["pacemaker"]["pid"] and not os.path.isdir(directory):
+            yield (
+                f"pacemaker_{name}: {directory} does not exist, but the cluster runs. "
+                "Set the directory that it uses, or create it if it was deleted"
+            )
 
 
 def _list_restart_reasons(pid: int, old_block: str, new_block: str) -> list[str]:
@@ -143,7 +185,7 @@ def _validate_cib(cli: Cli, config: Config, validation: Validation) -> None:
     """Every node needs the agents. Only the coordinator compares the CIB."""
     params, values = config["params"], config["values"]
     scope, members = Scope(params["scope"]), list(config["node_names"].values())
-    patcher = CibPatcher(cli, params["configuration"], params["secrets"], scope, members)
+    patcher = CibPatcher(cli, config["configuration"], params["secrets"], scope, members)
     try:
         try:
             patcher.load_agents(required=not validation["missing_packages"])
@@ -151,18 +193,54 @@ def _validate_cib(cli: Cli, config: Config, validation: Validation) -> None:
             # the role node may be about to install the package, or the unit
             validation["unmet"].append({"prerequisites": ["packages", "services"], "message": str(error)})
             patcher.load_agents(required=False)
+        _validate_local_resources(cli, config, validation)
         if params["host"] != values["coordinator"]:
             return
         live = make_empty_cib() if values["reset_reason"] else patcher.read_current_cib(params["layout"])
         rename_nodes(live, config["node_names"])
-        report, _patch = patcher.compare(live)
+        compare_cib(patcher, live, config, validation)
     except (ValidationError, HostError) as error:
         validation["errors"].append(str(error))
-        return
-    validation["cib_changes"] = report["changes"]
-    validation["cib_moves"] = [move["message"] for move in report["moves"]]
-    validation["undeclared"] = report["undeclared"] if scope is Scope.ADDITIVE else []
+
+
+def compare_cib(patcher: CibPatcher, live: Element, config: Config, validation: Validation) -> None:
+    """Add the changes of the CIB, their effects and the broken rules. Raises ValidationError and HostError."""
+    report, _patch = patcher.compare(live)
+    merged, keys = patcher.merge(live).cib, parse_config(config["corosync_conf"]["text"]).keys
+    can_predict = config["joining_nodes"] and not config["values"]["reset_reason"] and are_tools_installed()
+    join_moves = patcher.predict_join(merged, config["joining_nodes"]) if can_predict else []
+    errors, warnings = judge_change(Setup(live, config["current_keys"]), Setup(merged, keys))
+    validation["errors"] += errors
+    validation["warnings"] += warnings
+    noticed = [move for move in report["moves"] if _affects_clients(move, live, merged)]
+    validation["cib_changes"] = report["changes"] + [move["message"] for move in report["moves"] if move not in noticed]
+    validation["cib_moves"] = [move["message"] for move in noticed]
+    validation["join_moves"] = [move["message"] for move in join_moves if _affects_clients(move, merged)]
+    validation["undeclared"] = report["undeclared"] if patcher.scope is Scope.ADDITIVE else []
     validation["diffs"] += report["diffs"]
+
+
+def _affects_clients(move: Move, *cibs: Element) -> bool:
+    """Return false for a move of a fence device or a link monitor."""
+    devices = {get_id(device) for cib in cibs for device in cib.findall(".//primitive[@class='stonith']")}
+    return move["resource"].partition(":")[0] not in devices and not move["resource"].startswith(LINK_ID_PREFIX)
+
+
+def _validate_local_resources(cli: Cli, config: Config, validation: Validation) -> None:
+    """Find what would start a declared resource beside the cluster. Raises ValidationError."""
+    index = build_resources(config["configuration"], AgentInputs({}, {}, {}), ())
+    resources = [index.by_name[name] for name in index.top_level]
+    local = read_local_resources(cli.run, resources, network.read_links(cli.run))
+    for primitive in list_primitives(resources):
+        resource = local[primitive.name]
+        if parse_boolean(primitive.meta.get("is-managed")) is False:
+            continue
+        if resource["is_enabled"]:
+            validation["enabled_units"].append(resource["unit"])
+        if resource["is_active"] and not primitive.is_cloned:
+            validation["active_resources"].append(primitive.name)
+        if resource["boot_mount"]:
+            validation["errors"].append(describe_boot_mount(primitive.name, resource))
 
 
 def _is_pending(config: Config, validation: Validation) -> bool:
@@ -175,6 +253,8 @@ def _is_pending(config: Config, validation: Validation) -> bool:
             change["removed_nodes"],
             config["in_run_maintenance"],
             validation["diffs"],
+            validation["link_agent_differs"],
+            validation["enabled_units"],
             validation["missing_packages"],
             validation["upgrades"],
             validation["restart_reasons"],

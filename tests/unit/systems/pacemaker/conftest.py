@@ -6,10 +6,10 @@ from __future__ import annotations
 
 import copy
 import subprocess
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any, Optional
-from xml.etree.ElementTree import Element, SubElement
+from xml.etree.ElementTree import Element, SubElement, fromstring
 
 import pytest
 from module_utils.systems.pacemaker.cib import agents, elements
@@ -194,3 +194,17 @@ def programs(tmp_path: Path) -> Cli:
         return done.returncode, done.stdout, done.stderr
 
     return Cli(run, str(tmp_path))
+
+
+@pytest.fixture
+def settle(programs: Cli, tmp_path: Path) -> Callable[..., Element]:
+    """Return a function that gives a CIB as it is after the cluster has acted. It takes options of crm_simulate."""
+
+    def run(cib: Element, *events: str) -> Element:
+        before, after = tmp_path / "before.xml", tmp_path / "after.xml"
+        cib.attrib.update({"have-quorum": "1", "dc-uuid": "1"})
+        before.write_text(elements.to_text(cib), encoding="utf-8")
+        programs.check_output("crm_simulate", "--simulate", f"--xml-file={before}", f"--save-output={after}", *events)
+        return fromstring(after.read_text(encoding="utf-8"))
+
+    return run

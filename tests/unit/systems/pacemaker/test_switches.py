@@ -91,3 +91,53 @@ def test_a_declared_switch_wins(kind: str, declared: dict[str, Any], new_cib: El
         entry["meta"] = {"target-role": role}
         cib = make.merged(declared, cib).cib
         assert elements.read_pairs(make.find(cib, RESOURCES[kind]), "meta_attributes") == {"target-role": role}
+
+
+@pytest.mark.parametrize("scope", SCOPES)
+@pytest.mark.parametrize("owner", ["web-vip", "app", "state", "power"])
+def test_a_paused_operation_stays(
+    owner: str, scope: str, declared: dict[str, Any], new_cib: Element, make: Any
+) -> None:
+    cib = make.merged(declared, new_cib).cib
+    make.find(cib, f"resources//primitive[@id='{owner}']/operations/op[@name='monitor']").set("enabled", "false")
+    assert make.merged(declared, cib, scope).changes == ()
+
+
+@pytest.mark.parametrize("scope", SCOPES)
+@pytest.mark.parametrize("path", ["op_defaults", "alerts/alert", "alerts/alert/recipient", "resources//op"])
+def test_what_is_disabled_by_a_meta_attribute_stays(
+    path: str, scope: str, declared: dict[str, Any], new_cib: Element, make: Any
+) -> None:
+    cib = make.merged(declared, new_cib).cib
+    owner = make.find(cib, path)
+    attributes = owner.find("meta_attributes")
+    attributes = SubElement(owner, "meta_attributes", id="by-hand") if attributes is None else attributes
+    SubElement(attributes, "nvpair", id="switch", name="enabled", value="false")
+    assert make.merged(declared, cib, scope).changes == ()
+
+
+@pytest.mark.parametrize(("name", "value"), RESOURCE_SWITCHES.items())
+def test_a_bundle_keeps_its_switch(
+    name: str, value: str, declared: dict[str, Any], new_cib: Element, make: Any
+) -> None:
+    cib = make.merged(declared, new_cib).cib
+    bundle = SubElement(make.find(cib, "resources"), "bundle", id="box")
+    bundle.append(elements.make_set("meta_attributes", "box", {name: value}))
+    assert make.merged(declared, cib).changes == ()
+
+
+@pytest.mark.parametrize(
+    "case", [*(("cli-ban-web-on-node1", scope) for scope in SCOPES), ("location-web-avoids", "additive")]
+)
+@pytest.mark.parametrize("replaces_preference", [False, True])
+def test_a_ban_is_not_turned_into_the_declared_preference(
+    case: tuple[str, str], replaces_preference: bool, declared: dict[str, Any], new_cib: Element, make: Any
+) -> None:
+    name, scope = case
+    cib = make.merged(declared, new_cib).cib
+    constraints = make.find(cib, "constraints")
+    if replaces_preference:
+        constraints.remove(make.find(cib, "constraints/rsc_location[@rsc='web']"))
+    constraints.insert(0, Element("rsc_location", id=name, rsc="web", node="node1", score="-INFINITY"))
+    merged = make.merged(declared, cib, scope).cib
+    assert [entry.get("score") for entry in merged.findall(".//rsc_location[@rsc='web']")] == ["-INFINITY", "50"]

@@ -10,13 +10,14 @@ from typing import Optional
 from xml.etree.ElementTree import Element
 
 from ....pipeline.errors import ValidationError
-from . import fencing, sections
+from . import fence_delay, fencing, sections
 from .agents import Agent
 from .checks import convert_options, convert_pairs, require_id, require_known, require_node
 from .constraints import build_constraints
 from .defaults import DesiredPairs
 from .elements import get_id
 from .existing import ExistingObjects
+from .link_monitors import add_link_monitors, find_unused_monitors
 from .resources import AgentInputs, build_resources
 from .schema import META, OPERATION_DEFAULTS, PROPERTIES, READ_ONLY_PROPERTIES
 from .types import Configuration, Pairs, Secrets
@@ -54,6 +55,7 @@ def compose_cib(
 
     ``agents`` has the metadata of the agents that are installed. The parameters of other agents are not checked.
     """
+    configuration = add_link_monitors(configuration, existing)
     secret_values = {owner: convert_pairs(f"pacemaker_secrets.{owner}", pairs) for owner, pairs in secrets.items()}
     removed_secrets = frozenset(
         (owner, name) for owner, pairs in secrets.items() for name in pairs or () if pairs[name] is None
@@ -76,6 +78,8 @@ def compose_cib(
     resource_names = {*index.by_name, *existing.resources} - absent
     tag_names = {*(tag["name"] for tag in configuration.get("tags") or ()), *existing.tags} - absent
     constraints = build_constraints(configuration, resource_names | tag_names, index.nodes)
+    if "link_monitor_enabled" in configuration:
+        absent |= find_unused_monitors(existing, {*index.by_name, *map(get_id, constraints)}, absent)
 
     devices = dict(existing.fence_devices)
     for name, resource in index.by_name.items():
@@ -87,6 +91,16 @@ def compose_cib(
     if properties.declared["stonith-enabled"] == "true":
         watchdog = existing.watchdog or fencing.has_watchdog({**properties.defaults, **properties.declared})
         _check_fencing(existing.members, devices, fence_levels, watchdog)
+        declared_devices = [resource for resource in index.by_name.values() if resource.get("class") == "stonith"]
+        has_own_delay = (
+            any(map(fence_delay.has_own_delay, declared_devices))
+            or set(existing.delayed_devices) - index.by_name.keys() - absent
+            or fence_delay.has_priority_delay({**properties.defaults, **existing.properties, **properties.declared})
+        )
+        if configuration.get("fence_delay") and len(existing.members) == 2 and not has_own_delay:
+            fence_delay.add_default_delay(
+                declared_devices, fence_levels, existing.members, configuration["fence_delay"]
+            )
 
     return DesiredCib(
         properties=properties,

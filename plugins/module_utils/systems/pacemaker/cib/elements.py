@@ -4,8 +4,11 @@
 
 from __future__ import annotations
 
+import ipaddress
+import os
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from typing import Optional
 from xml.etree.ElementTree import Element, SubElement, tostring
 
@@ -14,6 +17,9 @@ from .schema import RESOURCE_TAGS, is_secret
 ID_PATTERN = re.compile(r"[A-Za-z_][A-Za-z0-9_.-]*")
 #: Starts the id of the constraint with which we move a resource. Those of crm_resource start with ``cli-``.
 MOVE_ID_PREFIX = "steadfast-move-"
+#: starts the ids of the link monitors, and of their constraints
+LINK_ID_PREFIX = "steadfast-link-"
+_UNIT_SUFFIXES = (".service", ".socket", ".mount", ".timer", ".path")
 
 
 def to_xml_value(value: object) -> str:
@@ -133,3 +139,71 @@ def find_secret_names(cib: Element) -> dict[str, list[str]]:
 def is_move_constraint(element: Element) -> bool:
     """Return whether a move has left this constraint: ours, or ``crm_resource --move`` or ``--ban``."""
     return element.tag == "rsc_location" and get_id(element).startswith(("cli-", MOVE_ID_PREFIX))
+
+
+def complete_unit_name(name: str) -> str:
+    """Return the name of a unit with its suffix, as Pacemaker completes it."""
+    return name if name.endswith(_UNIT_SUFFIXES) else f"{name}.service"
+
+
+def normalize_address(text: str) -> str:
+    """Return an address without its prefix, as ``ip`` prints it; '' if the text is not an address."""
+    try:
+        return str(ipaddress.ip_address(text.partition("/")[0]))
+    except ValueError:
+        return ""
+
+
+@dataclass(frozen=True)
+class Primitive:
+    """A primitive of a CIB. ``unit``, ``address`` and ``mount_point`` are empty for other agents."""
+
+    element: Element
+    name: str
+    #: empty if it comes from a template
+    agent: str
+    parameters: Mapping[str, str]
+    #: with those of its group and clone
+    meta: Mapping[str, str]
+    #: its own name, then those of its group and clone
+    containers: tuple[str, ...]
+    is_cloned: bool
+
+    @property
+    def unit(self) -> str:
+        """The systemd unit that it starts."""
+        kind, _colon, name = self.agent.partition(":")
+        return complete_unit_name(name) if kind in ("systemd", "service") else ""
+
+    @property
+    def address(self) -> str:
+        """The address that it adds to an interface."""
+        is_address = self.agent in ("ocf:heartbeat:IPaddr2", "ocf:heartbeat:IPaddr")
+        return normalize_address(self.parameters.get("ip", "")) if is_address else ""
+
+    @property
+    def mount_point(self) -> str:
+        """The directory on which it mounts a filesystem."""
+        directory = self.parameters.get("directory") if self.agent == "ocf:heartbeat:Filesystem" else None
+        return os.path.normpath(directory) if directory else ""
+
+
+def list_primitives(resources: Iterable[Element], parents: tuple[Element, ...] = ()) -> list[Primitive]:
+    """Return the primitives in top-level resources. Those in a bundle run in a container, and are left out."""
+    primitives = []
+    for resource in resources:
+        path = (*parents, resource)
+        if resource.tag == "primitive":
+            primitive = Primitive(
+                element=resource,
+                name=get_id(resource),
+                agent=read_agent_name(resource),
+                parameters=read_pairs(resource, "instance_attributes"),
+                meta={name: value for owner in path for name, value in read_pairs(owner, "meta_attributes").items()},
+                containers=tuple(map(get_id, reversed(path))),
+                is_cloned=path[0].tag in ("clone", "master"),
+            )
+            primitives.append(primitive)
+        elif resource.tag != "bundle":
+            primitives += list_primitives(find_members(resource), path)
+    return primitives

@@ -8,8 +8,8 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from xml.etree.ElementTree import Element
 
-from . import fencing
-from .elements import find_resources, find_secret_names, get_id, read_agent_name, read_pairs
+from . import fence_delay, fencing
+from .elements import LINK_ID_PREFIX, find_resources, find_secret_names, get_id, read_agent_name, read_pairs
 
 #: the id of the property maintenance-mode if a run of the role has set it
 RUN_MAINTENANCE_ID = "steadfast-maintenance-mode"
@@ -30,6 +30,12 @@ class ExistingObjects:
     acl_roles: Collection[str] = ()
     #: resource or alert -> names of its secret parameters
     secrets: Mapping[str, Collection[str]] = field(default_factory=dict)
+    properties: Mapping[str, str] = field(default_factory=dict)
+    has_remote_nodes: bool = False
+    #: the fence devices that have a delay
+    delayed_devices: Collection[str] = ()
+    #: constraint of a link monitor -> its resource
+    link_constraints: Mapping[str, str] = field(default_factory=dict)
 
     def with_members(self, members: Collection[str]) -> ExistingObjects:
         """Return a copy with the nodes that are, or will be, members."""
@@ -55,6 +61,14 @@ def find_existing_objects(cib: Element) -> ExistingObjects:
         tags=tuple(map(get_id, cib.findall("configuration/tags/tag"))),
         acl_roles=tuple(map(get_id, cib.findall("configuration/acls/acl_role"))),
         secrets=find_secret_names(cib),
+        properties=read_properties(cib),
+        has_remote_nodes=bool(find_remote_nodes(resources)),
+        delayed_devices=tuple(map(get_id, filter(fence_delay.has_own_delay, devices))),
+        link_constraints={
+            get_id(location): location.get("rsc", "")
+            for location in cib.findall("configuration/constraints/rsc_location")
+            if get_id(location).startswith(LINK_ID_PREFIX)
+        },
     )
 
 

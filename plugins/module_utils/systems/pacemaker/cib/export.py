@@ -77,7 +77,8 @@ class Export:
         """Return the variables by their full names, without options that are empty."""
         variables = {f"pacemaker_{key}": _drop_empty(value) for key, value in self.configuration.items() if value}
         # the role's defaults must not apply to a cluster that runs without them
-        return {**variables, "pacemaker_default_properties": {}, "pacemaker_default_resource_defaults": {}}
+        variables.update(pacemaker_default_properties={}, pacemaker_default_resource_defaults={})
+        return {**variables, "pacemaker_fence_delay": 0}
 
     def _find_remaining_differences(self) -> list[str]:
         """Declare the export again, and report what would change."""

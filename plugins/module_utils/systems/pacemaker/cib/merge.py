@@ -18,7 +18,7 @@ from xml.etree.ElementTree import Element
 from ....pipeline.errors import ValidationError
 from .compose import DesiredCib
 from .defaults import DesiredPairs, is_role_default
-from .describe import PAIR_SECTIONS, Objects, describe_changes, describe_objects, get_object_id
+from .describe import PAIR_SECTIONS, describe_changes, describe_objects, get_object_id
 from .elements import (
     append_children,
     ensure_section,
@@ -34,6 +34,7 @@ from .elements import (
     make_set,
     read_pairs,
 )
+from .fence_delay import DELAY_ID_PREFIX
 from .merge_sections import merge_sections
 from .reuse_ids import is_equivalent, reuse_ids
 from .schema import READ_ONLY_PROPERTIES, RESOURCE_TAGS, SWITCHED_META, SWITCHED_PROPERTIES
@@ -42,7 +43,7 @@ from .schema import READ_ONLY_PROPERTIES, RESOURCE_TAGS, SWITCHED_META, SWITCHED
 _PAIR_SETS = {
     "crm_config": ("cluster_property_set", "cib-bootstrap-options", READ_ONLY_PROPERTIES | SWITCHED_PROPERTIES),
     "rsc_defaults": ("meta_attributes", "rsc_defaults-meta_attributes", SWITCHED_META),
-    "op_defaults": ("meta_attributes", "op_defaults-meta_attributes", frozenset[str]()),
+    "op_defaults": ("meta_attributes", "op_defaults-meta_attributes", frozenset(("enabled",))),
 }
 
 
@@ -78,14 +79,14 @@ def merge_cib(live: Element, desired: DesiredCib, scope: Scope) -> MergeResult:
         label for label in live_objects if label not in declared_objects and get_object_id(label) not in desired.absent
     )
     if scope is Scope.REFUSE_ON_DRIFT:
-        _refuse_drift(live, declared_objects, undeclared, desired)
+        _refuse_drift(live, merged, undeclared, desired)
     if scope is Scope.ADDITIVE:
         merged = _merge(live, desired, keep_undeclared=True)
     changes = describe_changes(live_objects, describe_objects(merged), desired.secrets)
     return MergeResult(merged, undeclared, tuple(changes), _find_kept_secrets(merged, desired))
 
 
-def _refuse_drift(live: Element, declared: Objects, undeclared: Collection[str], desired: DesiredCib) -> None:
+def _refuse_drift(live: Element, merged: Element, undeclared: Collection[str], desired: DesiredCib) -> None:
     # a default of the role that has a new value is not drift
     role_defaults = {
         f"{label} {pair.get('name')}"
@@ -93,7 +94,8 @@ def _refuse_drift(live: Element, declared: Objects, undeclared: Collection[str],
         for pair in live.findall(f"configuration/{section}/*/nvpair")
         if is_role_default(pair)
     }
-    compared = {label: settings for label, settings in describe_objects(live).items() if label not in role_defaults}
+    live_objects, declared = (describe_objects(_drop_default_delays(cib)) for cib in (live, merged))
+    compared = {label: settings for label, settings in live_objects.items() if label not in role_defaults}
     drift = [f"{label} is not declared" for label in undeclared]
     drift += [
         change for change in describe_changes(compared, declared, desired.secrets) if change.startswith("changes ")
@@ -103,6 +105,13 @@ def _refuse_drift(live: Element, declared: Objects, undeclared: Collection[str],
             f"the cluster differs from the variables, and pacemaker_scope is refuse_on_drift: {'; '.join(drift)}. "
             "Update the variables, or choose another scope"
         )
+
+
+def _drop_default_delays(cib: Element) -> Element:
+    result = copy.deepcopy(cib)
+    for parameters in result.iter("instance_attributes"):
+        parameters[:] = [pair for pair in parameters if not get_id(pair).startswith(DELAY_ID_PREFIX)]
+    return result
 
 
 def _find_kept_secrets(merged: Element, desired: DesiredCib) -> dict[str, tuple[str, ...]]:

@@ -78,7 +78,9 @@ def _merge_section(
     ids_before = set(map(get_id, section))
     entries: list[Optional[Element]] = []
     for live_entry in section:
-        match = next((entry for entry in unmatched if _is_counterpart(live_entry, entry)), None)
+        # an entry that has its id in the CIB does not take over another one
+        candidates = [entry for entry in unmatched if get_id(entry) not in ids_before - {get_id(live_entry)}]
+        match = next((entry for entry in candidates if _is_counterpart(live_entry, entry)), None)
         if only_tags and live_entry.tag not in only_tags:
             entries.append(live_entry)
         elif match is None:
@@ -96,6 +98,9 @@ def _is_counterpart(live: Element, desired: Element) -> bool:
     if get_id(live) == get_id(desired):
         return True
     if live.tag not in _KEY_ATTRIBUTES:
+        return False
+    # 'pcs constraint location RESOURCE avoids NODE' replaces a preference for that node by a ban
+    if live.tag == "rsc_location" and live.get("score") == "-INFINITY" != desired.get("score"):
         return False
     if len(live) or len(desired):
         return describe_element(live) == describe_element(desired)

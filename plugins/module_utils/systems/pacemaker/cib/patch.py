@@ -4,11 +4,12 @@
 
 from __future__ import annotations
 
+import copy
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TypedDict
-from xml.etree.ElementTree import Element, fromstring
+from xml.etree.ElementTree import Element, SubElement, fromstring
 
 from ....host.files import diff_texts
 from ....host.process import HostError
@@ -19,10 +20,12 @@ from ..layout import Layout
 from . import describe
 from .agents import Agent
 from .compose import compose_cib
-from .elements import make_empty_cib, to_text, to_xml_value
+from .elements import ensure_section, make_empty_cib, to_text, to_xml_value
 from .existing import find_existing_objects
+from .link_monitors import LINK_AGENT
 from .merge import MergeResult, Scope, merge_cib
 from .resources import list_agent_names
+from .schema import parse_boolean
 from .simulate import Move
 from .types import Configuration, Secrets
 
@@ -57,7 +60,9 @@ class CibPatcher:
     def load_agents(self, *, required: bool) -> None:
         """Read the metadata of the declared agents. If they are required, a missing one is an error."""
         read = self.cli.require_agent if required and are_tools_installed() else self.cli.find_agent
-        self.agents = {name: agent for name in list_agent_names(self.configuration) if (agent := read(name))}
+        # the role installs its own agent after this check
+        names = [name for name in list_agent_names(self.configuration) if name != LINK_AGENT]
+        self.agents = {name: agent for name in names if (agent := read(name))}
 
     def read_current_cib(self, layout: Layout) -> Element:
         """Return the CIB of the running cluster, or else the one on disk, or else an empty one."""
@@ -67,12 +72,16 @@ class CibPatcher:
             cib = read_cib_from_disk(layout)
             return make_empty_cib() if cib is None else cib
 
-    def compare(self, live: Element) -> tuple[Report, str]:
-        """Return what would change, and the patch that does it. The patch has secrets."""
+    def merge(self, live: Element) -> MergeResult:
+        """Return the CIB as it should be. It has secrets."""
         existing = find_existing_objects(live).with_members(self.members)
         if self.scope is Scope.FULL:
             existing = existing.for_full_scope()
-        merged = merge_cib(live, compose_cib(self.configuration, self.secrets, self.agents, existing), self.scope)
+        return merge_cib(live, compose_cib(self.configuration, self.secrets, self.agents, existing), self.scope)
+
+    def compare(self, live: Element) -> tuple[Report, str]:
+        """Return what would change, and the patch that does it. The patch has secrets."""
+        merged = self.merge(live)
         moves: list[Move] = []
         patch = ""
         if merged.changes and are_tools_installed():
@@ -113,14 +122,43 @@ class CibPatcher:
         old_errors = self.cli.verify_cib(live) if errors else []
         if new_errors := [error for error in errors if error not in old_errors]:
             raise ValidationError(f"crm_verify refuses the new CIB: {'; '.join(new_errors)}")
-        pending = self.cli.simulate(live)
-        return [move for move in self.cli.simulate(merged) if move not in pending]
+        moves = self._list_new_moves(live, merged)
+        managed = _end_maintenance(merged)
+        if to_text(managed) != to_text(merged):
+            for move in self._list_new_moves(_end_maintenance(live), managed):
+                if move not in moves:
+                    moves.append({**move, "message": f"{move['message']} when the maintenance ends"})
+        return moves
+
+    def _list_new_moves(self, before: Element, after: Element, *events: str) -> list[Move]:
+        pending = self.cli.simulate(before)
+        return [move for move in self.cli.simulate(after, *events) if move not in pending]
+
+    def predict_join(self, cib: Element, nodes: Mapping[str, str]) -> list[Move]:
+        """Return what happens to running resources when nodes (id -> name) come online."""
+        joined = copy.deepcopy(cib)
+        section = ensure_section(joined, "nodes")
+        for node_id, name in nodes.items():
+            if all(node.get("uname") != name for node in section):
+                SubElement(section, "node", id=node_id, uname=name)
+        moves = self._list_new_moves(cib, joined, *(f"--node-up={name}" for name in nodes.values()))
+        return [move for move in moves if move["action"] != "start"]
 
     def _list_secret_values(self, live: Element) -> set[str]:
         """The new and the old values of the declared secrets."""
         declared = {(owner, name): pairs[name] for owner, pairs in self.secrets.items() for name in pairs or ()}
         new_values = {to_xml_value(value) for value in declared.values() if value is not None}
         return new_values | describe.read_parameter_values(live, declared)
+
+
+def _end_maintenance(cib: Element) -> Element:
+    """Return a copy in which the cluster manages all resources."""
+    result = copy.deepcopy(cib)
+    for name, is_on in (("maintenance-mode", False), ("maintenance", False), ("is-managed", True)):
+        for pair in result.findall(f"configuration//nvpair[@name='{name}']"):
+            if parse_boolean(pair.get("value")) is (not is_on):
+                pair.set("value", to_xml_value(is_on))
+    return result
 
 
 def _format_diffs(live: Element, merged: MergeResult, moves: Sequence[Move], hidden: set[str]) -> list[str]:

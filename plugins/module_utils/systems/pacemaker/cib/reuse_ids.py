@@ -94,6 +94,9 @@ def _merge_attributes(live: Element, desired: Element, parent_tag: str) -> dict[
             attributes[name] = value if keeps_spelling(name) else desired.attrib[name]
         elif name in _ATTRIBUTE_DEFAULTS and is_equivalent(name, value, _ATTRIBUTE_DEFAULTS[name]):
             attributes[name] = value
+        elif (live.tag, name) == ("op", "enabled"):
+            # an operator has paused this operation
+            attributes[name] = value
     for name, value in desired.attrib.items():
         default = NESTED_RULE_SCORE if (name, parent_tag) == ("score", "rule") else _ATTRIBUTE_DEFAULTS.get(name)
         if name not in attributes and (default is None or not is_equivalent(name, value, default)):
@@ -131,8 +134,7 @@ def _keep_protected_pairs(undeclared: Element, desired_parent: Element, grandpar
     """Return what stays of a live child that is not declared, or None if nothing does."""
     if undeclared.tag == "nvpair":
         return copy.deepcopy(undeclared) if _is_protected(undeclared, desired_parent.tag, grandparent_tag) else None
-    is_resource_meta = undeclared.tag == "meta_attributes" and desired_parent.tag in RESOURCE_TAGS
-    if not is_resource_meta and undeclared.tag != "instance_attributes":
+    if undeclared.tag not in ("meta_attributes", "instance_attributes"):
         return None
     declared = {pair.get("name") for pair in desired_parent.findall(f"{undeclared.tag}/nvpair")}
     remainder = copy.deepcopy(undeclared)
@@ -147,4 +149,4 @@ def _is_protected(pair: Element, set_tag: str, owner_tag: str) -> bool:
     name = pair.get("name", "")
     if set_tag == "instance_attributes":
         return owner_tag in _SECRET_OWNERS and is_secret(name)
-    return set_tag == "meta_attributes" and name in SWITCHED_META
+    return set_tag == "meta_attributes" and name in (SWITCHED_META if owner_tag in RESOURCE_TAGS else ("enabled",))

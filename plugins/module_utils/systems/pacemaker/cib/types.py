@@ -285,6 +285,8 @@ class Configuration(TypedDict, total=False):
     orders: list[Order]
     fence_devices: list[FenceDevice]
     fence_levels: list[FenceLevel]
+    fence_delay: int
+    link_monitor_enabled: bool
     alerts: list[Alert]
     acl_roles: list[AclRole]
     acl_users: list[AclSubject]

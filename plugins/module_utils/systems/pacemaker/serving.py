@@ -1,0 +1,130 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Whether clients are served now, and would be after the loss of a node. Each node answers for itself."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from .cib.elements import LINK_ID_PREFIX
+from .cli import Cli
+from .corosync.parser import index_nodes
+from .types import Finding, LocalResource, ResourceStatus, State
+
+
+def get_own_name(state: State) -> str:
+    """Return the name of this node in the cluster, or '' while corosync is stopped."""
+    node = index_nodes(state["corosync"]["loaded"]).get(state["corosync"]["id"])
+    return node.name if node else ""
+
+
+def _is_banned(state: State, local: LocalResource) -> bool:
+    """A ban because of a lost carrier is a fault, not a choice."""
+    return any(
+        ban["node"] == get_own_name(state)
+        and ban["resource"] in local["containers"]
+        and not ban["promoted_only"]
+        and not ban["id"].startswith(LINK_ID_PREFIX)
+        for ban in state["bans"]
+    )
+
+
+def _is_managed(state: State, resource: ResourceStatus) -> bool:
+    node = state["nodes"].get(get_own_name(state))
+    return resource["managed"] and not state["maintenance_mode"] and not (node and node["maintenance"])
+
+
+def check_local_resources(state: State) -> Iterator[Finding]:
+    """Yield where this node differs from what Pacemaker believes, and why it could not take a resource over."""
+    for name, local in state["local"].items():
+        resource = state["resources"].get(name)
+        if resource is None:
+            continue
+        is_holder = get_own_name(state) in resource["nodes"]
+        if local["is_enabled"]:
+            yield Finding(
+                "takeover",
+                f"{local['unit']} starts at boot, so after a reboot {name} runs twice. "
+                f"Run 'systemctl disable {local['unit']}' on this node",
+            )
+        if local["boot_mount"]:
+            yield Finding("takeover", describe_boot_mount(name, local))
+        if local["is_active"] is not None and local["is_active"] != is_holder and _is_managed(state, resource):
+            yield from _describe_difference(name, local, resource)
+        if not is_holder and (_is_banned(state, local) or not state["symmetric"]):
+            continue
+        if local["dead_interface"]:
+            effect = f"clients cannot reach {name}" if is_holder else f"this node cannot take over {name}"
+            message = f"{local['dead_interface']} has no carrier, so {effect}. Check the cable and the switch"
+            yield Finding("resources" if is_holder else "takeover", message)
+        if local["missing"]:
+            yield Finding("takeover", f"this node cannot start {name}: {local['missing']}")
+
+
+def list_leftovers(state: State) -> Iterator[str]:
+    """Yield the addresses that a node still has while Pacemaker is stopped on it, for example after a crash."""
+    for name, local in state["local"].items():
+        if local["address"] and local["is_active"]:
+            yield (
+                f"this node still has {local['address']} ({name}), so two nodes may answer. "
+                "Run steadfast.ha.pacemaker: the cluster then stops it on all nodes but one"
+            )
+
+
+def describe_boot_mount(name: str, local: LocalResource) -> str:
+    """Return what to do about a filesystem that the node also mounts by itself."""
+    return (
+        f"/etc/fstab mounts {local['boot_mount']} at boot, so after a reboot {name} is mounted on two nodes, "
+        "which destroys its data. Remove that line, or add the option noauto"
+    )
+
+
+def _describe_difference(name: str, local: LocalResource, resource: ResourceStatus) -> Iterator[Finding]:
+    subject = local["unit"] or local["address"]
+    if not local["is_active"]:
+        message = f"Pacemaker shows {name} as started on this node, but {subject} is not active. Check its monitor"
+        yield Finding("resources", message)
+    elif not resource["cloned"]:
+        place = f"runs {name} on {' and '.join(resource['nodes'])}" if resource["nodes"] else f"has stopped {name}"
+        command = f"systemctl stop {subject}" if local["unit"] else f"ip address flush to {subject}"
+        yield Finding("resources", f"{subject} is active on this node, but Pacemaker {place}. Run '{command}' here")
+
+
+def check_declared_resources(state: State, expected: Mapping[str, str]) -> Iterator[Finding]:
+    """Yield how the cluster differs from the declared resources. ``expected``: name -> its address, or ''."""
+    advice = "Run steadfast.ha.pacemaker"
+    for name, address in expected.items():
+        resource, local = state["resources"].get(name), state["local"].get(name)
+        if resource is None:
+            yield Finding("resources", f"{name} is declared, but the cluster does not have it. {advice}")
+        elif address and local and local["address"] != address:
+            yield Finding("resources", f"{name} has {local['address']}, but {address} is declared. {advice}")
+        elif (
+            not resource["active"] and resource["target_role"] == "Stopped" and name not in state["fencing"]["devices"]
+        ):
+            owners = " or ".join(local["containers"] if local else [name])
+            yield Finding(
+                "resources",
+                f"{name} serves no clients: an operator has stopped it. Run 'pcs resource enable' for {owners}, "
+                "or declare 'target-role: Stopped' in its meta",
+            )
+
+
+def list_stranded_resources(cli: Cli, state: State) -> list[str]:
+    """Return a warning if the loss of this node would stop resources for good. Raises HostError."""
+    own_name = get_own_name(state)
+    own = {
+        name
+        for name, resource in state["resources"].items()
+        if own_name in resource["nodes"] and not resource["cloned"] and name not in state["fencing"]["devices"]
+    }
+    if not own or not state["quorate"]:
+        return []
+    moves = cli.simulate(cli.query_cib(), f"--node-fail={own_name}")
+    stranded = sorted({move["resource"] for move in moves if move["action"] == "stop"} & own)
+    if not stranded:
+        return []
+    return [
+        f"if {own_name} fails, no other node may run {', '.join(stranded)}. "
+        "See standby, constraints and fail counts in 'crm_mon --one-shot --include=bans,failcounts'"
+    ]

@@ -1,0 +1,151 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Health compares what a node really has with what Pacemaker believes, and names causes."""
+
+from __future__ import annotations
+
+from typing import Any
+from xml.etree.ElementTree import Element
+
+import pytest
+from module_utils.systems.pacemaker import health, local
+from module_utils.systems.pacemaker.cib.elements import list_primitives
+from pacemaker_simulator import Simulator
+
+UNIT = {"LoadState": "loaded", "ActiveState": "inactive", "UnitFileState": "disabled"}
+VARIABLES = {
+    "without_fencing": "I accept that data may be lost",
+    "web_servers": [{"name": "web", "address": "192.0.2.100/24", "unit": "nginx"}],
+    "resources": [{"name": "data", "filesystem": {"device": "/dev/vdb", "directory": "/srv/", "type": "ext4"}}],
+}
+FLAGS = dict.fromkeys(("failed", "blocked", "orphaned", "cloned"), False)
+EXPECTED = {"web-vip": "192.0.2.100", "web-server": ""}
+
+
+@pytest.fixture
+def judge(new_cib: Element, make: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
+    """Return a function that judges a node of a pair in which db1 runs everything."""
+    monkeypatch.setattr(local.os.path, "exists", lambda _path: True)
+    primitives = list_primitives(make.merged(VARIABLES, new_cib, secrets={}).cib.findall("configuration/resources/*"))
+
+    def run(host: str, facts: dict[str, Any], **options: Any) -> dict[str, Any]:
+        cluster = Simulator(2)
+        state = cluster.read_state(cluster.machines[host == "db2"])
+        addresses = ["192.0.2.1", *["192.0.2.100"] * facts.get("has_vip", host == "db1")]
+        link = {"ifname": "eth0", "flags": facts.get("flags", ["LOWER_UP"])}
+        link["addr_info"] = [{"local": address, "prefixlen": 24} for address in addresses]
+        unit = {**UNIT, "ActiveState": "active" if host == "db1" else "inactive", **facts.get("unit", {})}
+        mounts = local.parse_boot_mounts(facts.get("fstab", ""))
+        for primitive in primitives:
+            status = {"agent": primitive.agent, "nodes": ["db1"], "active": True, "managed": True, "target_role": ""}
+            state["resources"][primitive.name] = {**FLAGS, **status, "parent": "", **facts.get("status", {})}
+            state["local"][primitive.name] = local.describe_resource(
+                primitive, unit if primitive.unit else {}, [link], mounts
+            )
+        state["nodes"]["db2"].update(facts.get("db2", {}))
+        state["corosync"].update(facts.get("corosync", {}))
+        state["cib"].update(facts.get("cib", {}))
+        return health.judge_node({**state, **facts.get("state", {})}, **{"expected_resources": EXPECTED, **options})
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("host", "facts", "words"),
+    [
+        ("db1", {"flags": []}, "eth0 has no carrier, so clients cannot reach web-vip"),
+        ("db2", {"flags": []}, "eth0 has no carrier, so this node cannot take over web-vip"),
+        ("db2", {"unit": {"UnitFileState": "enabled"}}, "Run 'systemctl disable nginx.service'"),
+        ("db2", {"unit": {"ActiveState": "active"}}, "nginx.service is active on this node, but Pacemaker runs"),
+        ("db1", {"unit": {"ActiveState": "failed"}}, "nginx.service is not active"),
+        ("db2", {"has_vip": True}, "192.0.2.100 is active on this node"),
+        ("db1", {"has_vip": False}, "192.0.2.100 is not active"),
+        ("db2", {"unit": {"LoadState": "not-found"}}, "cannot start web-server: the unit nginx.service is not"),
+        ("db2", {"unit": {"LoadState": "masked"}}, "is masked"),
+        ("db2", {"fstab": "/dev/vdb /srv ext4 defaults 0 0"}, "/etc/fstab mounts /srv at boot"),
+        ("db2", {"fstab": "/dev/vdb /srv ext4 noauto,x-systemd.automount"}, "/etc/fstab mounts /srv at boot"),
+        ("db2", {"cib": {"stops_all": True}}, "stop-all-resources is on"),
+    ],
+)
+def test_a_difference_is_the_only_problem(host: str, facts: dict[str, Any], words: str, judge: Any) -> None:
+    assert judge(host, {})["problems"] == []
+    (problem,) = judge(host, facts)["problems"]
+    assert words in problem
+
+
+@pytest.mark.parametrize(
+    "facts",
+    [
+        {"fstab": "# /dev/vdb /srv ext4 defaults\n/dev/vdb /srv ext4 noauto\n/dev/vda / ext4"},
+        {"unit": {"ActiveState": "active"}, "status": {"managed": False}},
+        {"flags": [], "state": {"bans": [{"id": "no", "resource": "web", "node": "db2", "promoted_only": False}]}},
+    ],
+)
+def test_what_an_operator_has_arranged_is_no_problem(facts: dict[str, Any], judge: Any) -> None:
+    assert judge("db2", facts)["problems"] == []
+
+
+def test_what_is_declared_has_to_run(judge: Any) -> None:
+    assert "does not have it" in judge("db2", {}, expected_resources={"shop-vip": ""})["problems"][0]
+    assert "but 192.0.2.7 is declared" in judge("db2", {}, expected_resources={"web-vip": "192.0.2.7"})["problems"][0]
+    stopped = {"status": {"active": False, "nodes": [], "target_role": "Stopped"}}
+    assert "an operator has stopped it" in judge("db2", stopped)["problems"][0]
+    declared = Simulator(1, web_servers=[{**VARIABLES["web_servers"][0], "meta": {"target-role": "Stopped"}}])
+    assert declared.check().params["db1"]["expected_resources"] == {}
+
+
+def test_an_address_that_a_crash_has_left_is_named(judge: Any) -> None:
+    assert "still has 192.0.2.100" in judge("db1", {"state": {"running": False}})["problems"][1]
+
+
+@pytest.mark.parametrize(
+    ("facts", "words"),
+    [
+        ({"db2": {"standby": True}}, "db2 is in standby"),
+        ({"db2": {"maintenance": True}}, "db2 is in maintenance"),
+        ({"status": {"managed": False}}, "is unmanaged"),
+        ({"cib": {"paused_monitors": ["web-vip"]}}, "a monitor of web-vip is disabled"),
+    ],
+)
+def test_redundancy_that_was_given_up_is_a_warning(facts: dict[str, Any], words: str, judge: Any) -> None:
+    verdict = health.check_health({"db1": judge("db1", facts)})
+    assert verdict.problems == []
+    assert words in verdict.not_checked[0]
+
+
+def test_one_node_is_a_warning() -> None:
+    assert "one node" in health.check_health(Simulator(1).check().states).not_checked[0]
+
+
+def test_wait_for_all_is_named_in_place_of_its_symptoms(judge: Any) -> None:
+    alone = {
+        "state": {"quorate": False},
+        "db2": {"online": False, "unclean": True},
+        "status": {"active": False, "nodes": []},
+    }
+    (problem,) = judge("db1", {**alone, "corosync": {"waits_for_all": True}}, absent=["db2"])["problems"]
+    assert "wait_for_all" in problem
+    assert "'stonith_admin --confirm db2; corosync-cmapctl -s quorum.cancel_wait_for_all u8 1'" in problem
+    assert "no quorum without db2" in judge("db1", alone, absent=["db2"])["problems"][0]
+
+
+def test_wait_for_all_is_not_the_cause_in_a_minority() -> None:
+    overrides = {"quorate": False, "corosync/waits_for_all": True, "nodes/db3/online": False}
+    assert health.list_awaited_nodes(Simulator().check(overrides).states["db1"]) == ["db3"]
+    assert health.list_awaited_nodes(Simulator().check({**overrides, "nodes/db2/online": False}).states["db1"]) == []
+
+
+def test_an_address_offers_the_services_of_its_group_and_of_its_colocations(new_cib: Element, make: Any) -> None:
+    others = [{"name": name, "service": {"unit": name}} for name in ("near", "far", "free")]
+    variables = {
+        **VARIABLES,
+        "resources": [*VARIABLES["resources"], *others],
+        "colocations": [{"resource": "near", "with": "web-vip"}, {"resource": "far", "with": "web", "score": -5}],
+    }
+    cib = make.merged(variables, new_cib, secrets={}).cib
+    sockets = [
+        {"protocol": "tcp", "address": "*", "port": port, "owners": [name]}
+        for port, name in enumerate(("nginx", "near", "far", "free"))
+    ]
+    (offer,) = local.list_offers(cib, ["web-vip"], sockets)
+    assert (offer["addresses"], sorted(offer["listeners"])) == (["192.0.2.100"], ["near", "nginx"])
