@@ -113,7 +113,12 @@
             on node1 ip link set eth0 up
             on node1 crm_resource --cleanup
         - name: Give a link an address that resolves to the loopback interface
-          with: {<<: *pair, scenario_addresses: {node1: [localhost, "{{ hostvars.node1.lab_addresses.service }}"]}, node_manage_firewall: false}
+          with:
+            <<: *pair
+            scenario_addresses: {node1: [localhost, "{{ hostvars.node1.lab_addresses.service }}"]}
+            # The firewall is not the subject here. The refusal comes before it is changed.
+            node_manage_firewall: false
+            node_allow_unsafe_change: true
           fails: true
           says: "localhost is (127.0.0.1|::1) on this node, so corosync would stay alone"
         - {name: Do without fencing, with: &unfenced {<<: *pair, pacemaker_without_fencing: I accept that data may be lost}}
