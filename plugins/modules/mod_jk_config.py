@@ -13,7 +13,7 @@ version_added: 0.1.0
 description:
   - A step of the role C(steadfast.ha.tomcat). A private Apache tests the files first.
   - If Apache does not serve with them, it gets its former files back at once.
-  - Gives each worker the activation that the files set.
+  - Gives each worker the activation that the files set, or that an operator has set by hand.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:

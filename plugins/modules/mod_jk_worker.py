@@ -16,6 +16,7 @@ description:
     with another worker, others end.
   - A worker that is in several balancers is changed in each of them.
   - What is set here holds until Apache is reloaded or restarted. C(activation) in C(workers.properties) lasts.
+  - A run of the role C(steadfast.ha.tomcat) keeps it, also if it reloads Apache.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
@@ -65,6 +66,10 @@ options:
     description: Whether to fail if they are not drained after O(drain_seconds).
     type: bool
     default: false
+  temporary:
+    description: Whether the next run of the role takes the change back. For the drains of the role. Needs root.
+    type: bool
+    default: false
   url:
     description: URL of the status worker.
     type: str
@@ -104,7 +109,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host import systemd
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_text
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import suggest
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk import status
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk import drains, status
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk.layout import DEFAULT_LAYOUTS
 
 INTERVAL_S = 0.2
@@ -160,6 +165,10 @@ def change_workers(module: AnsibleModule) -> None:
             msg=f"{', '.join(names)}: not drained, because this balancer reaches no other Tomcat. "
             "Bring one back, or check the firewall, and run this again."
         )
+    try:
+        drains.note_change(members, params["temporary"])
+    except OSError as error:
+        module.fail_json(msg=f"cannot write {drains.TEMPORARY_FILE}: {error}. Run this as root.")
     for member in pending:
         status.set_activation(url, member, activation)
     members, in_use = poll(read_progress, lambda progress: not progress[1], params["drain_seconds"], INTERVAL_S)
@@ -188,6 +197,7 @@ def main() -> None:
             "drain_seconds": {"type": "int", "default": 0},
             "quiet_seconds": {"type": "int", "default": 0},
             "idle_required": {"type": "bool", "default": False},
+            "temporary": {"type": "bool", "default": False},
             "url": {"type": "str", "default": "http://127.0.0.1:8019/jk-status"},
         },
         supports_check_mode=True,

@@ -12,8 +12,9 @@ short_description: Read the state of a Tomcat host or a mod_jk balancer
 version_added: 0.1.0
 description:
   - Asks each Tomcat instance of the node for its pages by AJP, and once without the secret, which must be refused.
+  - Checks that each instance lists all others of the cluster as members.
   - On a balancer, asks Apache for each page that a site sends to Tomcat, under each name, at each address and at each
-    worker. Carries a session from one Tomcat to the next.
+    worker. Carries a session through all Tomcats and back.
   - Finds ports and secrets in the node's own files. Needs root.
   - Reads only what the roles C(tomcat) and C(mod_jk) have set up. It says so if it finds nothing of theirs.
 author: the steadfast.ha authors (@steadfast-ha)
@@ -24,7 +25,7 @@ options:
     type: float
     default: 0.0
   absent:
-    description: Inventory names of Tomcat hosts that are down on purpose.
+    description: What is down on purpose. Inventory names of hosts, instances as C(HOST/NAME), or C(HOST:apache).
     type: list
     elements: str
     default: []
@@ -66,7 +67,7 @@ not_checked:
 instances:
   description:
     - Name to the state of each instance. C(paths) are the context paths that it has, C(serves) those that answer,
-      C(failing) the pages that do not.
+      C(failing) the pages that do not. C(membership) has the peers that it lists as C(members).
   type: dict
   returned: always
   sample: {main: {running: true, answers: true, route: app1, port: 8009, paths: [/shop], serves: [/shop], failing: {}}}

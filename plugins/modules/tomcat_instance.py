@@ -27,6 +27,7 @@ options:
   restart:
     description:
       - The C(host), the names of the instances to C(start) and to C(remove), and of those that are C(healthy) now.
+      - Those in C(write) get their files, and are not started.
       - C(failing) has pages that need not answer. C(peers) has the receivers of sessions that must be reachable.
     type: dict
   remove:
@@ -34,8 +35,13 @@ options:
       - The C(names) of instances that left the inventory.
       - With C(members), they are stopped only if this node is C(host), and was last set up with one of these members.
     type: dict
+  peers:
+    description:
+      - Name of an instance to the peers that it has to list as members, each with C(id), C(address) and C(port).
+      - The module only waits for that, and fails after O(timeout).
+    type: dict
   service_name:
-    description: For O(remove), the name of the template unit without C(@).
+    description: For O(remove) and O(peers), the name of the template unit without C(@).
     type: str
     default: steadfast-tomcat
   record_file:
@@ -74,14 +80,19 @@ def main() -> None:
             "config": {"type": "dict"},
             "restart": {"type": "dict"},
             "remove": {"type": "dict"},
+            "peers": {"type": "dict"},
             "service_name": {"type": "str", "default": DEFAULT_SERVICE_NAME},
             "record_file": {"type": "path", "default": DEFAULT_RECORD_FILE},
             "timeout": {"type": "float", "default": 120},
         },
-        required_one_of=[("restart", "remove")],
+        required_one_of=[("restart", "remove", "peers")],
         required_together=[("restart", "config")],
     )
     restart, remove, timeout = module.params["restart"], module.params["remove"], module.params["timeout"]
+    if peers := module.params["peers"]:
+        if problems := service.wait_for_members(module.run_command, module.params["service_name"], peers, timeout):
+            module.fail_json(msg=f"sessions would be lost: {'; '.join(problems)}.")
+        module.exit_json(changed=False, failure="")
     if restart:
         failure = service.restart_instances(module.run_command, module.params["config"], restart, timeout)
         module.exit_json(changed=True, failure=failure and f"{restart['host']}: {failure}")

@@ -27,7 +27,9 @@ NEW_NODE = {
     "names": [],
     "tomcats": {},
     "balancers": [],
+    "fixed_variables": {},
     "instances": {},
+    "returned_peers": [],
     "balancer": None,
 }
 
@@ -66,7 +68,9 @@ def make_run(
     present = [host for host in (*hosts, "lb") if host not in shared.get("absent_members", ())]
 
     def add_prefix(own: Mapping[str, Any]) -> dict[str, Any]:
-        return {name if name.startswith("mod_jk_") else f"tomcat_{name}": value for name, value in own.items()}
+        return {
+            name if name.startswith(("mod_jk_", "node_")) else f"tomcat_{name}": value for name, value in own.items()
+        }
 
     return QuickRun(
         TOMCAT,

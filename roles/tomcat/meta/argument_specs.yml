@@ -298,11 +298,11 @@ argument_specs:
       tomcat_service_name:
         type: str
         default: steadfast-tomcat
-        description: Name of the template unit, without C(@). Do not change it while instances run.
+        description: Name of the template unit, without C(@). A later change is refused.
       tomcat_unit_dir:
         type: path
         default: /etc/systemd/system
-        description: Directory of the template unit. Do not change it while instances run.
+        description: Directory of the template unit. A later change is refused.
       tomcat_config_template:
         type: str
         default: server.xml.j2

@@ -6,6 +6,7 @@
   steadfast.ha.mod_jk_worker:
     names: "{{ cluster_turn.names }}"
     missing_ok: true
+    temporary: true
     activation: "{{ cluster_turn.activation }}"
     spare_seconds: "{{ cluster_turn.spare_seconds }}"
     drain_seconds: "{{ cluster_turn.drain_seconds }}"

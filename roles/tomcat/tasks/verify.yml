@@ -26,7 +26,7 @@
   register: __tomcat_render
 
 - name: Stop if the variables or templates are invalid
-  ansible.builtin.fail:
+  steadfast.ha.cluster_stop:
     msg: "{{ (__tomcat_values.errors + __tomcat_render.errors | default([])) | join('; ') }}"
   when: __tomcat_render.config is not defined
 

@@ -22,6 +22,7 @@ EXCEPTIONS = {
     "keepalived/state.py": "default for drills, which run without the role",
     "tomcat/record.py": "default for modules that run without the role",
     "tomcat/mod_jk/layout.py": "defaults of mod_jk_layout",
+    "tomcat/mod_jk/drains.py": "the module mod_jk_worker shares this file with the role, and runs without it",
     "tomcat/catalina/params.py": "default of tomcat_home",
     "tomcat/catalina/config.py": "a program of a package that the role installs",
     "mod_jk/tasks/build.yml": "a program of a package that the role installs",

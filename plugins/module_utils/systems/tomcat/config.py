@@ -4,11 +4,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from ...pipeline.templates import Render
 from ...pipeline.types import Host
+from .attributes import build_pattern
 from .catalina import config as catalina
 from .catalina.types import TomcatConfig, TomcatParams
 from .mod_jk import config as mod_jk
+from .mod_jk.types import Switch, WorkerUse
 from .types import Config, Expected, Params, State, Values
 
 TEMPLATES = (*catalina.TEMPLATES, *mod_jk.TEMPLATES)
@@ -22,6 +26,9 @@ def render_config(host: Host[Params, State, Values], render: Render) -> Config:
     if params["balancer"]:
         os_family = host.state["os_family"]
         balancer, expected_balancer = mod_jk.render_balancer(params["balancer"], os_family, values["steps"], render)
+        if state := host.state["balancer"]:
+            balancer["is_stopped_by_hand"] = state["is_stopped_by_hand"]
+            balancer["switched"] = _select_kept(state["switched"], expected_balancer["workers"])
     checks_firewall = params["tomcat"] and params["tomcat"]["firewall_check_enabled"] and not balancer
     others = [instance["id"] for instance in values["instances"] if instance["host"] != params["host"]]
     expected = Expected(
@@ -30,10 +37,21 @@ def render_config(host: Host[Params, State, Values], render: Render) -> Config:
         balancers=sorted(params["balancers"]),
         tomcats=values["known_tomcats"],
         instances={name: instance["pages"] for name, instance in tomcat["instances"].items()} if tomcat else {},
+        peers=values["peers"],
+        fixed_variables=params["tomcat"]["fixed_variables"] if params["tomcat"] else {},
         closed=others if checks_firewall else [],
         balancer=expected_balancer,
     )
     return Config(tomcat=tomcat, balancer=balancer, expected=expected, record_file=params["record_file"])
+
+
+def _select_kept(switched: Mapping[str, Switch], workers: Mapping[str, WorkerUse]) -> dict[str, str]:
+    """What an operator has switched stays so, unless the inventory now has another activation for that worker."""
+    return {
+        name: switch["activation"]
+        for name, switch in switched.items()
+        if name in workers and workers[name]["activation"] == switch["configured"]
+    }
 
 
 def _render_tomcat(host: Host[Params, State, Values], tomcat: TomcatParams, render: Render) -> TomcatConfig:
@@ -47,6 +65,7 @@ def _render_tomcat(host: Host[Params, State, Values], tomcat: TomcatParams, rend
                 instance=instance,
                 ajp_secret=values["secret"],
                 packet_size=values["packet_size"],
+                attribute_pattern=build_pattern(values["request_attributes"]),
                 members=catalina.list_members(instance, values["instances"]),
             )
             instances[instance["name"]] = catalina.render_instance(tomcat, server_values, unit["text"], render)
@@ -60,6 +79,7 @@ def _render_tomcat(host: Host[Params, State, Values], tomcat: TomcatParams, rend
         allow_unsafe_change=params["allow_unsafe_change"],
         installation=catalina.describe_installation(tomcat, host.state["os_family"], bases),
         instances=instances,
+        stopped_by_hand=[name for name, state in host.state["instances"].items() if state["is_stopped_by_hand"]],
     )
 
 

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
 
 from ...pipeline.types import Health
@@ -18,6 +19,27 @@ def collect_instances(states: Mapping[str, State]) -> dict[str, InstanceState]:
     return {
         f"{host}/{name}": instance for host, state in states.items() for name, instance in state["instances"].items()
     }
+
+
+def format_apache_id(host: str) -> str:
+    """Return the name of a host's Apache among those that are down on purpose."""
+    return f"{host}:apache"
+
+
+def list_stopped_by_hand(states: Mapping[str, State]) -> list[str]:
+    """Return the instances and the Apaches that an operator has stopped."""
+    stopped = [name for name, instance in collect_instances(states).items() if instance["is_stopped_by_hand"]]
+    balancers = {host: state["balancer"] for host, state in states.items() if state["balancer"]}
+    return stopped + [format_apache_id(host) for host, balancer in balancers.items() if balancer["is_stopped_by_hand"]]
+
+
+def list_behind(states: Mapping[str, State]) -> list[str]:
+    """Return the instances that lack changes of sessions, because they were out of the cluster for a while.
+
+    One that was cut off has dropped all others too. So these are the ones that most peers have dropped.
+    """
+    counts = Counter(peer for state in states.values() for peer in state["returned_peers"])
+    return sorted(peer for peer, count in counts.items() if count == max(counts.values()))
 
 
 def list_served(state: State) -> list[str]:
@@ -37,6 +59,7 @@ def check_health(states: Mapping[str, State]) -> Health:
                 problems += [
                     f"{host}: worker {name} has another {what} than {worker['instance']}" for what in differences
                 ]
+    problems = problems or _check_service(states)
     parts = {
         "Applications": sorted({f"{path}/" for instance in instances.values() for path in instance["serves"]}),
         "Tomcats": list(instances),
@@ -45,8 +68,42 @@ def check_health(states: Mapping[str, State]) -> Health:
     return Health(
         problems=problems,
         summary=" ".join(f"{title}: {', '.join(names) or 'none'}." for title, names in parts.items()),
-        not_checked=[f"{host}: {message}" for host, state in states.items() for message in state["not_checked"]],
+        not_checked=[f"{host}: {message}" for host, state in states.items() for message in state["not_checked"]]
+        + _check_redundancy(states),
     )
+
+
+def _check_service(states: Mapping[str, State]) -> list[str]:
+    """What is down on purpose is no problem of its node. But clients need one Tomcat for each path, and a balancer."""
+    instances = collect_instances(states).values()
+    paths = {path for instance in instances for path in instance["paths"]}
+    served = {path for instance in instances for path in instance["serves"]}
+    problems = [f"no Tomcat serves {path}/. Start one" for path in sorted(paths - served)]
+    balancers = [state["balancer"] for state in states.values() if state["balancer"]]
+    if balancers and not any(balancer["running"] for balancer in balancers):
+        problems.append("no balancer runs. Start Apache on one")
+    return problems
+
+
+def _check_redundancy(states: Mapping[str, State]) -> list[str]:
+    """Return warnings about redundancy that the user has given up, or that is weakened."""
+    warnings = [f"{name} was stopped by hand, and cannot take over" for name in list_stopped_by_hand(states)]
+    warnings += [
+        f"{name} was out of the cluster for a while, and lacks the session changes of that time. Restart it before any "
+        "other Tomcat; a rolling change does so"
+        for name in list_behind(states)
+    ]
+    hosts_by_role = {
+        "Tomcat": [
+            host for host, state in states.items() if any(own["answers"] for own in state["instances"].values())
+        ],
+        "Apache": [host for host, state in states.items() if state["balancer"] and state["balancer"]["running"]],
+    }
+    return warnings + [
+        f"{role} runs on {hosts[0]} only. If that host fails, clients are not served"
+        for role, hosts in hosts_by_role.items()
+        if len(hosts) == 1
+    ]
 
 
 def _list_differences(worker: WorkerState, instance: InstanceState) -> list[str]:

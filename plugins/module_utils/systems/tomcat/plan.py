@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from ...pipeline.plan import Plan, Step
+from .health import list_stopped_by_hand
 from .rolling import RollingChange
 from .types import TomcatCluster
 
@@ -25,6 +26,7 @@ def plan_change(cluster: TomcatCluster) -> Plan:
     tasks = ["rolling"] if change.turns else []
     if not all(validation["is_recorded"] for validation in cluster.validations.values()):
         tasks.append("record")
+    stopped = list_stopped_by_hand(cluster.states)
     return Plan(
         install_steps=[*package_steps, *other_steps],
         install_tasks=install_tasks,
@@ -35,7 +37,7 @@ def plan_change(cluster: TomcatCluster) -> Plan:
         turns=change.turns,
         warnings=_list_warnings(cluster, change),
         expected={
-            host: {"expected": config["expected"], "absent": cluster.values[host]["absent"]}
+            host: {"expected": config["expected"], "absent": [*cluster.values[host]["absent"], *stopped]}
             for host, config in cluster.configs.items()
         },
     )
@@ -54,6 +56,10 @@ def _list_warnings(cluster: TomcatCluster, change: RollingChange) -> list[str]:
     if change.has_cluster and change.not_replicated:
         names = ", ".join(change.not_replicated)
         warnings.append(f"the web.xml of {names} has no <distributable/>: these sessions end with their Tomcat")
+    if change.unchecked_members:
+        warnings.append(
+            f"not checked: whether {', '.join(change.unchecked_members)} list all peers. They report it after a restart"
+        )
     if change.has_cluster and len({tuple(target["paths"]) for target in change.rollout.targets.values()}) > 1:
         warnings.append(
             "the Tomcats have different applications. One that starts asks only one peer for sessions, and gets none "
@@ -62,6 +68,17 @@ def _list_warnings(cluster: TomcatCluster, change: RollingChange) -> list[str]:
     recorded = {host for state in cluster.states.values() for host in state["balancers"]}
     for host in sorted(recorded - set(cluster.shared_params["balancers"])):
         warnings.append(f"{host} is no longer a balancer. Move its VIP away, then stop its Apache")
+    warnings += [f"{name} was stopped by hand, and stays stopped" for name in list_stopped_by_hand(cluster.states)]
+    for host, config in cluster.configs.items():
+        balancer = config["balancer"]
+        switched = balancer["switched"] if balancer else {}
+        warnings += [
+            f"{host}: worker {name} was set to {value} by hand, and stays so" for name, value in switched.items()
+        ]
+        if balancer and balancer["is_stopped_by_hand"]:
+            warnings.append(
+                f"{host}: the files of Apache are not changed. Run this again as soon as you have started it"
+            )
     absent = [host for host in cluster.members if host not in cluster.params]
     if absent and change.turns:
         warnings.append(f"{', '.join(absent)}: not changed. Run this again as soon as it is back")

@@ -67,6 +67,11 @@ def is_wildcard(address: str) -> bool:
     return not address.strip("*0.:[]")
 
 
+def is_loopback(address: str) -> bool:
+    """Tell whether only the host itself reaches an address."""
+    return address.startswith("127.") or address.strip("[]") in ("localhost", "::1")
+
+
 def overlaps(first: str, second: str) -> bool:
     """Tell whether two listeners with these addresses cannot share a port."""
     return first == second or is_wildcard(first) or is_wildcard(second)

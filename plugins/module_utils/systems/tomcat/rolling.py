@@ -15,9 +15,11 @@ from ...pipeline.plan import Step, Turn, shorten_reasons
 from . import safety
 from .catalina.state import describe_server
 from .catalina.types import Peer, Restart
+from .effects import join_effects, list_reload_effects, list_restart_effects
 from .health import collect_instances
 from .mod_jk.parser import parse_rendered
-from .rollout import ANY_PATH, Batch, Rollout
+from .mod_jk.types import WorkerUse
+from .rollout import Batch, Rollout
 from .rules import parse_instances
 from .types import ScheduleEntry, TomcatCluster
 
@@ -52,6 +54,13 @@ class RestartTurn(TypedDict, total=False):
     step_on_failure: int
 
 
+class MembersTurn(TypedDict):
+    """The arguments of ``wait_members.yml``."""
+
+    #: name of an instance of this host -> the peers that it has to list
+    peers: dict[str, list[Peer]]
+
+
 class RemoveTurn(TypedDict):
     """The arguments of ``remove_instances.yml``."""
 
@@ -68,13 +77,21 @@ def _to_names(ids: Sequence[str]) -> list[str]:
     return [name.rpartition("/")[2] for name in ids]
 
 
+def _apply_switches(workers: Mapping[str, WorkerUse], switched: Mapping[str, str]) -> dict[str, WorkerUse]:
+    return {name: {**use, "activation": switched.get(name, use["activation"])} for name, use in workers.items()}
+
+
 class RollingChange:
     """Goes through a change on a model, and collects its ``steps`` and ``turns``."""
 
     def __init__(self, cluster: TomcatCluster) -> None:
         self._cluster = cluster
         self._parsed = parse_instances(cluster)
-        self._balancers = {host: config["balancer"] for host, config in cluster.configs.items() if config["balancer"]}
+        self._balancers = {
+            host: balancer
+            for host, config in cluster.configs.items()
+            if (balancer := config["balancer"]) and not balancer["is_stopped_by_hand"]
+        }
         self._params = next((params for params in cluster.params.values() if params["tomcat"]), cluster.shared_params)
         self._is_unsafe = any(params["allow_unsafe_change"] for params in cluster.params.values())
         self._reasons = {
@@ -83,19 +100,26 @@ class RollingChange:
             for name, reasons in validation["instances"].items()
         }
         targets = {
-            name: describe_server(parsed.server, sorted(parsed.config["pages"]))
+            name: describe_server(parsed.server, list(parsed.config["contexts"]))
             for name, parsed in self._parsed.items()
         }
         expected = {host: cluster.configs[host]["expected"]["balancer"] for host in self._balancers}
-        workers = {host: balancer["workers"] for host, balancer in expected.items() if balancer}
+        workers = {
+            host: _apply_switches(balancer["workers"], self._balancers[host]["switched"])
+            for host, balancer in expected.items()
+            if balancer
+        }
         states = {host: cluster.states[host] for host in cluster.members if host in cluster.states}
         self.rollout = Rollout(states, targets, workers, self._reasons)
-        order = next(iter(cluster.values.values()))["order"]
+        values = next(iter(cluster.values.values()))
+        order, self._peers = values["order"], values["peers"]
         self.rollout.batches.sort(key=lambda batch: min(map(order.index, batch.start)))
         self.has_cluster = all(target["replication"] for target in targets.values())
         self.not_replicated = self._list_not_replicated()
         self.steps: list[Step] = []
         self.turns: list[Turn] = []
+        #: instances whose members no turn can wait for
+        self.unchecked_members: list[str] = []
 
     def _list_not_replicated(self) -> list[str]:
         tomcats = [params["tomcat"] for params in self._cluster.params.values() if params["tomcat"]]
@@ -109,17 +133,30 @@ class RollingChange:
         if not self._is_unsafe:
             safety.check_leaving(rollout, list(leaving))
             safety.check_active_workers(self._cluster, rollout)
+            safety.check_firewall(self._cluster, rollout)
+        self._write_stopped()
         if self._is_unsafe or not any(state["answers"] for state in rollout.instances.values()):
             self._remove(leaving, drain_seconds=0)
             self._restart_all_at_once()
             self._load_balancers(is_forced=bool(self.turns))
             return
         safety.check_routes_are_free(rollout)
+        if leaving:
+            self._wait_for_members(", ".join(leaving))
         self._let_users_finish(list(leaving))
         self._load_balancers(is_forced=bool(rollout.batches))
         self._remove(leaving, self._params["drain_seconds"])
         while rollout.batches:
             self._restart(rollout.batches[0])
+
+    def _write_stopped(self) -> None:
+        """An instance that an operator has stopped gets its files, so that it fits the others when it starts."""
+        for host, validation in self._cluster.validations.items():
+            if names := validation["stopped_instances"]:
+                ids = ", ".join(f"{host}/{name}" for name in names)
+                restart: Restart = {**self._describe_restart(Batch(host, [], []), []), "write": names}
+                self.turns.append(Turn(ids, {host: RestartTurn(tomcat_hosts=[host], restart=restart)}, ["restart"]))
+                self.steps.append(Step(ids, "write files, leave stopped", "stopped by hand"))
 
     def _find_leaving(self) -> dict[str, str]:
         """Return the instances that the inventory no longer has, with the address for Ansible.
@@ -164,9 +201,7 @@ class RollingChange:
             for host in (host for host in hosts if actions[host] != "none"):
                 action = "activate workers" if actions[host] == "activate" else f"{actions[host]} Apache"
                 reason = shorten_reasons(self._cluster.validations[host]["apache_reasons"])
-                self.steps.append(
-                    Step(host, action, reason, "connections end" if actions[host] == "restart" else "nothing")
-                )
+                self.steps.append(Step(host, action, reason, join_effects([*list_reload_effects(self._cluster, host)])))
 
     def _describe_drain(self, names: list[str], url: str, needs_spare: bool) -> DrainTurn:
         """Sessions that are replicated go on elsewhere. Other users get time to finish."""
@@ -226,23 +261,28 @@ class RollingChange:
             serving = [state for state in answering if any(page.startswith(f"{path}/") for path in state["serves"])]
             return all(page in state["failing"] for state in serving)
 
-        receivers = {name: self._parsed[name].server.receiver for name in peers}
         return Restart(
             host=batch.host,
             start=_to_names(batch.start),
             remove=_to_names(batch.remove),
+            write=[],
             healthy=_to_names([name for name in batch.start if name in states and not states[name]["problems"]]),
             failing=sorted({page for state in states.values() for page in state["failing"] if fails_everywhere(page)}),
-            peers=[
-                Peer(
-                    id=name,
-                    address=receiver.address or self._parsed[name].instance["cluster_address"],
-                    port=receiver.port,
-                )
-                for name, receiver in receivers.items()
-                if receiver
-            ],
+            peers=[peer for peer in self._peers if peer["id"] in peers],
         )
+
+    def _wait_for_members(self, turn_name: str) -> None:
+        """Before an instance stops, each running one has to list all others. Otherwise some lack its sessions."""
+        clustered = self.rollout.list_clustered()
+        unchecked = [name for name in clustered if not self.rollout.reports_members(name)]
+        self.unchecked_members = self.unchecked_members or unchecked
+        arguments: dict[str, MembersTurn] = {}
+        for name in filter(self.rollout.reports_members, clustered):
+            host, _slash, own_name = name.rpartition("/")
+            if peers := [peer for peer in self._peers if peer["id"] in clustered and peer["id"] != name]:
+                arguments.setdefault(host, MembersTurn(peers={}))["peers"][own_name] = peers
+        if arguments:
+            self.turns.append(Turn(turn_name, arguments, ["wait_members"]))
 
     def _add_step(self, batch: Batch, action: str, clients: str) -> Step:
         reasons = [f"it replaces {name}" for name in batch.remove]
@@ -267,31 +307,26 @@ class RollingChange:
             self.turns.append(Turn("all Tomcats", arguments, ["restart"]))
         self.rollout.batches.clear()
 
-    def _describe_clients(self, batch: Batch) -> str:
-        rollout = self.rollout
-        paths = sorted(rollout.list_served(batch.ids) - {ANY_PATH})
-        ending = [f"{path}/" for path in paths if not rollout.list_spares(batch.ids, path)]
-        workers = [entry for host in self._balancers for entry in rollout.find_workers(host, batch.start).items()]
-        ending += sorted({f"mounts of {name}" for name, use in workers if use["is_direct"]})
-        if ending:
-            return f"no answer for {', '.join(ending)}"
-        for name in batch.start:
-            if (state := rollout.find_serving(name)) and state["replication"] != rollout.targets[name]["replication"]:
-                return "sessions may end"
-        return self._describe_sessions()
-
     def _restart(self, batch: Batch) -> None:
         rollout, name = self.rollout, ", ".join(batch.start)
-        step = self._add_step(batch, "drain, restart", self._describe_clients(batch))
+        balancers = {host: parse_rendered(config["steps"][0]) for host, config in self._balancers.items()}
+        effects = [*list_restart_effects(rollout, batch, self._parsed, balancers), self._describe_sessions()]
+        step = self._add_step(batch, "drain, restart", join_effects(effects))
         safety.check_takeover(rollout, batch, step.reason)
+        if rollout.list_served(batch.ids):
+            self._wait_for_members(name)
         if self._balancers and any(map(rollout.find_serving, batch.start)):
             drains = {
                 host: self._describe_drain(
-                    list(rollout.find_workers(host, batch.start)),
-                    parse_rendered(config["steps"][0]).status_url,
+                    [
+                        worker
+                        for worker, use in rollout.find_workers(host, batch.start).items()
+                        if use["activation"] != "stopped"
+                    ],
+                    balancer.status_url,
                     needs_spare=bool(rollout.list_served(batch.ids)),
                 )
-                for host, config in self._balancers.items()
+                for host, balancer in balancers.items()
             }
             self.turns.append(Turn(name, drains, ["drain"]))
         entries = {host: self._get_schedule_entry(host) for host in self._balancers}
@@ -303,12 +338,7 @@ class RollingChange:
         }
         if stops:
             self.turns.append(Turn(name, stops, ["load_apache"]))
-        peers = [
-            other
-            for other, state in rollout.instances.items()
-            if other in rollout.targets and other not in batch.ids and state["answers"]
-            if state["replication"] == rollout.targets[other]["replication"]
-        ]
+        peers = [other for other in rollout.list_clustered() if other not in batch.ids]
         arguments = {host: RestartTurn(tomcat_hosts=[batch.host]) for host in self._cluster.params}
         arguments[batch.host]["restart"] = self._describe_restart(batch, peers)
         rollout.finish(batch)

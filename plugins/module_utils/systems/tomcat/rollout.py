@@ -78,6 +78,26 @@ class Rollout:
         state = self.instances.get(former_names.get(name, name))
         return state if state and state["answers"] else None
 
+    def has_new_replication(self, name: str) -> bool:
+        """Tell whether an instance runs with other settings of the cluster than it will have."""
+        state, target = self.find_serving(name), self.targets[name]
+        return state is not None and (state["replication"], state["receiver"]) != (
+            target["replication"],
+            target["receiver"],
+        )
+
+    def list_clustered(self) -> list[str]:
+        """Return the instances that run now, and that have the settings with which all will share sessions."""
+        return [
+            name
+            for name, state in self.instances.items()
+            if name in self.targets and state["answers"] and state["replication"] and not self.has_new_replication(name)
+        ]
+
+    def reports_members(self, name: str) -> bool:
+        """Tell whether an instance reports its members now. One from an earlier version of the role does not."""
+        return name in self._restarted or self.instances[name]["membership"] is not None
+
     def find_workers(self, balancer: str, ids: Collection[str]) -> dict[str, WorkerUse]:
         """Return the workers of a balancer for these instances."""
         return {name: use for name, use in self.workers[balancer].items() if use["instance"] in ids}

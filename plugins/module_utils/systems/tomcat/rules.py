@@ -10,9 +10,12 @@ from ...pipeline.errors import ValidationError, group_by_message, raise_errors
 from ...pipeline.templates import format_location
 from ...pipeline.types import Findings
 from .ajp import round_packet_size
+from .attributes import list_refused
 from .catalina import rules as catalina
+from .catalina import session_rules
 from .catalina.rules import ParsedInstance
 from .mod_jk import rules as mod_jk
+from .mod_jk.failover_rules import SHORTEST_REPLY_TIMEOUT_MS, get_number
 from .mod_jk.pages import list_used_workers
 from .mod_jk.parser import ParsedBalancer, parse_rendered
 from .mod_jk.types import Backend, BalancerConfig
@@ -39,7 +42,9 @@ def parse_instances(cluster: TomcatCluster) -> dict[str, ParsedInstance]:
 def check_configs(cluster: TomcatCluster) -> Findings:
     """Return the errors and warnings in the rendered files of all hosts. Raises ValidationError."""
     instances = parse_instances(cluster)
-    findings = [catalina.check_across_instances(instances)]
+    findings = [catalina.check_across_instances(instances), check_same_archives(cluster), check_same_sites(cluster)]
+    if len(next(iter(cluster.values.values()))["peers"]) > 1:
+        findings += [rule(list(instances.values())) for rule in session_rules.RULES]
     host_errors: dict[str, list[str]] = {host: [] for host in cluster.params}
     host_warnings = {host: list(params["warnings"]) for host, params in cluster.params.items()}
     for host, config in cluster.configs.items():
@@ -81,7 +86,11 @@ def _check_balancer(
         if not workers:
             errors += _explain_missing_worker(host, config, parsed, backend, tomcat)
         for worker in used_workers:
-            errors += compare_worker(worker, parsed, tomcat)
+            errors += compare_worker(worker, parsed, tomcat) + check_request_attributes(parsed, tomcat)
+            errors += check_reply_timeout(worker, tomcat)
+            stickiness = check_stickiness(worker, parsed, tomcat)
+            errors += stickiness.errors
+            warnings += stickiness.warnings
             if worker.name not in config["forwarded"]:
                 connection = _check_connection(worker, tomcat, is_host_of(worker.endpoint[0], backend, host))
                 errors += connection.errors
@@ -92,7 +101,72 @@ def _check_balancer(
         for path in dict.fromkeys(path for backend in backends for path in backend["paths"])
         if not mod_jk.is_mounted(parsed.sites, path, pages)
     ]
-    return Findings(errors, warnings)
+    return Findings(list(dict.fromkeys(errors)), list(dict.fromkeys(warnings)))
+
+
+def check_same_archives(cluster: TomcatCluster) -> Findings:
+    """A failover must not bring users to another version of an application."""
+    hosts_by_checksum: dict[str, dict[str, str]] = {}
+    for host, params in cluster.params.items():
+        for name, archive in params["tomcat"]["archives"].items() if params["tomcat"] else ():
+            hosts_by_checksum.setdefault(name, {}).setdefault(archive["sha256"], host)
+    return Findings(
+        warnings=[
+            f"{' and '.join(hosts.values())} have different archives of {name}. A failover changes its version"
+            for name, hosts in hosts_by_checksum.items()
+            if len(hosts) > 1
+        ]
+    )
+
+
+def check_same_sites(cluster: TomcatCluster) -> Findings:
+    """Each balancer must serve what the others serve, because any of them can get the VIP."""
+    hosts_by_pages: dict[frozenset[tuple[int, str, str]], str] = {}
+    for host, config in cluster.configs.items():
+        if balancer := config["expected"]["balancer"]:
+            pages = frozenset(
+                (page["port"], name, page["path"]) for page in balancer["pages"] for name in page["names"]
+            )
+            hosts_by_pages.setdefault(pages, host)
+    hosts = " and ".join(hosts_by_pages.values())
+    warning = f"{hosts} serve different pages, so some are missing after a failover. Give both the same mod_jk_sites"
+    return Findings(warnings=[warning] if len(hosts_by_pages) > 1 else [])
+
+
+def check_request_attributes(balancer: ParsedBalancer, tomcat: ParsedInstance) -> list[str]:
+    """Tomcat must allow each attribute that Apache sends."""
+    return [
+        f"{balancer.request_attributes[name]}: {tomcat.locate(tomcat.server.connector_line)} does not allow the "
+        f"attribute {name}, so users would get 403. Add it to allowedRequestAttributesPattern in tomcat_ajp_options"
+        for name in list_refused(tomcat.server.attribute_pattern, balancer.request_attributes)
+    ]
+
+
+def check_reply_timeout(worker: Worker, tomcat: ParsedInstance) -> list[str]:
+    """A balancer must wait longer for a page than a Tomcat waits for a peer that hangs."""
+    if tomcat.server.replication and 0 < get_number(worker, "reply_timeout") < SHORTEST_REPLY_TIMEOUT_MS:
+        return [
+            f"{worker.locate('reply_timeout')}: with a reply_timeout below {SHORTEST_REPLY_TIMEOUT_MS} milliseconds, "
+            "users lose their sessions while one Tomcat hangs. Raise it, or remove it. If you meant seconds, add 000"
+        ]
+    return []
+
+
+def check_stickiness(worker: Worker, balancer: ParsedBalancer, tomcat: ParsedInstance) -> Findings:
+    """Without sticky sessions, each Tomcat must have each change before the user's next click."""
+    for other in balancer.workers.workers.values():
+        if worker.name in other.members and other.members[1:] and other.directives.get("sticky_session") == "false":
+            start = f"{other.locate('sticky_session')}: without sticky_session,"
+            if not tomcat.server.replication:
+                return Findings(warnings=[f"{start} and without a cluster, users lose their sessions. Set it to true"])
+            if not session_rules.waits_for_copies(tomcat):
+                return Findings(
+                    [
+                        f"{start} a click can overtake the copy of the last one, and undo it. Set "
+                        "tomcat_send_options to 6"
+                    ]
+                )
+    return Findings()
 
 
 def _explain_missing_worker(

@@ -9,12 +9,13 @@ from collections.abc import Sequence
 from ...pipeline.errors import ValidationError, raise_errors
 from ...pipeline.templates import format_location
 from . import ajp
+from .attributes import list_refused
 from .catalina.types import InstanceState
 from .mod_jk.parser import parse_rendered
 from .mod_jk.rules import check_balancer
 from .mod_jk.types import BalancerConfig
 from .mod_jk.workers_parser import Worker
-from .ports import is_wildcard
+from .ports import is_loopback, is_wildcard
 from .rollout import ANY_PATH, Batch, Rollout
 from .types import TomcatCluster
 
@@ -39,7 +40,22 @@ def check_active_workers(cluster: TomcatCluster, rollout: Rollout) -> None:
         if state and state["workers"] and changes and all(use["activation"] != "active" for use in workers.values()):
             raise ValidationError(
                 f"{host} would have no active worker, and users would get 503. Remove an activation from "
-                f"mod_jk_worker_overrides, {_ACCEPT}"
+                f"mod_jk_worker_overrides, activate a worker that was drained by hand, {_ACCEPT}"
+            )
+
+
+def check_firewall(cluster: TomcatCluster, rollout: Rollout) -> None:
+    """The role node changes the firewall at the start of the run. It must not close a port that is still in use."""
+    for name in rollout.targets:
+        state, tomcat = rollout.find_serving(name), cluster.params[name.rpartition("/")[0]]["tomcat"]
+        if state is None or tomcat is None or tomcat["open_ports"] is None or is_loopback(state["address"]):
+            continue
+        target = rollout.targets[name]
+        before, after = ({str(own["port"]), own["receiver"].rpartition(":")[2]} - {""} for own in (state, target))
+        if closing := sorted(before - after - set(tomcat["open_ports"])):
+            raise ValidationError(
+                f"the firewall would close port {', '.join(closing)} while {name} still uses it. For this run, name "
+                f"the old and the new port in tomcat_firewall_openings, {_ACCEPT}"
             )
 
 
@@ -79,6 +95,12 @@ def check_step(host: str, config: BalancerConfig, step: int, rollout: Rollout) -
         worker, state = parsed.workers.workers.get(name), rollout.find_serving(use["instance"])
         if worker is None or state is None or worker.activation == "stopped" or use["instance"] not in rollout.targets:
             continue
+        raise_errors(
+            f"{host}: {parsed.request_attributes[attribute]}: JkEnvVar {attribute} would be sent before "
+            f"{use['instance']} allows it, so users would get 403. Change tomcat_ajp_options in a run of its own "
+            f"first, {_ACCEPT}"
+            for attribute in list_refused(state["attribute_pattern"], parsed.request_attributes)
+        )
         fits = {
             "secret": state["secret_mark"] in ("", ajp.mark_secret(parsed.workers.get_secret(name))),
             "route": use["is_direct"] or state["route"] in ("", worker.route),

@@ -13,8 +13,10 @@ from collections.abc import Mapping, Sequence
 from typing import Optional
 
 from .ajp import mark_secret
+from .attributes import list_refused, list_sent
 from .catalina.types import InstanceState, TomcatInstance
-from .mod_jk.types import Backend, BalancerParams, Workers, WorkerUse
+from .health import list_behind
+from .mod_jk.types import Backend, BalancerParams, BalancerState, Workers, WorkerUse
 from .mod_jk.workers import list_members
 from .ports import is_wildcard
 from .rollout import Batch, Rollout
@@ -36,16 +38,19 @@ def order_restarts(
         for instance, backend in zip(instances, backends)
         if instance["host"] in cluster.params
     }
-    uses = {host: _list_balanced(workers) for host, workers in declared.items()}
+    uses = {host: _list_balanced(workers, cluster.states[host]["balancer"]) for host, workers in declared.items()}
     rollout = Rollout(
         {host: cluster.states[host] for host in cluster.members if host in cluster.states}, targets, uses, targets
     )
     serving = {name: rollout.find_serving(name) for name in targets}
 
-    def rank(batch: Batch) -> tuple[bool, bool]:
+    behind = set(list_behind(cluster.states))
+
+    def rank(batch: Batch) -> tuple[bool, bool, bool]:
         # What serves least goes first: its restart costs least, and afterwards it can take users.
         has_problems = any(rollout.instances[name]["problems"] for name in batch.ids if name in rollout.instances)
-        return bool(rollout.list_served(batch.ids)), not has_problems
+        # One that lacks sessions must get them before it takes the users of another one, or hands its sessions on.
+        return bool(rollout.list_served(batch.ids)), behind.isdisjoint(batch.ids), not has_problems
 
     rollout.batches.sort(key=rank)
     order = []
@@ -61,6 +66,7 @@ def _predict_state(instance: TomcatInstance, backend: Backend) -> InstanceState:
     opened = [ports["http"], ports["ajp"], ports["shutdown"], ports["cluster"] if backend["cluster_enabled"] else -1]
     return InstanceState(
         running=True,
+        is_stopped_by_hand=False,
         answers=True,
         address=backend["address"],
         port=backend["port"],
@@ -68,7 +74,11 @@ def _predict_state(instance: TomcatInstance, backend: Backend) -> InstanceState:
         packet_size=backend["packet_size"],
         secret_mark=mark_secret(backend["secret"]),
         ports=[port for port in opened if port > 0],
+        attribute_pattern="",
         replication=[],
+        receiver="",
+        membership=None,
+        applications=instance["applications"],
         paths=backend["paths"],
         serves=backend["paths"],
         failing={},
@@ -76,12 +86,13 @@ def _predict_state(instance: TomcatInstance, backend: Backend) -> InstanceState:
     )
 
 
-def _list_balanced(workers: Workers) -> dict[str, WorkerUse]:
+def _list_balanced(workers: Workers, state: Optional[BalancerState]) -> dict[str, WorkerUse]:
+    switched = {name: switch["activation"] for name, switch in state["switched"].items()} if state else {}
     members = [member for name in workers if workers[name]["type"] == "lb" for member in list_members(workers, name)]
     return {
         name: WorkerUse(
             instance=workers[name].get("instance", ""),
-            activation=workers[name].get("activation", "active"),
+            activation=switched.get(name) or workers[name].get("activation", "active"),
             is_direct=False,
         )
         for name in members
@@ -143,8 +154,10 @@ def _describe_before_restart(
     live = sorted(params["live_secrets"], key=lambda entry: entry["route"] != state["route"])
     candidates = [*(entry["secret"] for entry in live), backend["secret"], *stored_secrets]
     secret = next((secret for secret in candidates if secret and mark_secret(secret) == state["secret_mark"]), "")
+    sent = [name for site in params["sites"] for name in list_sent(site["extra"])]
     return {
         **backend,
+        "refused_attributes": list_refused(state["attribute_pattern"], sent),
         "address": backend["address"] if is_wildcard(state["address"]) else state["address"],
         "port": state["port"],
         "route": state["route"] or backend["route"],

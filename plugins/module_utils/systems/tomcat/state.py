@@ -10,17 +10,24 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
 
-from ...host import network
+from ...host import network, systemd
 from ...host.files import read_text
 from ...host.packages import detect_os_family
 from ...host.process import Run
 from ...pipeline.templates import format_mark
+from ...pipeline.types import Findings
 from . import ajp
+from .catalina import membership
+from .catalina.instances import is_absent
 from .catalina.state import find_instances, format_unit, read_instance
+from .catalina.types import InstanceState
+from .health import format_apache_id
 from .mod_jk.layout import build_layout
 from .mod_jk.state import read_balancer
-from .mod_jk.types import ExpectedBalancer
+from .mod_jk.types import ExpectedBalancer, Layout
 from .types import Expected, State
+
+_STOPPED_BY_HAND = "it was stopped by hand, and the role leaves it so. To start it: systemctl start"
 
 
 @dataclass(frozen=True)
@@ -29,7 +36,7 @@ class Query:
 
     #: None on a node on which no run has finished
     expected: Optional[Expected]
-    #: hosts that are down on purpose, in lower case
+    #: what is down on purpose, in lower case: hosts, instances, and see ``format_apache_id``
     absent: Sequence[str]
     service_name: str
     layout_overrides: Mapping[str, str]
@@ -44,17 +51,32 @@ def read_state(run: Run, query: Query) -> State:
 
     pages = expected["instances"] if expected else {}
     units = find_instances(run, query.service_name)
-    instances = {name: read_instance(unit.base, bool(unit.pid), pages.get(name, {})) for name, unit in units.items()}
+    instances = {name: read_instance(unit, pages.get(name, {})) for name, unit in units.items()}
     problems = [f"instance {name}: it does not run" for name in pages if name not in instances]
-    problems += [f"instance {name}: {problem}" for name, state in instances.items() for problem in state["problems"]]
+    host = expected["host"] if expected else ""
+    for name, state in instances.items():
+        if not state["is_stopped_by_hand"]:
+            problems += [f"instance {name}: {problem}" for problem in state["problems"]]
+        elif not is_absent(f"{host}/{name}", query.absent):
+            problems.append(f"instance {name}: {_STOPPED_BY_HAND} {format_unit(query.service_name, name)}")
     problems += _check_firewall(expected) if expected else []
+    if expected and expected["balancers"] and all(name.lower() in query.absent for name in expected["balancers"]):
+        problems.append("all balancers are absent, so no client is served. Bring one back")
+    members = check_membership(expected, instances, query.absent) if expected else Findings()
+    problems += members.errors
 
-    layout, not_checked = build_layout(os_family, query.layout_overrides), []
+    layout, not_checked = build_layout(os_family, query.layout_overrides), list(members.warnings)
     expected_balancer = expected["balancer"] if expected else None
     if expected is None and format_mark("mod_jk") in read_text(layout["conf_file"]):
         expected_balancer = ExpectedBalancer(layout=layout, workers={}, pages=[])
     balancer = read_balancer(expected_balancer, query.absent, ["127.0.0.1", *addresses]) if expected_balancer else None
-    problems += balancer["problems"] if balancer else []
+    if balancer and expected and not balancer["running"] and _is_apache_stopped(run, layout):
+        is_accepted = format_apache_id(host).lower() in query.absent
+        balancer["is_stopped_by_hand"] = True
+        balancer["problems"] = [] if is_accepted else [f"Apache: {_STOPPED_BY_HAND} {layout['service_name']}"]
+    if balancer:
+        problems += balancer["problems"]
+        not_checked += balancer["warnings"]
     if expected is None and (instances or balancer):
         not_checked.append("its pages were not checked, because no run of the role has finished on this node")
     elif expected is None:
@@ -74,9 +96,46 @@ def read_state(run: Run, query: Query) -> State:
         names=[socket.gethostname(), *addresses],
         tomcats=expected["tomcats"] if expected else {},
         balancers=expected["balancers"] if expected else [],
+        fixed_variables=expected["fixed_variables"] if expected else {},
         instances=instances,
+        returned_peers=[
+            peer
+            for state in instances.values()
+            if expected and state["membership"]
+            for peer in membership.list_returned(state["membership"], expected["peers"])
+        ],
         balancer=balancer,
     )
+
+
+def _is_apache_stopped(run: Run, layout: Layout) -> bool:
+    """Tell whether an Apache that starts at boot with the role's files was stopped in order."""
+    unit = systemd.read_unit(run, layout["service_name"], "ActiveState", "UnitFileState")
+    is_stopped = (unit.get("ActiveState"), unit.get("UnitFileState")) == ("inactive", "enabled")
+    return is_stopped and format_mark("mod_jk") in read_text(layout["conf_file"])
+
+
+def check_membership(expected: Expected, instances: Mapping[str, InstanceState], absent: Sequence[str]) -> Findings:
+    """Check that each instance of this node lists all others as members, except for ``absent`` ones."""
+    errors, warnings = [], []
+    for name, instance in instances.items():
+        others = [peer for peer in expected["peers"] if peer["id"] != f"{expected['host']}/{name}"]
+        if others == expected["peers"] or not instance["answers"]:
+            continue
+        peers = [peer for peer in others if not is_absent(peer["id"], absent)]
+        if current := instance["membership"]:
+            errors += [f"instance {name}: {problem}" for problem in membership.check_members(current, peers)]
+            warnings += [
+                f"instance {name}: it sends its sessions to {stranger}, which is not in the inventory. Stop that "
+                "Tomcat, or give this cluster its own address or port in tomcat_membership_options"
+                for stranger in membership.list_strangers(current, others)
+            ]
+        elif peers:
+            errors.append(
+                f"instance {name}: not checked: it does not report the members of its cluster. Run the playbook "
+                "steadfast.ha.tomcat. If that changes nothing, look for /.steadfast in its log"
+            )
+    return Findings(errors, warnings)
 
 
 def _check_firewall(expected: Expected) -> list[str]:

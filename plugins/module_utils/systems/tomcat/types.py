@@ -9,7 +9,7 @@ from typing import Literal, Optional, TypedDict
 from ...host.network import Interfaces
 from ...host.packages import OsFamily
 from ...pipeline.types import Cluster, CommonParams, CommonState, CommonValidation
-from .catalina.types import InstanceState, TomcatConfig, TomcatInstance, TomcatParams
+from .catalina.types import InstanceState, Peer, TomcatConfig, TomcatInstance, TomcatParams
 from .mod_jk.types import (
     Backend,
     BalancerConfig,
@@ -64,6 +64,10 @@ class Expected(TypedDict):
     tomcats: dict[str, KnownTomcat]
     #: name of an instance -> context path -> pages that have to answer
     instances: dict[str, dict[str, list[str]]]
+    #: all instances that replicate sessions; each has to list the others as members
+    peers: list[Peer]
+    #: see ``TomcatParams``
+    fixed_variables: dict[str, str]
     #: instances whose AJP port this node must not reach
     closed: list[str]
     balancer: Optional[ExpectedBalancer]
@@ -83,7 +87,11 @@ class State(CommonState):
     #: all instances and all balancers, as the last complete run recorded them
     tomcats: dict[str, KnownTomcat]
     balancers: list[str]
+    #: as the last complete run recorded them; see ``TomcatParams``
+    fixed_variables: dict[str, str]
     instances: dict[str, InstanceState]
+    #: each peer that an instance of this node has dropped and added again, once for each such instance
+    returned_peers: list[str]
     balancer: Optional[BalancerState]
     not_checked: list[str]
 
@@ -103,10 +111,14 @@ class Values(TypedDict):
 
     secret: str
     packet_size: int
+    #: the names of the request attributes that the balancers send
+    request_attributes: list[str]
     #: all instances of the cluster
     instances: list[TomcatInstance]
     known_tomcats: dict[str, KnownTomcat]
-    #: members that are down on purpose
+    #: the instances that replicate sessions
+    peers: list[Peer]
+    #: hosts that are down on purpose
     absent: list[str]
     #: the instances of this run in the order in which they restart, if they have to
     order: list[str]
@@ -140,8 +152,12 @@ class Validation(CommonValidation):
     needs_second_test: bool
     #: each instance that has to start or restart -> the reasons
     instances: dict[str, list[str]]
+    #: instances that an operator has stopped, and whose files differ
+    stopped_instances: list[str]
     apache_action: ApacheAction
     apache_reasons: list[str]
+    #: those of ``mod_jk_disabled_sites`` that are enabled now
+    ending_sites: list[str]
     is_recorded: bool
 
 

@@ -28,9 +28,6 @@ from .mod_jk.types import BalancerConfig
 from .record import read_record
 from .types import Config, Validation
 
-#: errors of the test start that may go away when the user and the directories exist
-_IS_ABOUT_FILES = re.compile(r"(?i)permission denied|AccessDenied|no such file|NoSuchFile|FileNotFound|director(y|ies)")
-
 
 def validate(run: Run, config: Config) -> Validation:
     """Return what the rendered files take on this node, and why they would not work. Changes nothing."""
@@ -47,21 +44,23 @@ def validate(run: Run, config: Config) -> Validation:
         not_replicated=[],
         needs_second_test=False,
         instances={},
+        stopped_instances=[],
         apache_action="none",
         apache_reasons=[],
+        ending_sites=[],
         is_recorded=read_record(config["record_file"]) == config["expected"],
     )
     if config["tomcat"]:
         _check_installation(config["tomcat"], validation)
         _check_instances(run, config["tomcat"], validation)
-    if config["balancer"]:
+    if config["balancer"] and not config["balancer"]["is_stopped_by_hand"]:
         _check_apache(run, config["balancer"], validation)
     if validation["applications"]:
         validation["missing"].append("applications")
     if validation["units"]:
         validation["missing"].append("units")
     has_changes = validation["missing"] or validation["instances"] or validation["apache_action"] != "none"
-    validation["is_pending"] = bool(has_changes) or not validation["is_recorded"]
+    validation["is_pending"] = bool(has_changes or validation["stopped_instances"]) or not validation["is_recorded"]
     return validation
 
 
@@ -114,14 +113,18 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
                 "next change. Before you use these in another cluster, run with tomcat_allow_unsafe_change=true"
             )
             continue
-        if not reasons:
+        is_stopped = name in config["stopped_by_hand"]
+        if not reasons or (is_stopped and not file_set.find_differing()):
             continue
         try:
             server = parser.parse_server(instance["server_xml"]["text"], instance["environment"]["text"])
         except parser.ParseError:
             # The rules on the controller report this with file and line.
             continue
-        validation["instances"][name] = reasons
+        if is_stopped:
+            validation["stopped_instances"].append(name)
+        else:
+            validation["instances"][name] = reasons
         diffs = file_set.build_diffs([server.secret, _read_live_secret(instance) or ""])
         validation["diffs"] += [diff for diff in diffs if diff not in validation["diffs"]]
         listeners = [listener for listener, _line in server.listeners]
@@ -159,12 +162,16 @@ def _check_applications(config: TomcatConfig, instance: InstanceConfig) -> list[
     with zipfile.ZipFile(f"{installation['home']}/lib/servlet-api.jar") as jar:
         api: war.Api = "jakarta" if "jakarta/servlet/Servlet.class" in jar.namelist() else "javax"
     paths = {name: installation["archives"][name]["deployed"] for name in instance["contexts"]}
-    return [
-        f"application {name}: {error}"
-        for name, path in paths.items()
-        if os.path.exists(path)
-        for error in war.inspect(path).check(api)
-    ]
+    errors = []
+    for name, path in paths.items():
+        if os.path.exists(path):
+            content = war.inspect(path)
+            errors += [f"application {name}: {error}" for error in content.check(api)]
+            if instance["membership_files"]:
+                errors += [
+                    f"application {name} would lose its sessions: {error}" for error in content.replication_errors
+                ]
+    return errors
 
 
 def _try_if_changed(config: TomcatConfig, instance: InstanceConfig, validation: Validation) -> list[str]:
@@ -172,12 +179,12 @@ def _try_if_changed(config: TomcatConfig, instance: InstanceConfig, validation: 
     if read_path(server_xml["path"]) == server_xml["content"] and files.has_same_environment(instance):
         return []
     has_user = {"user", "group"}.isdisjoint(validation["missing"])
-    errors = try_instance(instance, config["installation"]["home"], config["user"] if has_user else "nobody")
+    failure = try_instance(instance, config["installation"]["home"], config["user"] if has_user else "nobody")
     is_complete = has_user and "directories" not in validation["missing"]
-    if not is_complete and any(_IS_ABOUT_FILES.search(error) for error in errors):
+    if failure and failure.is_about_files and not is_complete:
         validation["needs_second_test"] = True
         return []
-    return errors
+    return [failure.message] if failure else []
 
 
 def _check_apache(run: Run, config: BalancerConfig, validation: Validation) -> None:
@@ -188,6 +195,7 @@ def _check_apache(run: Run, config: BalancerConfig, validation: Validation) -> N
     pid = apache.read_pid()
     action, reasons = apache.decide_action(pid)
     validation["apache_action"], validation["apache_reasons"] = action, reasons
+    validation["ending_sites"] = apache.list_ending_sites() if pid else []
     if not apache.is_installed:
         validation["missing"].append("Apache")
         validation["packages"] += config["packages"]

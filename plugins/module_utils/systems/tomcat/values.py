@@ -8,11 +8,12 @@ import secrets
 from collections.abc import Collection, Mapping, Sequence
 
 from ...pipeline.errors import ValidationError, raise_errors
-from . import ajp
+from . import ajp, attributes
 from .catalina.instances import check_distinct, list_instances
 from .catalina.params import parse_settings
-from .catalina.types import HostSettings, TomcatInstance
+from .catalina.types import HostSettings, Peer, TomcatInstance
 from .catalina.war import to_context_path
+from .health import collect_instances
 from .mod_jk.schema import parse_text
 from .mod_jk.types import Backend, Workers
 from .mod_jk.workers import declare_workers, list_members
@@ -56,6 +57,12 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
         )
         for backend in backends
     }
+    peers = [
+        Peer(id=instance["id"], address=instance["cluster_address"], port=instance["ports"]["cluster"])
+        for instance in instances
+        if settings[instance["host"]]["cluster_enabled"]
+    ]
+    request_attributes = _list_request_attributes(cluster)
     order = order_restarts(cluster, instances, backends, declared)
     values = {}
     for host, params in cluster.params.items():
@@ -65,8 +72,10 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
         values[host] = Values(
             secret=secret,
             packet_size=packet_size,
+            request_attributes=request_attributes,
             instances=instances,
             known_tomcats=known,
+            peers=peers,
             absent=[member for member in cluster.members if member not in cluster.params],
             order=[name for group in order for name in group],
             steps=steps,
@@ -83,11 +92,30 @@ def _check_hosts(cluster: TomcatCluster) -> None:
         state, tomcat, balancer = cluster.states[host], params["tomcat"], params["balancer"]
         if tomcat and state["os_family"] != "Debian" and not tomcat["archive"]:
             errors.append(f"{host}: only Debian and Ubuntu have packages that this role knows. Set tomcat_archive")
+        errors += [
+            f"{host}: {name} was {before} in the last run, and the instances still use that. Set it back. To change "
+            f"it, stop and disable the instances of this host, and remove {tomcat['base_dir']} and "
+            f"{params['record_file']}"
+            for name, before in state["fixed_variables"].items()
+            if tomcat and tomcat["fixed_variables"].get(name) != before
+        ]
         if balancer and not state["is_supported"]:
             errors.append(f"{host}: the role mod_jk supports Debian, Ubuntu and EL only")
         elif balancer and state["os_family"] != "Debian" and not balancer["source"]:
             errors.append(f"{host}: EL has no package of mod_jk. Set mod_jk_source")
     raise_errors(errors)
+
+
+def _list_request_attributes(cluster: TomcatCluster) -> list[str]:
+    """The sites of a balancer that is down are not known. So what the Tomcats allow now stays allowed."""
+    balancers = [params["balancer"] for params in cluster.params.values() if params["balancer"]]
+    names = {
+        name for balancer in balancers for site in balancer["sites"] for name in attributes.list_sent(site["extra"])
+    }
+    if len(balancers) < len(cluster.shared_params["balancers"]):
+        patterns = [state["attribute_pattern"] for state in collect_instances(cluster.states).values()]
+        names.update(name for pattern in patterns for name in attributes.list_plain_names(pattern))
+    return sorted(names)
 
 
 def _check_same_members(what: str, role: str, members_by_host: Mapping[str, Sequence[str]]) -> list[str]:
@@ -142,6 +170,7 @@ def _describe_backend(cluster: TomcatCluster, instance: TomcatInstance, settings
         pages=pages,
         cluster_enabled=settings["cluster_enabled"],
         is_stopped=False,
+        refused_attributes=[],
     )
 
 

@@ -80,7 +80,7 @@ def test_one_side_follows_the_other_or_a_difference_is_refused(key: str) -> None
 def test_every_default_of_the_role_gives_way_to_a_reference(kind: str, name: str) -> None:
     computed = {"type", "host", "port", "route", "secret", "max_packet_size", "activation", "balance_workers"}
     keys = get_workers(render_cluster())[name].keys() - computed
-    assert len(keys) == {"ajp13": 9, "lb": 2}[kind]
+    assert len(keys) == {"ajp13": 8, "lb": 3}[kind]
     values = {key: {"ping_mode": "C", "socket_keepalive": "false"}.get(key, "7") for key in keys}
     chain = [{"name": "t", "type": kind, **values}, {"name": "u", "reference": "worker.t"}]
     own = {"balance_workers": "app1"} if kind == "lb" else {}
@@ -219,7 +219,7 @@ def test_what_contradicts_itself_is_refused(variables: dict[str, Any], said: str
 def test_likely_slips_are_warned_of() -> None:
     assert list_warnings() == []
     sites = [{"name": "a", "port": 443, "mounts": ["/shop/"]}]
-    said = str(list_warnings(mod_jk_sites=sites, mod_jk_worker_options={"reply_timeout": 60}))
+    said = str(list_warnings(mod_jk_sites=sites, mod_jk_worker_options={"ping_timeout": 60}))
     assert all(advice in said for advice in ("write 60000", "Add tls", "write /shop/*"))
 
 

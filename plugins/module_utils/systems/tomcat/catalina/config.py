@@ -14,7 +14,15 @@ from ....host.packages import OsFamily
 from ....host.systemd import REVISION
 from ....pipeline.templates import NoValues, Render, Template
 from .instances import compute_unique_id
-from .types import CONTEXTS, Installation, InstanceConfig, TomcatInstance, TomcatParams
+from .types import (
+    CONTEXTS,
+    MEMBERSHIP_CONTEXT,
+    MEMBERSHIP_DIR,
+    Installation,
+    InstanceConfig,
+    TomcatInstance,
+    TomcatParams,
+)
 from .war import to_context_path
 
 
@@ -40,6 +48,8 @@ class ServerValues(TypedDict):
     ajp_secret: str
     #: The AJP packet size in bytes, on which Tomcats and balancers agree.
     packet_size: int
+    #: For ``allowedRequestAttributesPattern``: the names of each ``JkEnvVar`` in ``mod_jk_sites``, or an empty text.
+    attribute_pattern: str
     #: All instances of all hosts, for static membership.
     members: list[Member]
 
@@ -76,7 +86,25 @@ CONTEXT_XML = Template("tomcat", "context.xml.j2", ContextValues, "tomcat_contex
 ENVIRONMENT = Template("tomcat", "environment.j2", EnvironmentValues, "tomcat_environment_template")
 LOGGING = Template("tomcat", "logging.properties.j2", NoValues, "tomcat_logging_template", is_parsed=False)
 UNIT = Template("tomcat", "steadfast-tomcat@.service.j2", UnitValues, "tomcat_unit_template", is_parsed=False)
-TEMPLATES = (SERVER_XML, CONTEXT_XML, ENVIRONMENT, LOGGING, UNIT)
+_MEMBERSHIP_CONTEXT = Template("tomcat", "membership-context.xml.j2", NoValues, comment_style="xml")
+_MEMBERSHIP_WEB_XML = Template("tomcat", "membership-web.xml.j2", NoValues, comment_style="xml")
+_MEMBERSHIP_JSP = Template("tomcat", "membership.jsp.j2", NoValues, comment_style="xml")
+#: path below CATALINA_BASE -> its template
+_MEMBERSHIP: dict[str, Template[NoValues]] = {
+    MEMBERSHIP_CONTEXT: _MEMBERSHIP_CONTEXT,
+    f"{MEMBERSHIP_DIR}/WEB-INF/web.xml": _MEMBERSHIP_WEB_XML,
+    f"{MEMBERSHIP_DIR}/WEB-INF/membership.jsp": _MEMBERSHIP_JSP,
+}
+TEMPLATES = (
+    SERVER_XML,
+    CONTEXT_XML,
+    ENVIRONMENT,
+    LOGGING,
+    UNIT,
+    _MEMBERSHIP_CONTEXT,
+    _MEMBERSHIP_WEB_XML,
+    _MEMBERSHIP_JSP,
+)
 
 
 def list_members(instance: TomcatInstance, instances: Sequence[TomcatInstance]) -> list[Member]:
@@ -110,7 +138,10 @@ def render_instance(params: TomcatParams, values: ServerValues, unit_text: str, 
         )
         for name in names
     }
-    texts = [(file["path"], file["text"]) for file in (server_xml, logging, environment, *contexts.values())]
+    templates = _MEMBERSHIP if params["settings"]["cluster_enabled"] else {}
+    membership_files = [render(template, NoValues(), f"{base}/{path}") for path, template in templates.items()]
+    files = (server_xml, logging, environment, *contexts.values(), *membership_files)
+    texts = [(file["path"], file["text"]) for file in files]
     revision = hashlib.sha256(repr((texts, unit_text)).encode()).hexdigest()[:16]
     # All instances share the unit, so each has its checksum in its own environment file.
     environment["content"] += f'{REVISION}="{revision}"\n'
@@ -121,6 +152,7 @@ def render_instance(params: TomcatParams, values: ServerValues, unit_text: str, 
         environment=environment,
         logging=logging,
         contexts=contexts,
+        membership_files=membership_files,
         links={f"conf/{name}": f"{params['skeleton']}/{name}" for name in ("web.xml", "catalina.properties")},
         revision=revision,
         pages={to_context_path(name): pages[name] for name in names},
@@ -149,7 +181,16 @@ def describe_installation(params: TomcatParams, os_family: OsFamily, bases: Sequ
 def _list_directories(params: TomcatParams, bases: Sequence[str]) -> list[FileEntry]:
     """An instance can read its configuration, but cannot write it."""
     user = params["user"]
-    readable = ["", "/conf", "/conf/Catalina", f"/{CONTEXTS}", "/lib"] + (["/watch"] if params["has_farm"] else [])
+    readable = [
+        "",
+        "/conf",
+        "/conf/Catalina",
+        f"/{CONTEXTS}",
+        "/lib",
+        f"/{MEMBERSHIP_DIR}",
+        f"/{MEMBERSHIP_DIR}/WEB-INF",
+    ]
+    readable += ["/watch"] if params["has_farm"] else []
     read_only = [params["application_dir"], params["base_dir"], *(base + name for base in bases for name in readable)]
     writable = [f"{base}/{name}" for base in bases for name in ("logs", "temp", "webapps", "work")]
     return [

@@ -15,15 +15,15 @@ from ....pipeline.templates import RenderedFile, add_header, format_mark
 from ..file_set import File, FileSet
 from ..ports import list_open_files
 from . import parser, war
-from .types import CONTEXTS, InstanceConfig, TomcatConfig
+from .types import CONTEXTS, MEMBERSHIP_CONTEXT, InstanceConfig, TomcatConfig
 
 
 def collect_files(config: TomcatConfig, name: str) -> FileSet:
     """Return the files of an instance. Context files of applications that it no longer has are removed."""
     instance, group = config["instances"][name], config["user"]
     base = instance["base"]
-    files = {path: File() for path in glob.glob(f"{base}/{CONTEXTS}/*.xml")}
-    for file in (instance["server_xml"], instance["logging"]):
+    files = {path: File() for path in (*glob.glob(f"{base}/{CONTEXTS}/*.xml"), f"{base}/{MEMBERSHIP_CONTEXT}")}
+    for file in (instance["server_xml"], instance["logging"], *instance["membership_files"]):
         files[file["path"]] = File(file["content"], 0o640, group)
     for application, file in instance["contexts"].items():
         content = _add_archive_context(file, config["installation"]["archives"][application]["deployed"])

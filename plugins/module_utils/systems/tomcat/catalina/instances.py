@@ -118,6 +118,11 @@ def check_distinct(instances: Sequence[TomcatInstance]) -> None:
                 raise ValidationError(f"{owners[what]} and {instance['id']} both have {what}. Give each its own")
 
 
+def is_absent(instance_id: str, absent: Sequence[str]) -> bool:
+    """Tell whether an instance or its host is among ``absent``, which is in lower case."""
+    return instance_id.lower() in absent or instance_id.partition("/")[0].lower() in absent
+
+
 def compute_unique_id(route: str) -> str:
     """Return the ``uniqueId`` of a static member: 16 signed bytes in braces."""
     digest = hashlib.md5(f"steadfast/{route}".encode(), usedforsecurity=False).digest()

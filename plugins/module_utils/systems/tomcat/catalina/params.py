@@ -13,7 +13,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors
 from ....pipeline.types import Variables
 from . import applications, schema, war
-from .types import Application, Attributes, ClassEntry, HostSettings, Source, TomcatParams
+from .types import Application, Attributes, ClassEntry, HostSettings, Opening, Source, TomcatParams
 
 #: Environment variables that the role sets -> what to use instead.
 _MANAGED_ENVIRONMENT: Mapping[str, str] = {
@@ -59,6 +59,8 @@ def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
         ajp_address=str(variables["ajp_options"].get("address") or ""),
         has_farm=bool(variables["farm"]),
         firewall_check_enabled=variables["firewall_check_enabled"],
+        open_ports=_list_open_ports(variables["firewall_openings"]) if variables.get("node_manage_firewall") else None,
+        fixed_variables={f"tomcat_{name}": variables[name] for name in ("service_name", "unit_dir", "user")},
     )
     return params, [warning for entry in entries for warning in applications.find_ignored_attributes(entry)]
 
@@ -87,6 +89,11 @@ def parse_settings(variables: Variables, inspected: Sequence[Application] = ()) 
         applications=list(inspected) or listed,
         connection_host=variables.get("connection_host") or "",
     )
+
+
+def _list_open_ports(openings: Sequence[Opening]) -> list[str]:
+    ports = [opening.get("port", "") for opening in openings]
+    return [str(port) for entry in ports for port in (entry if isinstance(entry, list) else [entry])]
 
 
 def _to_list(value: Sequence[str]) -> Sequence[str]:

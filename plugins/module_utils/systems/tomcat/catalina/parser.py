@@ -12,10 +12,13 @@ from xml.etree import ElementTree
 from xml.etree.ElementTree import Element
 from xml.parsers import expat
 
-from ..ajp import DEFAULT_PACKET_SIZE
+from ..ajp import DEFAULT_PACKET_SIZE, mark_secret
 from ..ports import Listener
 
 _PROPERTY = re.compile(r"\$\{([^}]*)\}")
+#: Interceptors that change or filter messages, and the attributes that decide who can read a message.
+_SHARED_INTERCEPTORS = [f"{name}Interceptor" for name in ("Encrypt", "Gzip", "Fragmentation", "Order", "DomainFilter")]
+_SHARED = ("address", "port", "domain", "encryptionAlgorithm")
 #: An assignment of systemd's EnvironmentFile. Source: systemd.exec(5).
 _ASSIGNMENT = re.compile(
     r"""^[ \t]*(\w+)[ \t]*=[ \t]*((?:"(?:[^"\\]|\\.)*"[ \t]*|'[^']*'[ \t]*)*)((?:[^\\\n]|\\.)*)""",
@@ -49,6 +52,7 @@ class Server:
     port: int
     secret: str
     packet_size: int
+    attribute_pattern: str
     connector_line: int
     route: str
     engine_line: int
@@ -159,19 +163,28 @@ def parse_server(text: str, environment_text: str = "") -> Server:
         port=reader.get_number(connector, "port", -1) + reader.get_number(root, "portOffset", 0),
         secret=reader.get_text(connector, "secret") or reader.get_text(connector, "requiredSecret"),
         packet_size=reader.get_number(connector, "packetSize", DEFAULT_PACKET_SIZE),
+        attribute_pattern=connector.get("allowedRequestAttributesPattern", ""),
         connector_line=document.lines[connector],
         route=reader.get_text(engine, "jvmRoute"),
         engine_line=document.lines[engine],
         listeners=_list_listeners(document, reader),
-        replication=[
-            reader.get_text(element, name)
-            for cluster in engine.iter("Cluster")
-            for tag in ("Cluster", "Manager", "Membership", "Receiver")
-            for element in cluster.iter(tag)
-            for name in ("className", "address", "port")
-            if name in element.attrib
-        ],
+        replication=_describe_replication(engine, reader),
     )
+
+
+def _describe_replication(engine: Element, reader: _AttributeReader) -> list[str]:
+    """Return the settings that peers must agree on. The parent of <Cluster> is part of the name of each manager."""
+    settings = []
+    for parent in engine.iter():
+        for cluster in parent.findall("Cluster"):
+            settings.append(f"<Cluster> in <{parent.tag}>")
+            for element in cluster.iter():
+                name = reader.get_text(element, "className").rpartition(".")[2]
+                if element.tag in ("Cluster", "Manager", "Membership") or name in _SHARED_INTERCEPTORS:
+                    shown = [f"{key}={reader.get_text(element, key)}" for key in _SHARED if key in element.attrib]
+                    key_mark = mark_secret(element.get("encryptionKey", ""))
+                    settings.append(" ".join([name, *shown, *([f"key={key_mark}"] if key_mark else [])]))
+    return settings
 
 
 def _list_listeners(document: Document, reader: _AttributeReader) -> list[tuple[Listener, int]]:

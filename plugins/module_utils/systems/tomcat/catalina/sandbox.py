@@ -11,6 +11,8 @@ import os
 import re
 import shutil
 import tempfile
+from dataclasses import dataclass
+from typing import Optional
 from xml.etree import ElementTree
 
 from ....host.files import read_text
@@ -26,11 +28,31 @@ _ERROR = re.compile(r"(?i:failed to set|did not find a matching|No rules found)|
 _VALUE = re.compile(r"(property [\['][^\]']*[\]']) to [\['].*[\]'](?= did not find|$)")
 #: Options of Java that would take ports, files or memory of the live instance.
 _LIVE_ONLY = re.compile(r"-(D\S*jmxremote|javaagent|agent|Xrunjdwp|Xlog|XX:\+AlwaysPreTouch|XX:StartFlight)\S*")
+#: The first line of a stack trace, or of its cause.
+_EXCEPTION = re.compile(r"^\s*(?:Caused by: )?((?:[a-z]\w*\.)+\w+Exception)\b", re.MULTILINE)
+_FILE_EXCEPTIONS = (
+    "java.io.FileNotFoundException",
+    *(f"java.nio.file.{name}Exception" for name in ("AccessDenied", "NoSuchFile", "NotDirectory", "FileSystem")),
+)
 _READY = "Server startup in"
 #: The user's logging.properties may send the messages elsewhere, and the test reads them from the console.
 _LOGGING = """handlers = java.util.logging.ConsoleHandler
 java.util.logging.SimpleFormatter.format = %4$s [%3$s] %5$s%6$s%n
 """
+
+
+@dataclass(frozen=True)
+class StartFailure:
+    """Why a private Tomcat did not start cleanly."""
+
+    message: str
+    #: the classes of all Java exceptions in its log
+    exceptions: frozenset[str]
+
+    @property
+    def is_about_files(self) -> bool:
+        """Whether a file or a directory was missing, or closed to the user."""
+        return not self.exceptions.isdisjoint(_FILE_EXCEPTIONS)
 
 
 def isolate_server(text: str, free_port: int) -> str:
@@ -65,8 +87,8 @@ def summarize_log(log: str, has_ended: bool) -> str:
     return " | ".join(lines[-3:]) or "no output"
 
 
-def try_instance(instance: InstanceConfig, home: str, user: str) -> list[str]:
-    """Start a private Tomcat with the files of an instance, and return its errors."""
+def try_instance(instance: InstanceConfig, home: str, user: str) -> Optional[StartFailure]:
+    """Start a private Tomcat with the files of an instance. Return None if it starts without an error."""
     with tempfile.TemporaryDirectory(prefix="steadfast-tomcat-") as base:
         os.makedirs(f"{base}/{CONTEXTS}")
         server_xml = isolate_server(instance["server_xml"]["text"], find_free_port())
@@ -92,4 +114,5 @@ def try_instance(instance: InstanceConfig, home: str, user: str) -> list[str]:
     summary = summarize_log(log, has_ended=not is_up)
     files = [instance["server_xml"], instance["environment"]]
     location = locate_error(files, summary) or " or ".join(map(format_location, files))
-    return [f"{location}: Tomcat does not accept its configuration: {summary}"] if summary else []
+    message = f"{location}: Tomcat does not accept its configuration: {summary}"
+    return StartFailure(message, frozenset(_EXCEPTION.findall(log))) if summary else None

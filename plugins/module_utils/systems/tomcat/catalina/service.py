@@ -9,14 +9,21 @@ import os
 import shutil
 import socket
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Optional
 
 from ....host.process import HostError, Run, poll
 from ....host.systemd import systemctl
 from .. import ports
-from . import state
+from ..file_set import write_path
+from . import membership, state
 from .files import collect_files
 from .sandbox import summarize_log
-from .types import CONTEXTS, InstanceState, Peer, Restart, TomcatConfig
+from .types import CONTEXTS, RESTART_MARK, InstanceState, Membership, Peer, Restart, TomcatConfig
+
+_NO_MEMBERSHIP = (
+    "it does not report the members of its cluster. Check that it runs, and look for /.steadfast in its log"
+)
 
 
 def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_s: float) -> str:
@@ -36,6 +43,15 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
         }
         for name in file_sets
     }
+    marks = {name: f"{instances[name]['base']}/{RESTART_MARK}" for name in file_sets}
+    try:
+        for name in restart["write"]:
+            _remove_unpacked(instances[name]["base"], collect_files(config, name).write())
+        # If the run breaks off after the stop, the next one must not take that for the stop of an operator.
+        for path in marks.values():
+            write_path(path, "")
+    except OSError as error:
+        return f"{error}. No instance was stopped."
     _try_systemctl(run, ["stop"], service_name, names)
     try:
         for name, files in file_sets.items():
@@ -43,14 +59,15 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
                 # An interrupted run may have left a rollback file with older files.
                 files.commit()
             _remove_unpacked(instances[name]["base"], files.write())
-        errors = _start(run, service_name, pages, timeout_s)
+        errors = _start(run, service_name, pages, timeout_s) or _check_joined(run, service_name, restart)
     except OSError as error:
         errors = [str(error)]
     if not errors:
         _try_systemctl(run, ["enable"], service_name, restart["start"])
         _try_systemctl(run, ["disable"], service_name, restart["remove"])
-        for files in file_sets.values():
+        for name, files in file_sets.items():
             files.commit()
+            write_path(marks[name], None)
         return ""
 
     _try_systemctl(run, ["stop"], service_name, restart["start"])
@@ -60,19 +77,50 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
         result = f"is not healthy: {'; '.join(remaining)}"
     else:
         result = "runs as it did before" if were_running else "is stopped, as it was before"
+        for name in marks.keys() & were_running:
+            write_path(marks[name], None)
     return f"{'; '.join(errors)}. It has its former files back, and {result}."
 
 
 def remove_instances(run: Run, service_name: str, names: Sequence[str], drain_seconds: float) -> None:
     """Stop and disable instances when the balancers have closed their connections. Raises HostError."""
     units = [unit for name, unit in state.find_instances(run, service_name).items() if name in names]
-    ajp_ports = [state.read_instance(unit.base, False, {})["port"] for unit in units]
+    ajp_ports = [state.read_instance(replace(unit, pid=0), {})["port"] for unit in units]
 
     def is_drained() -> bool:
         return not any(sock.port in ajp_ports for sock in ports.read_sockets(ports.ESTABLISHED))
 
     poll(is_drained, bool, drain_seconds, 0.1)
     systemctl(run, "disable", "--now", *(state.format_unit(service_name, name) for name in names))
+
+
+def wait_for_members(run: Run, service_name: str, peers: Mapping[str, Sequence[Peer]], timeout_s: float) -> list[str]:
+    """Wait until each instance lists its peers as members. Return what is still wrong after ``timeout_s`` seconds."""
+
+    def find_problems() -> list[str]:
+        problems = []
+        for name, current in _read_memberships(run, service_name, list(peers)).items():
+            messages = membership.check_members(current, peers[name]) if current else [_NO_MEMBERSHIP]
+            problems += [f"instance {name}: {message}" for message in messages]
+        return problems
+
+    return poll(find_problems, lambda problems: not problems, timeout_s, 0.2)
+
+
+def _read_memberships(run: Run, service_name: str, names: Sequence[str]) -> dict[str, Optional[Membership]]:
+    units = state.read_units(run, [state.format_unit(service_name, name) for name in names])
+    return {name: membership.read_membership(units[name].base, units[name].pid) for name in names}
+
+
+def _check_joined(run: Run, service_name: str, restart: Restart) -> list[str]:
+    """An instance that has started without the sessions must not get the users of the next one."""
+    if not restart["peers"]:
+        return []
+    return [
+        f"instance {name}: {message}"
+        for name, current in _read_memberships(run, service_name, restart["start"]).items()
+        for message in (membership.check_joined(current, restart["peers"]) if current else [_NO_MEMBERSHIP])
+    ]
 
 
 def _check_peers(peers: Sequence[Peer]) -> list[str]:
@@ -94,7 +142,7 @@ def _try_systemctl(run: Run, arguments: Sequence[str], service_name: str, names:
 
 def _remove_unpacked(base: str, changed_paths: Sequence[str]) -> None:
     """Remove what Tomcat has unpacked of changed applications. It would keep that if the archive has the same date."""
-    for name in (os.path.basename(path).removesuffix(".xml") for path in changed_paths if CONTEXTS in path):
+    for name in (os.path.basename(path).removesuffix(".xml") for path in changed_paths if f"/{CONTEXTS}/" in path):
         for directory in ("webapps", "work/Catalina/localhost"):
             shutil.rmtree(f"{base}/{directory}/{name}", ignore_errors=True)
 
@@ -114,7 +162,7 @@ def _wait_until_healthy(run: Run, unit: state.InstanceUnit, pages: state.Pages, 
         return run(["journalctl", f"_SYSTEMD_INVOCATION_ID={unit.invocation_id}", "--output=cat"])[1]
 
     def read_state() -> InstanceState:
-        return state.read_instance(unit.base, bool(unit.pid) and os.path.exists(f"/proc/{unit.pid}"), pages)
+        return state.read_instance(unit if os.path.exists(f"/proc/{unit.pid}") else replace(unit, pid=0), pages)
 
     def is_settled(instance: InstanceState) -> bool:
         if not instance["problems"] or not instance["running"]:

@@ -13,9 +13,10 @@ from ....host import systemd
 from ....host.files import read_text
 from ....host.process import Run, read_environment
 from .. import ajp
-from ..ports import to_local
+from ..ports import format_endpoint, to_local
 from . import parser
-from .types import CONTEXTS, InstanceState
+from .membership import read_membership
+from .types import CONTEXTS, RESTART_MARK, InstanceState
 from .war import to_context_path
 
 #: context path -> pages that have to answer
@@ -30,6 +31,8 @@ class InstanceUnit:
     pid: int
     is_enabled: bool
     is_inactive: bool
+    #: whether it is inactive without having failed
+    is_stopped: bool
     #: CATALINA_BASE
     base: str
     invocation_id: str
@@ -51,6 +54,7 @@ def read_units(run: Run, unit_names: Sequence[str]) -> dict[str, InstanceUnit]:
             pid=pid,
             is_enabled=unit.get("UnitFileState") == "enabled",
             is_inactive=unit.get("ActiveState") in ("inactive", "failed"),
+            is_stopped=unit.get("ActiveState") == "inactive",
             base=read_environment(pid).get("CATALINA_BASE", configured_base),
             invocation_id=unit.get("InvocationID", ""),
         )
@@ -70,58 +74,72 @@ def read_server(base: str) -> parser.Server:
     return parser.parse_server(read_text(f"{base}/conf/server.xml"), read_text(f"{base}/conf/environment"))
 
 
-def describe_server(server: parser.Server, paths: Sequence[str]) -> InstanceState:
-    """Return the state of a healthy instance with this server.xml and these context paths."""
+def describe_server(server: parser.Server, applications: Sequence[str]) -> InstanceState:
+    """Return the state of a healthy instance with this server.xml and the applications of these names."""
+    paths = sorted(set(map(to_context_path, applications)))
     return InstanceState(
         running=True,
+        is_stopped_by_hand=False,
         answers=True,
         address=server.address,
         port=server.port,
         route=server.route,
         packet_size=server.packet_size,
         secret_mark=ajp.mark_secret(server.secret),
+        attribute_pattern=server.attribute_pattern,
         ports=[listener.port for listener, _line in server.listeners],
         replication=server.replication,
-        paths=list(paths),
+        receiver=format_endpoint(server.receiver.address, server.receiver.port) if server.receiver else "",
+        membership=None,
+        applications=sorted(applications),
+        paths=paths,
         serves=list(paths),
         failing={},
         problems=[],
     )
 
 
-def read_instance(base: str, is_running: bool, pages: Pages) -> InstanceState:
+def read_instance(unit: InstanceUnit, pages: Pages) -> InstanceState:
     """Return what an instance is and serves. It is asked for its pages by AJP, and once without the secret."""
-    paths = sorted({to_context_path(os.path.basename(path)[:-4]) for path in glob.glob(f"{base}/{CONTEXTS}/*.xml")})
+    base, is_running = unit.base, unit.pid > 0
+    applications = [os.path.basename(path).removesuffix(".xml") for path in glob.glob(f"{base}/{CONTEXTS}/*.xml")]
     failing: dict[str, int] = {}
     try:
         server = read_server(base)
     except parser.ParseError as error:
-        state, problem = _describe_unknown(paths), f"its server.xml cannot be read: line {error.line}: {error}"
+        state, problem = _describe_unknown(applications), f"its server.xml cannot be read: line {error.line}: {error}"
     else:
-        state = describe_server(server, paths)
+        state = describe_server(server, applications)
         problem, failing = _request_pages(server, pages) if is_running else ("", {})
     if not is_running:
         problem = "it does not run"
     state["running"], state["answers"], state["failing"] = is_running, not problem, failing
+    state["membership"] = read_membership(base, unit.pid)
+    state["is_stopped_by_hand"] = unit.is_stopped and not os.path.exists(f"{base}/{RESTART_MARK}")
     state["serves"] = [
-        path for path in paths if not problem and (not pages.get(path) or set(pages[path]) - set(failing))
+        path for path in state["paths"] if not problem and (not pages.get(path) or set(pages[path]) - set(failing))
     ]
     state["problems"] = [problem] if problem else [f"{page} answers with {status}" for page, status in failing.items()]
     return state
 
 
-def _describe_unknown(paths: list[str]) -> InstanceState:
+def _describe_unknown(applications: Sequence[str]) -> InstanceState:
     return InstanceState(
         running=False,
+        is_stopped_by_hand=False,
         answers=False,
         address="",
         port=0,
         route="",
         packet_size=0,
         secret_mark="",
+        attribute_pattern="",
         ports=[],
         replication=[],
-        paths=paths,
+        receiver="",
+        membership=None,
+        applications=sorted(applications),
+        paths=sorted(set(map(to_context_path, applications))),
         serves=[],
         failing={},
         problems=[],

@@ -12,6 +12,11 @@ from ....pipeline.templates import RenderedFile
 DEFAULT_SERVICE_NAME = "steadfast-tomcat"
 #: below CATALINA_BASE: one file for each application
 CONTEXTS = "conf/Catalina/localhost"
+#: below CATALINA_BASE: the role's own application, which reports the members of the cluster, and its context file
+MEMBERSHIP_DIR = "conf/membership"
+MEMBERSHIP_CONTEXT = f"{CONTEXTS}/.steadfast.xml"
+#: below CATALINA_BASE: it exists from the moment at which the role stops an instance until that runs again
+RESTART_MARK = ".restarting"
 
 #: XML attribute -> its value, as the user writes it
 Attributes = dict[str, Union[str, int, float, bool, None]]
@@ -53,6 +58,12 @@ class ClassEntry(TypedDict):
 
     class_name: str
     options: Attributes
+
+
+class Opening(TypedDict, total=False):
+    """What the role reads of an entry of ``tomcat_firewall_openings``."""
+
+    port: Union[int, str, list[Union[int, str]]]
 
 
 class Application(TypedDict):
@@ -110,6 +121,10 @@ class TomcatParams(TypedDict):
     ajp_address: str
     has_farm: bool
     firewall_check_enabled: bool
+    #: the ports of ``tomcat_firewall_openings``; None unless the role node manages the firewall
+    open_ports: Optional[list[str]]
+    #: variable -> value, for those that cannot change once the instances exist
+    fixed_variables: dict[str, str]
 
 
 class Ports(TypedDict):
@@ -156,6 +171,8 @@ class InstanceConfig(TypedDict):
     logging: RenderedFile
     #: application -> its context file
     contexts: dict[str, RenderedFile]
+    #: the files of the application in ``MEMBERSHIP_DIR``; empty without a cluster
+    membership_files: list[RenderedFile]
     #: path below the base -> target
     links: dict[str, str]
     #: a checksum of all that needs a restart when it changes
@@ -189,12 +206,27 @@ class TomcatConfig(TypedDict):
     allow_unsafe_change: bool
     installation: Installation
     instances: dict[str, InstanceConfig]
+    #: instances that get their files, but are not started
+    stopped_by_hand: list[str]
+
+
+class Membership(TypedDict):
+    """The peers of a running instance, each as ``ADDRESS:PORT`` of its receiver."""
+
+    #: those to which it sends sessions now
+    members: list[str]
+    #: those that were down, or did not list it, when its applications started
+    missed: list[str]
+    #: those that have been out of the cluster, and have not restarted since
+    dropped: list[str]
 
 
 class InstanceState(TypedDict):
     """What an instance is and serves."""
 
     running: bool
+    #: whether its unit was stopped in order, and not by the role
+    is_stopped_by_hand: bool
     #: whether its AJP connector works
     answers: bool
     address: str
@@ -203,10 +235,18 @@ class InstanceState(TypedDict):
     packet_size: int
     #: see ``ajp.mark_secret``
     secret_mark: str
+    #: allowedRequestAttributesPattern of its AJP connector
+    attribute_pattern: str
     #: all TCP ports that it opens
     ports: list[int]
-    #: Instances share sessions only while this stays the same. Empty without a cluster.
+    #: Instances share sessions only if this is equal. Empty without a cluster.
     replication: list[str]
+    #: ``ADDRESS:PORT`` at which it receives sessions, or ''
+    receiver: str
+    #: None without a cluster, and if the instance does not report it
+    membership: Optional[Membership]
+    #: the names of its applications
+    applications: list[str]
     #: the context paths that it has, and those of them that answer
     paths: list[str]
     serves: list[str]
@@ -230,9 +270,11 @@ class Restart(TypedDict):
     start: list[str]
     #: instances that are stopped for good, because one of ``start`` needs their ports
     remove: list[str]
+    #: instances that only get their files, because an operator has stopped them
+    write: list[str]
     #: those of ``start`` that are healthy now
     healthy: list[str]
     #: pages that need not answer afterwards
     failing: list[str]
-    #: peers that have to be reachable
+    #: peers that have to be reachable, and to accept the instances as members
     peers: list[Peer]

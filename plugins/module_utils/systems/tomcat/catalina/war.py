@@ -29,6 +29,8 @@ class Content:
     errors: list[str] = field(default_factory=list)
     api: Api = ""
     context: ElementTree.Element | None = None
+    #: why Tomcat would not replicate its sessions, although its web.xml has <distributable/>
+    replication_errors: list[str] = field(default_factory=list)
 
     def check(self, api: Api) -> list[str]:
         """Return why a Tomcat with this servlet API cannot run it. ``api`` is empty if it is not known yet."""
@@ -89,6 +91,42 @@ def _detect_api(archive: zipfile.ZipFile, descriptor: ElementTree.Element) -> Ap
     return "javax" if is_old else ""
 
 
+def _check_replication(
+    archive: zipfile.ZipFile, descriptor: ElementTree.Element, context: ElementTree.Element | None
+) -> list[str]:
+    """In these cases Tomcat uses its manager for local sessions, and logs no warning."""
+    errors = [
+        "the <Manager> in META-INF/context.xml replaces that of the cluster. Remove it"
+        for manager in ([] if context is None else context.findall("Manager"))
+        if manager.get("className", ".StandardManager").endswith(".StandardManager")
+    ]
+    if descriptor.get("metadata-complete") == "true":
+        return errors
+    ordering = descriptor.find("{*}absolute-ordering")
+    has_all = ordering is None or ordering.find("{*}others") is not None
+    included = [str(name.text).strip() for name in descriptor.iterfind("{*}absolute-ordering/{*}name")]
+    for name, fragment in _read_fragments(archive):
+        is_merged = has_all or fragment.findtext("{*}name", "").strip() in included
+        if is_merged and fragment.find("{*}distributable") is None:
+            errors.append(
+                f"the web-fragment.xml of {name} has no <distributable/>, which switches it off for the application. "
+                "Add it there, or leave the fragment out with <absolute-ordering> in web.xml"
+            )
+    return errors
+
+
+def _read_fragments(archive: zipfile.ZipFile) -> Iterator[tuple[str, ElementTree.Element]]:
+    """Yield each library that has a web-fragment.xml, with that file. Raises ValueError."""
+    for name in archive.namelist():
+        if re.fullmatch(r"WEB-INF/lib/[^/]+\.jar", name) and zipfile.is_zipfile(
+            content := io.BytesIO(archive.read(name))
+        ):
+            with zipfile.ZipFile(content) as jar:
+                fragment = _read_xml(jar, "META-INF/web-fragment.xml", "web-fragment")
+            if fragment is not None:
+                yield name, fragment
+
+
 def inspect(path: str, is_thorough: bool = True) -> Content:
     """Read an archive; ``errors`` says what is wrong with it. ``is_thorough``: test the checksum of each file in it."""
     try:
@@ -98,9 +136,9 @@ def inspect(path: str, is_thorough: bool = True) -> Content:
             web_xml = _read_xml(archive, "WEB-INF/web.xml", "web-app")
             descriptor = ElementTree.Element("web-app") if web_xml is None else web_xml
             context = _read_xml(archive, "META-INF/context.xml", "Context")
-            return Content(
-                descriptor.find("{*}distributable") is not None, [], _detect_api(archive, descriptor), context
-            )
+            is_distributable = descriptor.find("{*}distributable") is not None
+            errors = _check_replication(archive, descriptor, context) if is_distributable and is_thorough else []
+            return Content(is_distributable, [], _detect_api(archive, descriptor), context, errors)
     except ValueError as error:
         return Content(errors=[str(error)])
     except (zipfile.BadZipFile, zlib.error, OSError, EOFError, RuntimeError) as error:

@@ -14,16 +14,25 @@ from ..lines import read_lines
 from .apache_parser import parse_apache
 from .parser import ParsedSite
 
+_WARNING_DAYS = 14
+
+
+def _run_openssl(pem: str, *arguments: str) -> str:
+    command = ["openssl", "x509", "-noout", *arguments]
+    return subprocess.run(command, input=pem, capture_output=True, text=True, check=False).stdout
+
+
+def _expires_within(pem: str, days: int) -> bool:
+    return "will expire" in _run_openssl(pem, "-checkend", str(days * 86400))
+
 
 def _find_flaws(pem: str, names: Sequence[str]) -> list[str]:
-    def run_openssl(*arguments: str) -> str:
-        command = ["openssl", "x509", "-noout", *arguments]
-        return subprocess.run(command, input=pem, capture_output=True, text=True, check=False).stdout
-
     flaws = [
-        f"is not valid for {name}" for name in names if "*" not in name and "NOT" in run_openssl("-checkhost", name)
+        f"is not valid for {name}"
+        for name in names
+        if "*" not in name and "NOT" in _run_openssl(pem, "-checkhost", name)
     ]
-    return flaws + (["has expired"] if "will expire" in run_openssl("-checkend", "0") else [])
+    return flaws + (["has expired"] if _expires_within(pem, 0) else [])
 
 
 def check_certificates(sites: Sequence[ParsedSite], new_files: Mapping[str, str]) -> Findings:
@@ -42,7 +51,10 @@ def check_certificates(sites: Sequence[ParsedSite], new_files: Mapping[str, str]
             continue
         live_hosts = parse_apache(read_lines(site.path), {}).virtual_hosts
         in_use = "".join(read_text(host.scope.get("sslcertificatefile")) for host in live_hosts if host.is_tls)
-        for flaw in _find_flaws(new_files.get(path) or read_text(path), site.host.names):
+        pem = new_files.get(path) or read_text(path)
+        for flaw in _find_flaws(pem, site.host.names):
             messages = errors if in_use and flaw not in _find_flaws(in_use, site.host.names) else warnings
             messages.append(f"{where}: the certificate {flaw}. Browsers will refuse it. Check tls in mod_jk_sites")
+        if _expires_within(pem, _WARNING_DAYS) and not _expires_within(pem, 0):
+            warnings.append(f"{where}: the certificate expires within {_WARNING_DAYS} days. Renew it")
     return Findings(errors, warnings)

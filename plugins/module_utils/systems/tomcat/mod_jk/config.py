@@ -11,6 +11,7 @@ from ....host.packages import OsFamily
 from ....pipeline.errors import ValidationError, raise_errors
 from ....pipeline.templates import ComputedT, Render, RenderedFile, Template
 from ..ajp import DEFAULT_PACKET_SIZE
+from ..attributes import remove_sent
 from ..lines import split_rendered
 from . import mounts, workers
 from .layout import PACKAGES, build_layout, get_workers_file
@@ -169,6 +170,8 @@ def render_balancer(
         settle_timeout=params["settle_timeout"],
         instances=instances,
         forwarded=[name for name, directives in declared.items() if {"instance", "host"} <= directives.keys()],
+        switched={},
+        is_stopped_by_hand=False,
     )
     unverified = [file["path"] for site, file in zip(sites, files[0]["sites"]) if not site["verify"]]
     pages = list_pages(parsed, instances, backends, params["verify_pages"], unverified)
@@ -213,7 +216,10 @@ def _render_step(
     render: Render,
 ) -> BalancerFiles:
     connected = workers.connect_workers(declared, backends, params["secret"])
-    status_worker, sites = list(connected)[-1], params["sites"]
+    status_worker = list(connected)[-1]
+    # A new attribute is sent only when all Tomcats allow it.
+    refused = {name for backend in backends for name in backend["refused_attributes"]}
+    sites: list[Site] = [{**site, "extra": remove_sent(site["extra"], refused)} for site in params["sites"]]
     # mod_jk applies the mounts of workers.properties to no virtual host, so the role moves them to the mount file.
     shared = [
         mounts.parse_mount(f"worker {name}: mount", f"{path} {name}")

@@ -60,6 +60,12 @@ class ParsedBalancer:
         """The sites, and that of the status worker."""
         return [self.status_site, *self.sites] if self.status_site else self.sites
 
+    @property
+    def request_attributes(self) -> dict[str, str]:
+        """The name of each JkEnvVar -> its place."""
+        scopes = [self.main, *(site.host.scope for site in self.sites)]
+        return {directive.arguments[0]: directive.where for scope in scopes for directive in scope.find("jkenvvar")}
+
 
 def parse_rendered(files: BalancerFiles) -> ParsedBalancer:
     """Parse the rendered files of a balancer."""

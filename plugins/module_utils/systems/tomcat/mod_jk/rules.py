@@ -10,6 +10,7 @@ from fnmatch import fnmatchcase
 from ....pipeline.errors import suggest
 from ....pipeline.types import Findings
 from ..ports import is_wildcard
+from . import failover_rules
 from .apache_parser import VirtualHost
 from .mounts import find_worker
 from .parser import ParsedBalancer, ParsedSite
@@ -33,6 +34,7 @@ def check_balancer(parsed: ParsedBalancer, conf_where: str, workers_path: str) -
     for worker in parsed.workers.workers.values():
         errors += _check_worker(worker, parsed.workers)
         warnings += _check_timeouts(worker)
+    warnings += [warning for rule in failover_rules.RULES for warning in rule(parsed.workers).warnings]
     if parsed.main.get("jkworkersfile") != workers_path:
         where = next((directive.where for directive in parsed.main.find("jkworkersfile")), conf_where)
         errors.append(f"{where}: Apache would not read the role's workers. Write JkWorkersFile {workers_path}")

@@ -22,7 +22,7 @@ from .. import ports
 from ..ajp import mark_secret
 from ..file_set import File, FileSet, write_path
 from ..types import ApacheAction
-from . import status
+from . import drains, status
 from .parser import parse_rendered, read_live
 from .sandbox import find_log_errors, open_sandbox
 from .types import BalancerConfig
@@ -70,9 +70,7 @@ class Apache:
         patterns = [f"{directory}/steadfast-*.conf" for directory in (layout["sites_dir"], enabled_dir)]
         patterns += [f"{layout['data_dir']}/*.{part}.pem" for part in ("certificate", "key")]
         files = {path: File() for pattern in patterns for path in glob.glob(pattern)}
-        files.update(
-            {f"{enabled_dir}/{name.removesuffix('.conf')}.conf": File() for name in self._config["disabled_sites"]}
-        )
+        files.update({path: File() for path in self._list_disabled_files().values()})
         public = [rendered["uri_map"], rendered["load"], rendered["conf"], *rendered["sites"]]
         own = {file["path"]: File(file["content"]) for file in public}
         own[layout["generated_file"]] = File("")
@@ -132,14 +130,22 @@ class Apache:
         return systemd.get_main_pid(unit) if systemd.is_running(unit) else 0
 
     def _find_wrong_activations(self) -> dict[status.Member, str]:
-        """Return the members whose activation is not that of the files, with the right one."""
-        workers = self.parsed.workers.workers
-        members = [member for member in status.try_read_members(self.parsed.status_url) or () if member.name in workers]
-        return {
-            member: workers[member.name].activation
-            for member in members
-            if member.activation != workers[member.name].activation
-        }
+        """Return the members whose activation is wrong, with the right one: that of an operator, or of the files."""
+        wanted = {name: worker.activation for name, worker in self.parsed.workers.workers.items()}
+        for name, activation in self._config["switched"].items():
+            # In this step, its Tomcat may be unable to serve.
+            if wanted.get(name) == parse_rendered(self._config["steps"][0]).workers.workers[name].activation:
+                wanted[name] = activation
+        members = [member for member in status.try_read_members(self.parsed.status_url) or () if member.name in wanted]
+        return {member: wanted[member.name] for member in members if member.activation != wanted[member.name]}
+
+    def list_ending_sites(self) -> list[str]:
+        """Return the sites that are to be disabled, and are enabled now."""
+        return [name for name, path in self._list_disabled_files().items() if os.path.lexists(path)]
+
+    def _list_disabled_files(self) -> dict[str, str]:
+        enabled_dir = self._layout["sites_dir"].replace("-available", "-enabled")
+        return {name: f"{enabled_dir}/{name.removesuffix('.conf')}.conf" for name in self._config["disabled_sites"]}
 
     def decide_action(self, pid: int) -> tuple[ApacheAction, list[str]]:
         """Return what Apache needs in order to serve with the files, and why."""
@@ -202,11 +208,21 @@ class Apache:
             self._back_up_foreign_files()
             self.files.write()
             if not self._load(action, self.parsed.status_url, self._revision):
-                return True, self._roll_back(was_running=bool(pid))
+                failure = self._roll_back(was_running=bool(pid))
+                self._restore_switched()
+                return True, failure
             self.files.commit()
         for member, activation in self._find_wrong_activations().items():
             status.set_activation(self.parsed.status_url, member, activation)
+        drains.forget_temporary()
         return action != "none", ""
+
+    def _restore_switched(self) -> None:
+        """The reload of a rollback has ended the drains of operators."""
+        url, switched = self._live.status_url, self._config["switched"]
+        for member in (status.try_read_members(url) or ()) if url and switched else ():
+            if member.name in switched:
+                status.set_activation(url, member, switched[member.name])
 
     def _read_written_revision(self) -> str:
         return status.parse_revision(read_text(self._layout["generated_file"]))

@@ -7,24 +7,48 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from .. import ajp, ports
-from . import sessions, status
+from ..catalina.instances import is_absent
+from . import drains, sessions, status
 from .parser import read_live
 from .types import BalancerState, ExpectedBalancer, Page, WorkerState
 from .workers_parser import WorkersFile
 
+_FORBIDDEN_CAUSES = (
+    " (Tomcat does so for a wrong AJP secret, and for a JkEnvVar that its allowedRequestAttributesPattern lacks)"
+)
+
 
 def read_balancer(expected: ExpectedBalancer, absent: Sequence[str], addresses: Sequence[str]) -> BalancerState:
-    """Return the state of a balancer. ``absent``: hosts that are down on purpose. ``addresses``: those of this node."""
+    """Return the state of a balancer. ``addresses``: those of this node.
+
+    ``absent``: hosts and instances that are down on purpose, in lower case.
+    """
     parsed = read_live(expected["layout"])
     url, live, wanted = parsed.status_url, parsed.workers.workers, expected["workers"]
     all_members = status.try_read_members(url) if url else None
     if all_members is None:
         problem = f"Apache does not answer at {url}" if url else "; ".join(parsed.errors) or "mod_jk is not set up"
-        return BalancerState(running=False, status_url=url, workers={}, problems=[problem])
+        return BalancerState(
+            running=False,
+            status_url=url,
+            workers={},
+            switched={},
+            is_stopped_by_hand=False,
+            pages=[],
+            problems=[problem],
+            warnings=[],
+        )
 
-    away = [name for name, use in wanted.items() if use["instance"].partition("/")[0].lower() in absent]
+    away = [name for name, use in wanted.items() if is_absent(use["instance"], absent)]
     activations = {name: worker.activation for name, worker in live.items()}
     activations.update({name: use["activation"] for name, use in wanted.items()})
+    switched = drains.find_switched(all_members, live)
+    activations.update({name: switch["activation"] for name, switch in switched.items()})
+    warnings = [
+        f"worker {name} is {activations[name]}, {'by hand' if name in switched else 'as the inventory says'}"
+        for name in wanted
+        if name in switched or activations[name] != "active"
+    ]
     members = [
         member
         for member in all_members
@@ -61,7 +85,16 @@ def read_balancer(expected: ExpectedBalancer, absent: Sequence[str], addresses: 
         )
         for name, worker in checked.items()
     }
-    return BalancerState(running=True, status_url=url, workers=workers, problems=problems)
+    return BalancerState(
+        running=True,
+        status_url=url,
+        workers=workers,
+        switched=switched,
+        is_stopped_by_hand=False,
+        pages=expected["pages"],
+        problems=problems,
+        warnings=warnings,
+    )
 
 
 def _check_page(page: Page, file: WorkersFile, usable: Sequence[str], addresses: Sequence[str]) -> Iterator[str]:
@@ -104,7 +137,9 @@ def _visit(page: Page, url: str, host: str, route: str) -> list[str]:
     except OSError as error:
         return [f"no answer: {error}"]
     if code >= 400:
-        return [] if page["may_deny"] and code in (401, 403) else [f"answers with {code}"]
+        if page["may_deny"] and code in (401, 403):
+            return []
+        return [f"answers with {code}{_FORBIDDEN_CAUSES if code == ajp.FORBIDDEN else ''}"]
     if not route or not (page["sticky"] or page["replicated"]) or not (page["session"] or seen[0].name):
         return []
     if not page["session"]:
@@ -127,4 +162,5 @@ def _check_replication(page: Page, file: WorkersFile, members: list[str]) -> lis
         # The page keeps no session even at one Tomcat.
         return []
     read = build_request(page["read"]) if page["read"] else None
-    return sessions.carry_session(members, request, page["cookie"], read)[1]
+    # There and back, because a Tomcat may receive sessions and send none.
+    return sessions.carry_session([*members, *members[-2::-1]], request, page["cookie"], read)[1]

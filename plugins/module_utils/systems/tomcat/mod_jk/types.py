@@ -171,6 +171,8 @@ class Backend(TypedDict):
     cluster_enabled: bool
     #: whether it must not get users now
     is_stopped: bool
+    #: request attributes of the sites for which it answers 403 until it has restarted
+    refused_attributes: list[str]
 
 
 class BalancerFiles(TypedDict):
@@ -201,6 +203,10 @@ class BalancerConfig(TypedDict):
     instances: dict[str, str]
     #: workers that reach their instance through a tunnel or a NAT, because the variables give them their own host
     forwarded: list[str]
+    #: worker -> the activation that an operator has given it through the status worker
+    switched: dict[str, str]
+    #: whether an operator has stopped Apache; it is then left as it is
+    is_stopped_by_hand: bool
 
 
 class WorkerUse(TypedDict):
@@ -260,10 +266,23 @@ class WorkerState(TypedDict):
     answers: bool
 
 
+class Switch(TypedDict):
+    """The activation that an operator has given a worker, and the one in workers.properties."""
+
+    activation: str
+    configured: str
+
+
 class BalancerState(TypedDict):
     """What the Apache of a balancer does."""
 
     running: bool
     status_url: str
     workers: dict[str, WorkerState]
+    switched: dict[str, Switch]
+    is_stopped_by_hand: bool
+    #: the pages that it has to serve now
+    pages: list[Page]
     problems: list[str]
+    #: redundancy that the user has given up
+    warnings: list[str]

@@ -21,7 +21,7 @@ import pytest
 from module_utils.host.process import poll
 from module_utils.systems.tomcat import ajp, ports
 from module_utils.systems.tomcat.catalina.parser import parse_server
-from module_utils.systems.tomcat.mod_jk import sessions
+from module_utils.systems.tomcat.mod_jk import drains, sessions
 from module_utils.systems.tomcat.mod_jk.service import Apache
 from module_utils.systems.tomcat.mod_jk.state import read_balancer
 from tomcat_cluster import get_instance, render_cluster
@@ -155,11 +155,12 @@ class Stage:
 
 
 @pytest.fixture
-def stage() -> Iterator[Stage]:
+def stage(monkeypatch: pytest.MonkeyPatch) -> Iterator[Stage]:
     assert os.path.exists(f"{MODULES}/mod_jk.so"), "mod_jk is missing: run 'make setup'"
     with contextlib.ExitStack() as stack:
         place = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         place.chmod(0o755)
+        monkeypatch.setattr(drains, "TEMPORARY_FILE", f"{place}/drains.json")
         servers = [stack.enter_context(socketserver.ThreadingTCPServer(("127.0.0.1", 0), Tomcat)) for _ in range(2)]
         for server in servers:
             server.daemon_threads = True

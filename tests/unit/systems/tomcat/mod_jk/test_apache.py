@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.tomcat.mod_jk import mounts, schema, status
+from module_utils.systems.tomcat.mod_jk import drains, mounts, schema, status
 from module_utils.systems.tomcat.mod_jk.certificates import check_certificates
 from module_utils.systems.tomcat.mod_jk.service import Apache
 from tomcat_cluster import application, parse_balancer
@@ -207,9 +207,10 @@ def test_mod_jk_takes_every_directive_that_the_role_takes(stage: Any, value: Any
     assert stage.balancer(mod_jk_workers=workers).validate(0) == ([], [])
 
 
-def test_a_worker_is_drained_only_while_another_answers_and_the_next_run_activates_it(stage: Any) -> None:
+def test_a_worker_is_drained_only_while_another_answers_and_the_next_run_ends_the_drain_of_the_role(stage: Any) -> None:
     stage.serve()
     url = stage.balancer().parsed.status_url
+    drains.note_change(status.read_members(url)[:1], is_temporary=True)
     status.set_activation(url, status.read_members(url)[0], "stopped")
     assert stage.problems() == ["worker app1 is stopped"]
     assert stage.balancer().decide_action(stage.pid())[0] == "activate"

@@ -66,7 +66,8 @@ def test_a_worker_that_hangs_is_noticed_without_being_asked_to(hosts: Hosts) -> 
     assert found["app1"]["ping_mode"] == "A"
     assert int(found["app1"]["ping_timeout"]) <= 1000
     assert int(found["app1"]["socket_connect_timeout"]) <= 1000
-    assert int(found["app1"]["reply_timeout"]) > 0
+    # With it, a slow GET would run again at each Tomcat.
+    assert "reply_timeout" not in found["app1"]
     # what may have been carried out is only repeated when it is a GET; with the bit for HEAD, GET would be forgotten
     assert int(found["app1"]["recovery_options"]) == 1 + 2 + 16
 
@@ -97,6 +98,7 @@ def test_the_file_of_the_tutorial_says_today_what_it_meant() -> None:
         "sticky_session": "false",
         "sticky_session_force": "false",
         "error_escalation_time": "0",
+        "max_reply_timeouts": "100",
     }
 
 
@@ -179,8 +181,8 @@ def test_old_names_say_what_they_say_today(hosts: Hosts, given: dict[str, Any], 
 
 def test_workers_of_an_old_file_are_noticed_when_they_hang() -> None:
     found = plan({"properties": TUTORIAL + "worker.worker2.reply_timeout=5\n"}, {})
-    assert (found["worker1"]["ping_mode"], found["worker1"]["reply_timeout"]) == ("A", "60000")
-    assert found["worker2"]["reply_timeout"] == "5"
+    assert (found["worker1"]["ping_mode"], found["worker1"]["ping_timeout"]) == ("A", "1000")
+    assert (found["worker2"]["reply_timeout"], found["worker2"]["recovery_options"]) == ("5", "3")
 
 
 def test_the_balancer_of_an_old_file_takes_the_options_of_the_inventory() -> None:

@@ -1,0 +1,189 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules that keep sessions from being lost. Each reads parsed server.xml files only, and names file and line.
+
+A setting that loses sessions in a planned restart is an error. One that loses them in a failure is a warning.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from xml.etree.ElementTree import Element
+
+from ....pipeline.types import Findings
+from ..ports import is_loopback
+from .rules import ParsedInstance
+from .schema import SEND_FLAGS
+
+Instances = Sequence[ParsedInstance]
+
+_DEFAULT_GROUP = ("228.0.0.4", "45564")
+
+
+def _find(parsed: ParsedInstance, class_name: str) -> list[Element]:
+    root = parsed.server.document.root
+    return [element for element in root.iter() if element.get("className", "").endswith(f".{class_name}")]
+
+
+def _locate(parsed: ParsedInstance, element: Element) -> str:
+    return parsed.locate(parsed.server.document.lines[element])
+
+
+def _list_clusters(instances: Instances) -> list[tuple[ParsedInstance, Element]]:
+    return [(parsed, cluster) for parsed in instances for cluster in parsed.server.document.root.iter("Cluster")]
+
+
+def waits_for_copies(parsed: ParsedInstance) -> bool:
+    """Tell whether a user gets a page only when the peers have applied its changes. Tomcat's default is not to."""
+    for _parsed, cluster in _list_clusters([parsed]):
+        options = cluster.get("channelSendOptions", "8")
+        if options.isdigit() and not int(options) & SEND_FLAGS["synchronized_ack"]:
+            return False
+        if not options.isdigit() and {"sync", "synchronized_ack"}.isdisjoint(map(str.strip, options.split(","))):
+            return False
+    return True
+
+
+def check_send_options(instances: Instances) -> Findings:
+    """A user must not get a page before the peers have its changes."""
+    return Findings(
+        warnings=[
+            f"{_locate(parsed, cluster)}: users get a page before the peers have its changes, so a crash loses their "
+            "last click. Set channelSendOptions (tomcat_send_options) to 6"
+            for parsed, cluster in _list_clusters(instances)
+            if not waits_for_copies(parsed)
+        ]
+    )
+
+
+def check_expiry_on_shutdown(instances: Instances) -> Findings:
+    """A Tomcat that stops must not end the sessions of its peers."""
+    return Findings(
+        errors=[
+            f"{_locate(parsed, manager)}: with expireSessionsOnShutdown, each restart ends the sessions on all "
+            "Tomcats. Remove it"
+            for parsed in instances
+            for manager in _find(parsed, "DeltaManager")
+            if manager.get("expireSessionsOnShutdown", "").lower() == "true"
+        ]
+    )
+
+
+def check_state_transfer(instances: Instances) -> Findings:
+    """A Tomcat that starts must wait for the sessions."""
+    return Findings(
+        errors=[
+            f"{_locate(parsed, manager)}: with stateTransferTimeout 0, a restarted Tomcat serves before it has the "
+            "sessions. Remove it"
+            for parsed in instances
+            for manager in _find(parsed, "DeltaManager")
+            if manager.get("stateTransferTimeout") == "0"
+        ]
+    )
+
+
+def check_valves(instances: Instances) -> Findings:
+    """Tomcat adds its two valves only to a cluster that has none."""
+    errors, warnings = [], []
+    for parsed, cluster in _list_clusters(instances):
+        if cluster.find("Valve") is not None and not _find(parsed, "ReplicationValve"):
+            errors.append(
+                f"{_locate(parsed, cluster)}: without a ReplicationValve, no change of a session is sent. Add it"
+            )
+        if cluster.find("Valve") is not None and not _find(parsed, "JvmRouteBinderValve"):
+            warnings.append(
+                f"{_locate(parsed, cluster)}: without a JvmRouteBinderValve, a session is no longer sticky after a "
+                "failover. Add it"
+            )
+    return Findings(errors, warnings)
+
+
+def check_receiver_address(instances: Instances) -> Findings:
+    """Peers on other hosts must reach the receiver."""
+    errors, warnings = [], []
+    for parsed in instances:
+        receiver, instance = parsed.server.receiver, parsed.instance
+        if receiver is None or is_loopback(instance["address"]):
+            continue
+        if all(other.instance["host"] == instance["host"] for other in instances):
+            continue
+        where = parsed.locate(next(line for listener, line in parsed.server.listeners if listener is receiver))
+        if is_loopback(receiver.address):
+            errors.append(
+                f"{where}: other hosts cannot send sessions to {receiver.address}. Set tomcat_cluster_address to an "
+                "address that they reach"
+            )
+        elif not receiver.address:
+            warnings.append(
+                f"{where}: sessions are received at the address of the host's name, which is often 127.0.1.1. Write "
+                f'<Receiver address="{instance["cluster_address"]}">'
+            )
+    return Findings(errors, warnings)
+
+
+def check_multicast_group(instances: Instances) -> Findings:
+    """Clusters that share a multicast group become one."""
+    warnings = []
+    for parsed, cluster in _list_clusters(instances):
+        membership = next(cluster.iter("Membership"), cluster)
+        is_multicast = membership is cluster or membership.get("className", ".McastService").endswith(".McastService")
+        group = (membership.get("address", _DEFAULT_GROUP[0]), membership.get("port", _DEFAULT_GROUP[1]))
+        is_separate = is_loopback(membership.get("bind", "")) or _find(parsed, "DomainFilterInterceptor")
+        is_static = cluster.get("channelStartOptions") == "3"
+        if is_multicast and group == _DEFAULT_GROUP and not is_separate and not is_static:
+            warnings.append(
+                f"{_locate(parsed, membership)}: each Tomcat of this network with the default group {':'.join(group)} "
+                "joins this cluster, and gets its sessions. Set another address or port in tomcat_membership_options"
+            )
+    return Findings(warnings=warnings)
+
+
+def check_start_order(instances: Instances) -> Findings:
+    """Applications must not ask for the sessions before the peers know this Tomcat."""
+    return Findings(
+        warnings=[
+            f"{_locate(parsed, cluster)}: an application may start before the peers list this Tomcat, and then lacks "
+            'sessions. Copy <Context path="/.steadfast"> from the server.xml.j2 of the role'
+            for parsed, cluster in _list_clusters(instances)
+            if parsed.server.document.root.find(".//Context[@path='/.steadfast']") is None
+        ]
+    )
+
+
+def check_same_replication(instances: Instances) -> Findings:
+    """All Tomcats must find each other in the same way, and be able to read each other's messages."""
+    clusters = _list_clusters(instances)
+    errors = []
+    for parsed, cluster in clusters[1:]:
+        first = clusters[0][0]
+        if differing := sorted(set(first.server.replication) ^ set(parsed.server.replication)):
+            errors.append(
+                f"{_locate(parsed, cluster)}: it cannot share sessions with {first.instance['id']}, because only one "
+                f"has {', '.join(differing)}. Set the variables of the cluster for the whole group"
+            )
+    return Findings(errors)
+
+
+def check_farm_watcher(instances: Instances) -> Findings:
+    """Only one Tomcat of a farm may watch for archives."""
+    watchers = [
+        _locate(parsed, deployer)
+        for parsed in instances
+        for deployer in _find(parsed, "FarmWarDeployer")
+        if deployer.get("watchEnabled", "").lower() == "true"
+    ]
+    advice = "Each deploys and undeploys for all. Set watchEnabled in tomcat_farm for one host only"
+    return Findings(warnings=[f"{where}: {watchers[0]} watches too. {advice}" for where in watchers[1:]])
+
+
+RULES: Sequence[Callable[[Instances], Findings]] = (
+    check_send_options,
+    check_expiry_on_shutdown,
+    check_state_transfer,
+    check_valves,
+    check_receiver_address,
+    check_multicast_group,
+    check_start_order,
+    check_same_replication,
+    check_farm_watcher,
+)

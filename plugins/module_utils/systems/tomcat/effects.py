@@ -1,0 +1,92 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Works out what clients notice of each step, for the column "clients will notice" of the plan."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from fnmatch import fnmatchcase
+
+from .catalina.rules import ParsedInstance
+from .catalina.war import to_context_path
+from .mod_jk.mounts import find_worker
+from .mod_jk.parser import ParsedBalancer, parse_rendered
+from .mod_jk.types import Page
+from .ports import is_loopback
+from .rollout import ANY_PATH, Batch, Rollout
+from .types import TomcatCluster
+
+NOTHING = "nothing"
+
+
+def join_effects(effects: Sequence[str]) -> str:
+    """Return the text for the plan."""
+    return "; ".join(dict.fromkeys(effect for effect in effects if effect != NOTHING)) or NOTHING
+
+
+def list_restart_effects(
+    rollout: Rollout, batch: Batch, instances: Mapping[str, ParsedInstance], balancers: Mapping[str, ParsedBalancer]
+) -> Iterator[str]:
+    """Yield what clients notice when these instances are drained and restarted, beside sessions without a copy."""
+    paths = sorted(rollout.list_served(batch.ids) - {ANY_PATH})
+    ending = [f"{path}/" for path in paths if not rollout.list_spares(batch.ids, path)]
+    workers = {host: rollout.find_workers(host, batch.start) for host in balancers}
+    ending += sorted(
+        {f"mounts of {name}" for uses in workers.values() for name, use in uses.items() if use["is_direct"]}
+    )
+    if ending:
+        yield f"no answer for {', '.join(ending)}"
+    if any(map(rollout.has_new_replication, batch.start)):
+        yield "sessions may end"
+    for host, balancer in balancers.items():
+        for worker in balancer.workers.workers.values():
+            is_forced = worker.directives.get("sticky_session_force") == "true"
+            if is_forced and not workers[host].keys().isdisjoint(worker.members):
+                yield "its users get 503 until it is back (sticky_session_force)"
+    for name in batch.start:
+        state, target = rollout.find_serving(name), rollout.targets[name]
+        for application in state["applications"] if state else ():
+            # Sessions belong to the name with its version, not to the path.
+            if application not in target["applications"] and to_context_path(application) in target["paths"]:
+                yield f"sessions of {application} end"
+        listeners = [listener for listener, _line in instances[name].server.listeners]
+        if any(listener.kind == "http" and not is_loopback(listener.address) for listener in listeners):
+            yield "connections to its HTTP port end"
+
+
+def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
+    """Yield what clients notice when a balancer gets its new files."""
+    state, config = cluster.states[host]["balancer"], cluster.configs[host]
+    if cluster.validations[host]["apache_action"] == "restart":
+        yield "connections end"
+    yield from (f"no answer from the site {name}" for name in cluster.validations[host]["ending_sites"])
+    if not state or not config["balancer"] or not config["expected"]["balancer"]:
+        return
+    parsed, pages = parse_rendered(config["balancer"]["steps"][0]), [page for page in state["pages"] if page["members"]]
+    ending = [
+        f"{name or page['address']}:{page['port']}{page['path'].rstrip('/')}"
+        for page in pages
+        for name in page["names"]
+        if not _is_served(parsed, page, name)
+    ]
+    if ending := list(dict.fromkeys(ending)):
+        yield f"no answer for {', '.join(ending[:2])}{' and more' if ending[2:] else ''}"
+    sticky = {(page["path"], page["cookie"]) for page in pages if page["sticky"]}
+    for page in config["expected"]["balancer"]["pages"]:
+        was_sticky = any(path == page["path"] for path, _cookie in sticky)
+        is_same = page["sticky"] and (page["path"], page["cookie"]) in sticky
+        if was_sticky and not is_same and not page["replicated"]:
+            yield "sessions without a copy end"
+
+
+def _is_served(balancer: ParsedBalancer, page: Page, host_name: str) -> bool:
+    """Apache answers from the first site that has the name, or else from the first one on that address and port."""
+    sites = [site for site in balancer.sites if site.host.port == page["port"]]
+    sites = [site for site in sites if site.host.address == page["address"]] or [
+        site for site in sites if site.host.address == "*"
+    ]
+    named = [site for site in sites if any(fnmatchcase(host_name, pattern) for pattern in site.host.names)]
+    return any(
+        site.host.is_tls == page["is_tls"] and (site.host.is_redirect or find_worker(site.rules, page["path"]))
+        for site in (named or sites)[:1]
+    )

@@ -1,0 +1,9 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Wait until each Tomcat lists all others as members
+  steadfast.ha.tomcat_instance:
+    peers: "{{ cluster_turn.peers }}"
+    service_name: "{{ tomcat_service_name }}"
+    timeout: "{{ tomcat_settle_timeout }}"

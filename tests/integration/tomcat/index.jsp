@@ -1,0 +1,33 @@
+<%-- SPDX-FileCopyrightText: 2026 the steadfast.ha authors --%>
+<%-- SPDX-License-Identifier: GPL-3.0-or-later --%>
+<%-- Each write has its own attribute, so that a later write cannot hide the loss of an earlier one. --%>
+<%@ page trimDirectiveWhitespaces="true" import="java.nio.file.*, java.util.*, javax.websocket.*, javax.websocket.server.*" %>
+<%!
+public static class Socket extends Endpoint {
+    public void onOpen(Session connection, EndpointConfig config) {}
+}
+
+public void jspInit() {
+    try {
+        ServerContainer sockets = (ServerContainer) getServletContext().getAttribute(ServerContainer.class.getName());
+        sockets.addEndpoint(ServerEndpointConfig.Builder.create(Socket.class, "/socket/echo").build());
+    } catch (DeploymentException error) {
+        throw new IllegalStateException(error);
+    }
+}
+%>
+<%
+if (request.getParameter("write") != null) {
+    session.setAttribute(request.getParameter("write"), true);
+}
+// A slow page: it notes its start in this file, and ends when the file is removed.
+if (request.getParameter("hold") != null) {
+    Path file = Paths.get(request.getParameter("hold"));
+    Files.write(file, Arrays.asList("started"), StandardOpenOption.APPEND);
+    for (int waited = 0; waited < 3000 && Files.exists(file); waited++) {
+        Thread.sleep(100);
+    }
+}
+String attribute = request.getParameter("attribute");
+out.print(attribute != null ? request.getAttribute(attribute) : String.join(" ", Collections.list(session.getAttributeNames())));
+%>

@@ -1,0 +1,177 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A model of running Tomcats and their balancer, on which a plan can be played through."""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+from typing import Any, Optional
+
+from module_utils.pipeline.plan import Plan
+from module_utils.systems.tomcat.ajp import mark_secret
+from module_utils.systems.tomcat.attributes import list_refused
+from module_utils.systems.tomcat.catalina.parser import parse_server
+from module_utils.systems.tomcat.catalina.state import describe_server
+from module_utils.systems.tomcat.mod_jk.mounts import find_worker
+from module_utils.systems.tomcat.mod_jk.parser import parse_rendered
+from module_utils.systems.tomcat.mod_jk.workers_parser import Worker
+from module_utils.systems.tomcat.plan import plan_change
+from tomcat_cluster import make_run
+
+Inventory = dict[str, Any]
+parse_server_once = functools.cache(parse_server)
+
+
+def inventory(numbers: str, **variables: Any) -> Inventory:
+    return {"hosts": {f"app{number}": {"address": f"192.0.2.{number}"} for number in numbers}, **variables}
+
+
+def list_instances(cluster: Any) -> dict[str, Any]:
+    tomcats = {host: config["tomcat"] for host, config in cluster.configs.items() if config["tomcat"]}
+    return {f"{host}/{name}": config for host in tomcats for name, config in tomcats[host]["instances"].items()}
+
+
+class World:
+    """Running instances, and a balancer. ``sick``: HOST/NAME -> down, hangs or fails."""
+
+    def __init__(self, variables: Inventory, sick: Optional[dict[str, str]] = None) -> None:
+        self.cluster = make_run(**variables).check()
+        self.running, self.sick = list_instances(self.cluster), sick or {}
+        self.expected = {host: config["expected"] for host, config in self.cluster.configs.items()}
+        self.recorded = self.expected["lb"]["tomcats"]
+        #: worker -> the activation that an operator has given it
+        self.switched: dict[str, str] = {}
+        self.load(0)
+
+    def load(self, step: int) -> None:
+        self.files = self.cluster.configs["lb"]["balancer"]["steps"][step]
+        self.balancer, self.drained = parse_rendered(self.files), []
+
+    def server(self, name: str) -> Any:
+        return parse_server_once(self.running[name]["server_xml"]["text"])
+
+    def read_instance(self, name: str) -> dict[str, Any]:
+        state, fault = describe_server(self.server(name), list(self.running[name]["contexts"])), self.sick.get(name)
+        state["membership"] = {"members": [], "missed": [], "dropped": []}
+        if not fault:
+            return dict(state)
+        failing = {"/shop/": 500} if fault == "fails" else {}
+        return {
+            **state,
+            "running": fault != "down",
+            "answers": fault == "fails",
+            "serves": [],
+            "problems": [fault],
+            "failing": failing,
+        }
+
+    def read_states(self, hosts: list[str]) -> dict[str, Any]:
+        states: dict[str, Any] = {host: {"tomcats": self.recorded, "instances": {}} for host in (*hosts, "lb")}
+        for host in states.keys() & self.expected.keys():
+            states[host]["fixed_variables"] = self.expected[host]["fixed_variables"]
+        for name in self.running:
+            host, _slash, own_name = name.partition("/")
+            if host in states:
+                states[host]["instances"][own_name] = self.read_instance(name)
+        by_route = {known["route"]: name for name, known in self.recorded.items()}
+        workers = {
+            name: {
+                "instance": by_route.get(worker.route, ""),
+                "address": worker.endpoint[0],
+                "port": worker.endpoint[1],
+                "secret_mark": mark_secret(worker.directives["secret"]),
+                "answers": bool(self.find_behind(worker)),
+            }
+            for name, worker in self.balancer.workers.workers.items()
+            if worker.type == "ajp13"
+        }
+        states["lb"]["balancer"] = {
+            "running": True,
+            "status_url": self.balancer.status_url,
+            "workers": workers,
+            "switched": {name: {"activation": value, "configured": "active"} for name, value in self.switched.items()},
+            "is_stopped_by_hand": False,
+            "pages": self.expected["lb"]["balancer"]["pages"],
+            "problems": [],
+        }
+        return states
+
+    def plan(self, variables: Inventory) -> Plan:
+        live = {"lb": {self.files["workers"]["path"]: self.files["workers"]["content"].encode()}}
+        cluster = make_run(**variables, states=self.read_states(list(variables["hosts"])), node_files=live).check()
+        validations = {}
+        for host, config in cluster.configs.items():
+            changing = [
+                name.partition("/")[2]
+                for name, instance in list_instances(cluster).items()
+                if name.startswith(f"{host}/")
+                if self.running.get(name, {}).get("revision") != instance["revision"] or self.sick.get(name) == "down"
+            ]
+            differs = config["balancer"] and (self.drained or self.files != config["balancer"]["steps"][0])
+            validations[host] = {
+                "instances": {name: ["differs"] for name in changing},
+                "missing": [],
+                "needs_second_test": False,
+                "not_replicated": [],
+                "is_recorded": self.recorded == config["expected"]["tomcats"],
+                "apache_action": "reload" if differs else "none",
+                "apache_reasons": [],
+                "stopped_instances": [],
+                "ending_sites": [],
+            }
+        self.cluster = dataclasses.replace(cluster, validations=validations)
+        return plan_change(self.cluster)
+
+    def find_behind(self, worker: Worker) -> str:
+        up = [name for name in self.running if self.sick.get(name) in (None, "fails")]
+        return next((name for name in up if (self.server(name).address, self.server(name).port) == worker.endpoint), "")
+
+    def find_serving(self, path: str = "/shop") -> dict[str, Worker]:
+        """Return instance -> its worker, for those that get the users of a path."""
+        file = self.balancer.workers
+        names = file.list_members(find_worker(self.balancer.sites[0].rules, f"{path}/"))
+        workers = [file.workers[name] for name in names if name not in self.drained]
+        behind = {self.find_behind(worker): worker for worker in workers if worker.activation != "stopped"}
+        return {name: worker for name, worker in behind.items() if name}
+
+    def list_actions(self, plan: Plan) -> list[tuple[str, Any]]:
+        """Return what the task files do, one action at a time, so that a run can break off after each."""
+        actions: list[tuple[str, Any]] = []
+        for turn in plan.turns:
+            hosts = list(turn.hosts.values())
+            actions += [("drain", entry["names"]) for entry in hosts if turn.tasks == ["drain"]]
+            actions += [
+                ("stop", (entry["host"], entry["names"], [])) for entry in hosts if turn.tasks == ["remove_instances"]
+            ]
+            restarts = [(entry["restart"]["host"], entry["restart"]) for entry in hosts if "restart" in entry]
+            actions += [("stop", (host, entry["start"] + entry["remove"], entry["start"])) for host, entry in restarts]
+            actions += [("load", entry[key]) for entry in hosts for key in ("step", "step_on_success") if key in entry]
+        return actions
+
+    def do(self, action: str, argument: Any) -> None:
+        if action == "load":
+            self.load(argument)
+        elif action == "drain":
+            self.drained += argument
+        else:
+            host, stopped, started = argument
+            for name in (f"{host}/{name}" for name in stopped):
+                assert name not in self.find_serving(), "it is stopped while it gets users"
+                self.running.pop(name, None)
+                self.sick.pop(name, None)
+            self.running.update({f"{host}/{name}": list_instances(self.cluster)[f"{host}/{name}"] for name in started})
+
+    def check(self) -> None:
+        assert self.find_serving()
+        for path in {path for instance in self.running.values() for path in instance["pages"]}:
+            having = [path in self.running[name]["pages"] for name in self.find_serving(path)]
+            assert all(having) or not any(having)
+        for name, worker in self.find_serving().items():
+            server = self.server(name)
+            assert (server.secret, server.route) == (worker.directives["secret"], worker.route)
+            assert server.packet_size == worker.packet_size
+            assert list_refused(server.attribute_pattern, self.balancer.request_attributes) == []
+        servers = [self.server(name) for name in self.running]
+        ports = [(server.address, listener.port) for server in servers for listener, _line in server.listeners]
+        assert len(ports) == len(set(ports))
