@@ -18,6 +18,8 @@
 
 - name: Run that of the shared address again
   ansible.builtin.import_playbook: steadfast.ha.keepalived
+  # The scenario keepalived does this in every run.
+  when: scenario_with_keepalived | default(false)
 
 - name: Compare
   hosts: tomcat:mod_jk

@@ -4,6 +4,9 @@
 
 # What make test leaves out. Each part leaves workers and balancers as it found them.
 
+- name: Ask workers and balancers whether all is well
+  ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
+
 - name: Ask for what can't work
   ansible.builtin.import_playbook: refusals.yml
 
@@ -40,3 +43,4 @@
 
 - name: Run the playbooks again
   ansible.builtin.import_playbook: again.yml
+  vars: {scenario_with_keepalived: true}

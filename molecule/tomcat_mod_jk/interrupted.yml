@@ -12,11 +12,18 @@
       steadfast.ha.mod_jk_worker:
         names: [app2]
         activation: stopped
+        temporary: true
 
 - name: End between a stop and the start that follows
   hosts: app2
   gather_facts: false
   tasks:
+    - name: Mark the restart, as a run does
+      ansible.builtin.copy:
+        dest: /var/lib/steadfast-tomcat/instances/main/.restarting
+        content: ""
+        mode: "0644"
+
     - name: Stop it
       ansible.builtin.systemd_service:
         name: steadfast-tomcat@main.service

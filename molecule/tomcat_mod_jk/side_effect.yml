@@ -11,5 +11,8 @@
     drill_confirm: true
     drill_report_dir: "{{ scenario_proof }}"
 
+- name: Roll a failed deployment back
+  ansible.builtin.import_playbook: rollback.yml
+
 - name: Run the playbooks again
   ansible.builtin.import_playbook: again.yml

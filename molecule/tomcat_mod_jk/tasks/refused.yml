@@ -23,7 +23,7 @@
         mod_jk_sites: "{{ asked.given.mod_jk_sites | default(hostvars.lb1.scenario_sites) }}"
         tomcat_environment: "{{ asked.given.tomcat_environment | default({}) }}"
         tomcat_interceptors: "{{ asked.given.tomcat_interceptors | default([]) }}"
-        mod_jk_worker_options: "{{ asked.given.mod_jk_worker_options | default({'reply_timeout': 10000}) }}"
+        mod_jk_worker_options: "{{ asked.given.mod_jk_worker_options | default({'reply_timeout': 10000, 'recovery_options': 19}) }}"
         mod_jk_balancer_options: "{{ asked.given.mod_jk_balancer_options | default({'recover_time': 2}) }}"
 
     - name: Note that nobody objected

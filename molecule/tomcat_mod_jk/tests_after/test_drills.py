@@ -6,7 +6,6 @@ from __future__ import annotations
 
 from typing import Any
 
-import pytest
 from steadfast_runs import Drills
 
 #: Drills that take the user's Tomcat away.
@@ -24,10 +23,10 @@ def probe(drill: dict[str, Any], name: str) -> dict[str, Any]:
     return measures
 
 
-def test_every_kind_of_failure_was_measured(drills: Drills, is_full: bool) -> None:
-    wanted = {"process_kill", "service_stop", "power_off", "power_on", "cut", "heal"}
+def test_every_kind_of_failure_was_measured(drills: Drills) -> None:
+    wanted = {"process_kill", "service_stop", "power_off", "power_on", "cut", "heal", "config_change"}
     found = {run["fault"]["kind"] for run in drills.values()}
-    assert found == wanted | ({"config_change"} if is_full else set())
+    assert found == wanted
     assert {run["verdict"] for run in drills.values()} <= {"pass", "measured"}
 
 
@@ -47,11 +46,10 @@ def test_nothing_that_was_confirmed_is_lost(drills: Drills) -> None:
             assert (found["lost_writes"], found["lost_sessions"], found["wrong"]) == (0, 0, 0), (title, name)
 
 
-@pytest.mark.full_list
-def test_a_planned_change_costs_no_answer(drills: Drills) -> None:
+def test_a_planned_change_costs_no_answer(drills: Drills, is_full: bool) -> None:
     """A click that is due while the answer before is under way is no error; a page that says 503 is one."""
     planned = [drill for drill in drills.values() if drill["fault"]["kind"] == "config_change"]
-    assert len(planned) == 6
+    assert len(planned) == (6 if is_full else 1)
     for drill in planned:
         for name in ("user", "other"):
             (found,) = [probe for probe in drill["probes"] if probe["name"] == name]

@@ -7,7 +7,7 @@ from __future__ import annotations
 import pytest
 from steadfast_runs import Runs
 
-PLAYS = ("Tomcats and balancers", "Keepalived group")
+PLAYS = ("Tomcats and balancers", pytest.param("Keepalived group", marks=pytest.mark.full_list))
 
 
 @pytest.mark.parametrize("name", PLAYS)
@@ -20,5 +20,5 @@ def test_a_run_after_failures_changes_nothing(runs: Runs, name: str, is_full: bo
 
 @pytest.mark.full_list
 def test_a_new_version_goes_through_the_workers_in_turn(runs: Runs) -> None:
-    play = runs.behind("Watch the service from the client", "Tomcats and balancers")
+    play = runs.behind("Send nobody to a worker", "Tomcats and balancers")
     assert [host for host, task in play.changed if "Start Tomcat" in task] == ["app1", "app2", "app3"]

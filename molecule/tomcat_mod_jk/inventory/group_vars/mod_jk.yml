@@ -7,8 +7,8 @@ scenario_sites:
   - name: demo
     mounts: [/demo/*, /local/*]
 mod_jk_sites: "{{ scenario_sites }}"
-# A request that is under way when its worker hangs waits so long.
-mod_jk_worker_options: {reply_timeout: 10000}
+# A request that is under way when its worker hangs waits so long. The drills have no slow page, so a GET may be repeated.
+mod_jk_worker_options: {reply_timeout: 10000, recovery_options: 19}
 # Workers that were lost are tried again soon, so that the next drill finds all of them.
 mod_jk_balancer_options: {recover_time: 2}
 mod_jk_maintain_seconds: 2
