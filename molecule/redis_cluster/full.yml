@@ -128,6 +128,9 @@
   ansible.builtin.import_playbook: valkey.yml
   when: lab_release == 'bookworm'
 
+- name: Damage the AOF of a master
+  ansible.builtin.import_playbook: damaged.yml
+
 - name: End outages
   ansible.builtin.import_playbook: repairs.yml
 

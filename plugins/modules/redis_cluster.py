@@ -91,6 +91,12 @@ options:
   progress_file:
     description: File on the host of the module that shows the progress of moving slots, as JSON.
     type: path
+  keep_dir:
+    description:
+      - Directory on the host of the module. Before a step deletes keys, it writes them to a snapshot file there.
+      - M(steadfast.ha.redis_restore) copies such a file back into the cluster. The files are never removed.
+    type: path
+    default: /var/lib/steadfast-redis/discarded
 seealso:
   - module: steadfast.ha.redis_cluster_info
 """
@@ -226,7 +232,9 @@ def change_cluster(module: AnsibleModule, desired: DesiredTopology, goal: Goal) 
     params = module.params
     pace = Pace(max(1, params["batch_keys"]), params["pause_ms"], params["max_slots"])
     progress = Progress(params["progress_file"] or "")
-    executor = Executor(desired.instances, build_credentials(params), params["timeout"], pace, progress)
+    executor = Executor(
+        desired.instances, build_credentials(params), params["timeout"], pace, progress, params["keep_dir"]
+    )
     try:
         return reconcile(
             desired,
@@ -237,6 +245,7 @@ def change_cluster(module: AnsibleModule, desired: DesiredTopology, goal: Goal) 
         )
     except ValidationError as error:
         errors, message = error.messages, "\n".join(error.messages)
+        message += f"\nDone before: {'; '.join(executor.done)}" if executor.done else ""
     except (ExecutionError, OSError, ValueError) as error:
         errors, message = [str(error)], f"{error}. Done before: {'; '.join(executor.done) or 'nothing'}"
         message += ". Run it again to go on." if executor.done or progress.moved else ""
@@ -265,6 +274,7 @@ def main() -> None:
             "pause_ms": {"type": "int", "default": 0},
             "max_slots": {"type": "int", "default": 0},
             "progress_file": {"type": "path"},
+            "keep_dir": {"type": "path", "default": "/var/lib/steadfast-redis/discarded"},
         },
         mutually_exclusive=[("password", "password_file")],
         supports_check_mode=True,

@@ -25,10 +25,11 @@ options:
     description:
       - V(applied) carries out O(actions). For V(restart) it only sets what the running instance accepts.
       - V(restarted) restarts the instances of O(ports). V(retired) stops them for good.
-      - V(saved) lets them write a snapshot.
+      - V(saved) lets them write a snapshot. V(kept) copies their data to O(rollback_dir), also if they are stopped.
+      - V(promoted) lets them take their master's place without a vote.
       - V(switched) changes TLS in all instances of O(tls_switches) at once, with the login of the one in O(ports).
     type: str
-    choices: [applied, restarted, retired, saved, switched]
+    choices: [applied, restarted, retired, saved, kept, promoted, switched]
     required: true
   config:
     description: The result of the step render.
@@ -43,8 +44,12 @@ options:
     description: For each port V(start), V(reset), V(reload) or V(restart).
     type: dict
     default: {}
+  preparations:
+    description: For each port that is started, what is done with its files before.
+    type: dict
+    default: {}
   rollback_dir:
-    description: With O(state=saved), a directory for copies from which the instances can start.
+    description: With O(state=saved) and O(state=kept), a directory for copies from which the instances can start.
     type: path
   tls_switches:
     description: The instances of all nodes by name, with their current and their wanted TLS settings.
@@ -72,6 +77,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.apply import (
     apply_action,
+    keep_data,
     switch_cluster_tls,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.instance.change import (
@@ -89,12 +95,13 @@ def main() -> None:
         argument_spec={
             "state": {
                 "type": "str",
-                "choices": ["applied", "restarted", "retired", "saved", "switched"],
+                "choices": ["applied", "restarted", "retired", "saved", "kept", "promoted", "switched"],
                 "required": True,
             },
             "config": {"type": "dict", "required": True},
             "ports": {"type": "list", "elements": "int", "default": []},
             "actions": {"type": "dict", "default": {}},
+            "preparations": {"type": "dict", "default": {}},
             "rollback_dir": {"type": "path"},
             "tls_switches": {"type": "dict", "default": {}},
         },
@@ -106,12 +113,14 @@ def main() -> None:
         try:
             if action == "saved":
                 snapshots[str(port)] = save_snapshot(local, params["rollback_dir"] or "")
+            elif action == "kept":
+                keep_data(module.run_command, config, local.port, params["rollback_dir"])
             elif action == "retired":
                 retire_instance(module.run_command, local)
             elif action == "switched":
                 switch_cluster_tls(config, local, params["tls_switches"])
             else:
-                apply_action(module.run_command, config, local.port, action)
+                apply_action(module.run_command, config, local.port, action, params["preparations"].get(port, ()))
         except (HostError, Rejected, CommandError, OSError) as error:
             module.fail_json(msg=f"{local.unit}: {error}")
     module.exit_json(changed=bool(actions), snapshots=snapshots)

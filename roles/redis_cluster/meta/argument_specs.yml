@@ -110,10 +110,10 @@ argument_specs:
           - merge_keys
         description:
           - Repairs that can lose data, and that this run may make. V(remove) drains and removes members that are not in the inventory.
-            V(lose_data) gives up the keys
-            of a lost master and assigns its slots to other masters. V(takeover) promotes a replica when most masters are down.
+            V(lose_data) gives up the keys that a refusal has named, and keeps a copy of those that it can reach. V(takeover) promotes a replica
+            without a vote, when most masters are down or when it has more keys than its master.
             V(reset_copy) empties an instance that has a copy of the C(nodes.conf) of another one. V(merge_keys) copies keys into the
-            cluster from an instance that has lost its C(nodes.conf).
+            cluster from an instance that has lost its C(nodes.conf), or that comes back with keys that the cluster lacks.
       redis_cluster_cluster_network_enabled:
         type: bool
         default: false

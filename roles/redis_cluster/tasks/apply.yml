@@ -7,3 +7,4 @@
     state: applied
     config: "{{ __redis_cluster_config }}"
     actions: "{{ __redis_cluster_plan.details.actions[inventory_hostname] }}"
+    preparations: "{{ __redis_cluster_plan.details.preparations[inventory_hostname] }}"

@@ -16,6 +16,7 @@
     batch_keys: "{{ redis_cluster_move_batch }}"
     pause_ms: "{{ redis_cluster_move_pause }}"
     progress_file: "{{ redis_cluster_runtime_dir }}/progress.json"
+    keep_dir: "{{ redis_cluster_data_dir }}/discarded"
   register: __redis_cluster_topology
   when: __redis_cluster_config.is_coordinator
   # The restarts may be what the cluster needs. The run still ends with the health check.

@@ -23,7 +23,7 @@
   run_once: true
 
 - name: Stop if the variables have errors
-  ansible.builtin.fail:
+  steadfast.ha.cluster_stop:
     msg: "{{ __redis_cluster_values.errors | join('\n') }}"
   when: __redis_cluster_values.errors | length > 0
 

@@ -5,17 +5,29 @@
 from __future__ import annotations
 
 import contextlib
+import getpass
 import os
+import re
 import signal
 import socket
 import subprocess
 import time
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, Optional
 
 import pytest
+from module_utils.pipeline.errors import ValidationError, raise_errors
+from module_utils.systems.redis_cluster.instance.data import (
+    keep_files,
+    prepare_files,
+    read_running_data,
+    read_stopped_data,
+)
+from module_utils.systems.redis_cluster.parser import Config, parse_config
 from module_utils.systems.redis_cluster.resp import Client, CommandError, Credentials, Unreachable
+from module_utils.systems.redis_cluster.starts import Holder, plan_starts
 from module_utils.systems.redis_cluster.topology.desired import DesiredTopology, build_desired_topology
 from module_utils.systems.redis_cluster.topology.discovery import build_topology, read_views
 from module_utils.systems.redis_cluster.topology.execute import Executor
@@ -24,6 +36,7 @@ from module_utils.systems.redis_cluster.topology.model import Topology
 from module_utils.systems.redis_cluster.topology.planner import Plan, plan_present
 from module_utils.systems.redis_cluster.topology.reconcile import Outcome, reconcile
 from module_utils.systems.redis_cluster.topology.report import build_report
+from module_utils.systems.redis_cluster.topology.takeover import take_over
 
 # One program under several names: Debian's redis-tools brings it along without the service.
 PROGRAM = os.environ.get("REDIS_SERVER", "/usr/bin/redis-check-rdb")
@@ -56,6 +69,10 @@ class Servers:
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
         self.credentials = Credentials(password=PASSWORD, timeout=10)
         self.is_durable = False
+        self.keep_dir = directory / "kept"
+        self.binary = directory / "bin" / "redis-server"
+        self.binary.parent.mkdir()
+        self.binary.symlink_to(PROGRAM)
 
     def rows(self, letters: str) -> list[dict[str, Any]]:
         """One instance per letter: a is machine 127.0.0.1."""
@@ -78,18 +95,26 @@ class Servers:
             words += ["--cluster-announce-ip", host, "--cluster-node-timeout", str(NODE_TIMEOUT_MS)]
             words += ["--cluster-allow-replica-migration", "no"]
             words += ["--appendonly", "yes" if self.is_durable else "no", "--appendfsync", "no"]
-            words += ["--save", "", "--loglevel", "warning", "--logfile", str(place / "log")]
+            words += ["--save", "", "--loglevel", "notice", "--logfile", str(place / "log")]
             words += ["--requirepass", password, "--masterauth", password, "--repl-diskless-sync-delay", "0", *more]
-            self.processes[address] = subprocess.Popen(words, executable=PROGRAM, stdin=subprocess.DEVNULL)
+            # Python ignores SIGXFSZ. The server inherits that, so a limit on file sizes acts like a full disk.
+            self.processes[address] = subprocess.Popen(
+                words, executable=PROGRAM, stdin=subprocess.DEVNULL, restore_signals=False
+            )
         for address in addresses:
             self.wait(address)
 
     def wait(self, address: str) -> None:
-        deadline = time.monotonic() + 10
-        while time.monotonic() < deadline:
+        deadline = time.monotonic() + 60
+        while time.monotonic() < deadline and self.processes[address].poll() is None:
             try:
                 host, _colon, port = address.partition(":")
-                socket.create_connection((host, int(port)), 1).close()
+                with socket.create_connection((host, int(port)), 5) as connection:
+                    # It listens before it has loaded its data. Any other answer will do, also one in TLS.
+                    connection.sendall(f"AUTH {PASSWORD}\r\nPING\r\nQUIT\r\n".encode())
+                    with contextlib.suppress(ConnectionResetError), connection.makefile("rb") as replies:
+                        if b"LOADING" in replies.read():
+                            continue
                 return
             except OSError:
                 time.sleep(0.05)
@@ -118,6 +143,17 @@ class Servers:
                 break
             address, asking = answer.text.split()[2], [["ASKING"]] * (answer.code == "ASK")
         raise answer
+
+    def route_when_up(self, address: str, *words: Any) -> Any:
+        """The same, repeated while the cluster is down. On a busy machine a healthy one can be so for a moment."""
+        deadline = time.monotonic() + 60
+        while True:
+            try:
+                return self.route(address, *words)
+            except CommandError as error:
+                if error.code not in ("CLUSTERDOWN", "LOADING", "MOVED") or time.monotonic() > deadline:
+                    raise
+            time.sleep(0.2)
 
     def topology(self, desired: DesiredTopology) -> Topology:
         return build_topology(read_views(desired.instances, self.credentials))
@@ -151,7 +187,9 @@ class Servers:
             process.wait()
 
     def executor(self, desired: DesiredTopology, max_slots: int = 0, timeout: float = 30) -> Executor:
-        return Executor(desired.instances, self.credentials, timeout, Pace(max_slots=max_slots), Progress())
+        return Executor(
+            desired.instances, self.credentials, timeout, Pace(max_slots=max_slots), Progress(), str(self.keep_dir)
+        )
 
     def operate(
         self,
@@ -166,7 +204,91 @@ class Servers:
             desired, executor, lambda topology: chosen(desired, topology), is_check=False, is_whole=not planner
         )
 
-    def until(self, holds: Callable[[], bool], seconds: float = 20) -> None:
+    def read_config(self, address: str) -> Config:
+        return parse_config(f"dir {self.folder(address)}\nappendonly {'yes' if self.is_durable else 'no'}")
+
+    def start_as_role(self, desired: DesiredTopology) -> list[str]:
+        """Start the stopped instances in the order of the role's tasks. Return its steps. Raises ValidationError."""
+        addresses = {instance.name: instance.address for instance in desired.instances if not instance.is_down}
+        stopped = [name for name, address in addresses.items() if address not in self.processes]
+        holders = []
+        for name, address in addresses.items() if stopped else ():
+            if name in stopped:
+                data = read_stopped_data(str(self.binary), getpass.getuser(), self.read_config(address))
+            else:
+                try:
+                    with self.client(address) as client:
+                        data = read_running_data(client)
+                except CommandError as error:
+                    if error.code != "LOADING":
+                        raise
+                    continue
+            lacks_aof = name in stopped and not list(self.folder(address).glob("*/*.manifest"))
+            holders.append(Holder(name, address, data, lacks_aof=lacks_aof))
+        starts = plan_starts(holders, desired.allowed_repairs)
+        raise_errors(starts.errors)
+        for name in starts.kept:
+            keep_files(self.read_config(addresses[name]), f"{self.keep_dir}/{name}-{time.monotonic_ns()}")
+        for is_held in (False, True):
+            names = [name for name in stopped if (name in starts.held) == is_held]
+            for name in names:
+                prepare_files(self.read_config(addresses[name]), starts.preparations.get(name, ()))
+            self.start(*(addresses[name] for name in names))
+            for name in () if is_held else starts.promoted:
+                with self.client(addresses[name]) as client:
+                    take_over(client)
+        return [f"{step.node}: {step.action}" for step in starts.steps]
+
+    def run_role(self, desired: DesiredTopology, *allowed: str, absent: Sequence[str] = ()) -> list[str]:
+        """Do what the playbook redis_cluster_fix does, and return its steps. ``absent`` has names of instances."""
+        instances = tuple(replace(instance, is_down=instance.name in absent) for instance in desired.instances)
+        desired = replace(desired, instances=instances, allowed_repairs=desired.allowed_repairs | set(allowed))
+        return self.start_as_role(desired) + self.operate(desired, timeout=40).done
+
+    def follow_advice(self, desired: DesiredTopology, absent: Sequence[str] = ()) -> list[str]:
+        """Run, and allow the first repair that each refusal offers. Return the steps of the last run.
+
+        Raises ValidationError if that repair is lose_data, or if there is none.
+        """
+        allowed: set[str] = set()
+        while True:
+            try:
+                return self.run_role(desired, *allowed, absent=absent)
+            except ValidationError as error:
+                print("  refused:", error.messages)
+                offers = [re.findall(r"allow (merge_keys)|allowed_repairs: \[(\w+)\]", text) for text in error.messages]
+                words = {"".join(offer[0]) for offer in offers if offer} - {"lose_data"}
+                # "Stop it, delete its nodes.conf, and allow merge_keys"
+                names = set(re.findall(r"To keep (?:all keys|them), stop (\w+)", str(error)))
+                for instance in (instance for instance in desired.instances if instance.name in names):
+                    self.kill(instance.address)
+                    if f"stop {instance.name} and run again" not in str(error):
+                        (self.folder(instance.address) / "nodes.conf").unlink()
+                if words <= allowed and not names:
+                    raise
+                allowed |= words
+
+    def damage_aof(self, address: str, fraction: float = 0.4) -> None:
+        """Overwrite a part of the largest data file of a stopped instance with zeros, as a power failure can."""
+        path = max(self.folder(address).glob("*/*.[ar][od][fb]"), key=lambda path: path.stat().st_size)
+        with path.open("r+b") as file:
+            file.seek(int(path.stat().st_size * fraction))
+            file.write(bytes(512))
+
+    def cut_aof(self, address: str) -> None:
+        """Follow the advice in the log of a server with a damaged AOF."""
+        (manifest,) = self.folder(address).glob("*/*.manifest")
+        subprocess.run(
+            ["redis-check-aof", "--fix", str(manifest)], input=b"y\n", capture_output=True, timeout=60, check=False
+        )
+
+    def swap(self, first: str, second: str) -> None:
+        """Exchange the data directories of two stopped instances."""
+        self.folder(first).rename(self.folder("swap"))
+        self.folder(second).rename(self.folder(first))
+        self.folder("swap").rename(self.folder(second))
+
+    def until(self, holds: Callable[[], bool], seconds: float = 60) -> None:
         deadline = time.monotonic() + seconds
         while not holds():
             assert time.monotonic() < deadline, "it does not come true"

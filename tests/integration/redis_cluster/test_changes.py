@@ -24,6 +24,7 @@ from module_utils.host.files import write_atomically
 from module_utils.host.process import HostError, poll
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.apply import apply_action
+from module_utils.systems.redis_cluster.effects import describe_effects
 from module_utils.systems.redis_cluster.instance.change import retire_instance, save_snapshot
 from module_utils.systems.redis_cluster.instance.local import LocalInstance
 from module_utils.systems.redis_cluster.instance.tls import switch_tls
@@ -51,6 +52,7 @@ class Machine:
 
     def __init__(self, root: Path, runtime_dir: str, port: int) -> None:
         self.root, self.port = root, port
+        self.effects: list[str] = []
         self.process: subprocess.Popen[bytes] | None = None
         self.layout = Layout(service_name="steadfast-redis", unit_dir=str(root), runtime_dir=runtime_dir)
         self.variables: dict[str, Any] = {
@@ -113,6 +115,7 @@ class Machine:
         instance = validation["instances"][str(self.port)]
         if errors := [*validation["errors"], *validation["unmet"], *instance["unsafe"]]:
             return f"refused: {errors}"
+        self.effects = describe_effects(instance["reasons"])
         if instance["action"] == "start":
             apply_action(self.run, config, self.port, "start")
         elif instance["action"] != "none":
@@ -199,6 +202,27 @@ VARIABLES = [
     ("memory_max", "1G", "restart"),
     ("unit_extra", "Nice=1", "restart"),
 ]
+#: variable -> what the plan says that clients notice, apart from a restart. Of the others they notice nothing.
+EFFECTS = {
+    "bind": "address that is removed",
+    "address": "sent to the new address",
+    "appendonly": "a crash loses",
+    "append_fsync": "a crash loses",
+    "save_points": "a crash loses",
+    "node_timeout": "a failover takes",
+    "maxmemory": "evicted",
+    "maxmemory_policy": "evicted",
+    "memory_percent": "evicted",
+    "memory_max": "evicted|^$",
+    "require_full_coverage": "while a shard is down",
+    "tls_enabled": "port that is closed",
+    "tls_port_offset": "port that is closed",
+    "keep_clear_port": "port that is closed",
+    "tls_client_auth": "need a certificate",
+    "config": "under its former name",
+    "former_passwords": "removed password",
+    "users": "removed password",
+}
 #: about the cluster (the tests beside this file), the program (test_plan.py), the machine, or the run itself
 ELSEWHERE = """group members absent_members instances leaving failed_nodes replicas masters anti_affinity machine
     allowed_repairs allow_data_move service_name unit_dir runtime_dir tmpfiles_path flavour
@@ -216,6 +240,10 @@ def test_every_variable_is_changed_without_a_loss_or_refused(machine: Machine) -
         machine.call("CONFIG", "REWRITE")
         result = machine.change(**{name: value.format(root=machine.root) if isinstance(value, str) else value})
         assert re.match(expected, result), (name, result)
+        if not result.startswith("refused"):
+            effects = "; ".join(machine.effects)
+            assert re.search(EFFECTS.get(name, "^$"), effects), (name, effects)
+            assert "not known" not in effects, (name, effects)
 
 
 @pytest.mark.slow
@@ -265,6 +293,12 @@ def test_a_template_of_the_user_with_an_include(machine: Machine) -> None:
     # The directive is gone from the file, so only the age of the file shows the change.
     write_atomically(str(included), b"port 6379\n")
     assert machine.change() == "restart"
+
+
+def test_a_restart_keeps_a_failover_that_was_switched_off_by_hand(machine: Machine) -> None:
+    machine.call("CONFIG", "SET", "cluster-replica-no-failover", "yes")
+    apply_action(machine.run, machine.render(), machine.port, "restarted")
+    assert machine.call("CONFIG", "GET", "cluster-replica-no-failover")[1] == "yes"
 
 
 def test_an_instance_with_slots_is_not_retired(machine: Machine) -> None:

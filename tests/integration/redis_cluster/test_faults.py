@@ -7,7 +7,6 @@ from __future__ import annotations
 import contextlib
 import getpass
 import shutil
-from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -20,52 +19,9 @@ from module_utils.systems.redis_cluster.topology.reconcile import preview_change
 from module_utils.systems.redis_cluster.topology.report import find_key_in
 from module_utils.systems.redis_cluster.topology.transfer import Target, TransferError
 
-LIBRARY = "#!lua name=greetings\nredis.register_function('hello', function() return 'hi' end)"
-KEYS = [f"key:{number}" for number in range(300)] + ["bin:\udcff{x}\r\n"]
+from .filled import KEYS, LIBRARY, Cluster
+
 slow = pytest.mark.slow
-
-
-class Cluster:
-    """Six instances with keys and a function, on disk."""
-
-    def __init__(self, servers: Any) -> None:
-        servers.is_durable = True
-        self.servers, self.desired = servers, servers.declare("aabbcc")
-        self.addresses = [one.address for one in self.desired.instances]
-        servers.start(*self.addresses)
-        servers.operate(self.desired)
-        now = servers.topology(self.desired)
-        self.masters = now.serving_masters()
-        self.replicas = [now.replicas_of(one.id)[0] for one in self.masters]
-        for one in self.masters:
-            servers.ask(one.address, "FUNCTION", "LOAD", LIBRARY)
-        for key in KEYS:
-            self.send("SET", key, key)
-        servers.replicated(self.desired)
-
-    def send(self, *words: Any) -> Any:
-        return self.servers.route(next(iter(self.servers.processes)), *words)
-
-    def run(self, *allowed_repairs: str, timeout: float = 40) -> Any:
-        """Instances that do not run are declared as down."""
-        instances = tuple(
-            replace(one, is_down=one.address not in self.servers.processes) for one in self.desired.instances
-        )
-        return self.servers.operate(
-            replace(self.desired, instances=instances, allowed_repairs=frozenset(allowed_repairs)), timeout=timeout
-        )
-
-    def has_everything(self) -> None:
-        assert [self.send("GET", key) for key in KEYS] == KEYS
-        assert {self.send("FCALL", "hello", 1, key) for key in KEYS[:30]} == {"hi"}
-        assert self.run().plan == []
-
-    def lose_nodes_conf(self, *addresses: str) -> None:
-        for address in addresses:
-            if address in self.servers.processes:
-                self.servers.kill(address)
-            (self.servers.folder(address) / "nodes.conf").write_text("")
-        self.servers.start(*addresses)
 
 
 @pytest.fixture
@@ -249,7 +205,7 @@ def test_a_snapshot_is_restored_with_its_functions(six: Any, tmp_path: Path) -> 
         source.call("MOVE", "hash", 3)
         with pytest.raises(TransferError, match="keys in db3"):
             target.copy(source)
-    assert [servers.route(seeds[0], "GET", key) for key in KEYS] == KEYS
-    assert {servers.route(seeds[0], "FCALL", "hello", 1, key) for key in KEYS[:30]} == {"hi"}
-    assert servers.route(seeds[0], "HGET", "hash", "a") == "b"
-    assert 0 < servers.route(seeds[0], "TTL", "hash") <= 600
+    assert [servers.route_when_up(seeds[0], "GET", key) for key in KEYS] == KEYS
+    assert {servers.route_when_up(seeds[0], "FCALL", "hello", 1, key) for key in KEYS[:30]} == {"hi"}
+    assert servers.route_when_up(seeds[0], "HGET", "hash", "a") == "b"
+    assert 0 < servers.route_when_up(seeds[0], "TTL", "hash") <= 600

@@ -14,6 +14,7 @@ import functools
 import os
 import random
 import shutil
+import signal
 from collections.abc import Callable, Sequence
 from typing import Any
 from unittest import mock
@@ -67,7 +68,7 @@ class Journey:
         self.run()
         for leader in self.now().serving_masters():
             servers.ask(leader.address, "FUNCTION", "LOAD", LIBRARY)
-        self.write(self.chance.sample(range(16384), 30))
+        self.write(self.chance.sample(range(16384), 30), must_succeed=True)
 
     @property
     def desired(self) -> DesiredTopology:
@@ -79,11 +80,11 @@ class Journey:
     def send(self, *words: Any) -> Any:
         return self.servers.route(self.desired.instances[0].address, *words)
 
-    def write(self, slots: Sequence[int]) -> None:
+    def write(self, slots: Sequence[int], *, must_succeed: bool = False) -> None:
         for slot in slots:
             key, value = f"{{{tags()[slot]}}}{self.chance.randrange(5)}", str(self.chance.random())
             with contextlib.suppress(CommandError, Unreachable):
-                self.send("SET", key, value)
+                (self.read if must_succeed else self.send)("SET", key, value)
                 self.values[key] = value
 
     def run(self, at: int = 0, fault: Callable[[], None] | None = None, counted: set[str] = CHANGING) -> Any:
@@ -119,6 +120,10 @@ class Journey:
     def arrive(self) -> Any:
         """One run has to repair everything."""
         outcome = self.run()
+        self.check()
+        return outcome
+
+    def check(self) -> None:
         for address in set(self.servers.processes) - {one.address for one in self.desired.instances}:
             self.servers.kill(address)
         assert {key: self.read("GET", key) for key in self.values} == self.values
@@ -130,19 +135,9 @@ class Journey:
         deleted = self.chance.choice(sorted(self.values))
         self.read("DEL", deleted)
         self.values[deleted] = None
-        return outcome
 
     def read(self, *words: Any) -> Any:
-        """On a busy machine a healthy cluster can be down for a moment."""
-        answers = []
-
-        def is_answered() -> bool:
-            with contextlib.suppress(CommandError):
-                answers.append(self.send(*words))
-            return bool(answers)
-
-        self.servers.until(is_answered)
-        return answers[0]
+        return self.servers.route_when_up(self.desired.instances[0].address, *words)
 
     # Changes of what is declared
 
@@ -163,10 +158,10 @@ class Journey:
         at = self.chance.randrange(len(self.rows))
         self.rows[at] = self.new_row(self.rows[at].get("weight", 1))
 
-    def fill_moving_slots(self) -> None:
+    def fill_moving_slots(self, *, must_succeed: bool = False) -> None:
         moves = [step for step in plan_present(self.desired, self.now()).steps if isinstance(step, Move)]
         self.hot = [slot for step in moves for slot in sorted(step.slots)[:3]] or [0]
-        self.write(self.hot * 6)
+        self.write(self.hot * 6, must_succeed=must_succeed)
 
     # Faults
 
@@ -256,6 +251,59 @@ class Journey:
         print("  fault:", getattr(fault, "__name__", ""))
         fault()
 
+    def outage(self) -> None:
+        """Instances stop, and meet with faults. Some boot, some come late, and the run starts the rest.
+
+        The operator follows the first advice of each refusal, but waits for the late ones instead of lose_data.
+        """
+        chance, servers, now = self.chance, self.servers, self.now()
+        self.write(chance.sample(range(16384), 20), must_succeed=True)
+        servers.replicated(self.desired)
+        rows = chance.sample(self.rows, chance.choice([2, 4, len(self.rows), len(self.rows)]))
+        addresses = {row["name"]: "{host}:{port}".format(**row) for row in rows}
+        for address in addresses.values():
+            servers.send(address, signal.SIGSTOP)
+        for address in addresses.values():
+            servers.kill(address)
+        # One disk of each shard stays whole.
+        victims = [chance.choice(now.shard(master)).name for master in now.serving_masters() if chance.random() < 0.5]
+        faults = {
+            name: chance.choice(["damage", "cut", "erase", "nodes.conf"]) for name in victims if name in addresses
+        }
+        for name, fault in faults.items():
+            if fault == "erase":
+                shutil.rmtree(servers.folder(addresses[name]) / "appendonlydir")
+            elif fault == "nodes.conf":
+                (servers.folder(addresses[name]) / "nodes.conf").write_text("va")
+            else:
+                servers.damage_aof(addresses[name], chance.random() * 0.8)
+            if fault == "cut":
+                servers.cut_aof(addresses[name])
+        swapped = rows[: chance.choice([0, 2, 4])]
+        for first, second in zip(swapped[::2], swapped[1::2]):
+            servers.swap(addresses[first["name"]], addresses[second["name"]])
+            first["host"], second["host"], first["port"], second["port"] = (
+                second["host"], first["host"], second["port"], first["port"],
+            )  # fmt: skip
+        late = [row["name"] for row in chance.sample(rows, chance.choice([0, 1, 2]))]
+        # What Redis does at boot is no step of a run. So only instances boot that cannot destroy the last whole copy.
+        can_boot = not (faults and swapped)
+        booting = [row for row in rows if can_boot and row["name"] not in (*late, *faults) and chance.random() < 0.5]
+        print("outage:", sorted(addresses), faults, "swapped:", [row["name"] for row in swapped], "late:", late)
+        print("  masters:", [[member.name for member in now.shard(master)] for master in now.serving_masters()])
+        print("  booting:", [row["name"] for row in booting])
+        servers.start(*("{host}:{port}".format(**row) for row in booting))
+        desired = build_desired_topology(self.rows, threshold=0, allow_data_move=True)
+        if late:
+            try:
+                print("  done:", servers.follow_advice(desired, absent=late))
+                self.write(chance.sample(range(16384), 10))
+                servers.replicated(desired)
+            except ValidationError:
+                print("  waits for", late)
+        print("  done:", servers.follow_advice(desired))
+        self.check()
+
     def leg(self) -> None:
         chance, gentle = self.chance, (self.fail_over, self.crash, self.restart)
         change = chance.choice([self.resize, self.resize, self.resize, self.reweigh, self.reweigh, self.exchange, None])
@@ -281,7 +329,7 @@ def test_a_short_journey(servers: Any) -> None:
     """A new shard; the run is killed in the middle of a slot; the source fails over; all addresses change."""
     journey = Journey(servers, 1)
     journey.resize()
-    journey.fill_moving_slots()
+    journey.fill_moving_slots(must_succeed=True)
     journey.run(2, counted={"MIGRATE"})
     now = journey.now()
     source = next(one for one in now.running() if one.address == journey.involved[-1])
@@ -298,3 +346,11 @@ def test_a_random_journey(servers: Any, seed: int) -> None:
     journey = Journey(servers, seed)
     for _leg in range(5):
         journey.leg()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", sorted(parse_ranges(os.environ.get("REDIS_JOURNEYS", "1-8"))))
+def test_a_random_journey_through_outages(servers: Any, seed: int) -> None:
+    journey = Journey(servers, seed)
+    for _leg in range(3):
+        journey.outage()

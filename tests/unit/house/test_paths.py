@@ -29,6 +29,7 @@ EXCEPTIONS = {
     "elasticsearch/templates/elasticsearch.service.j2": "the package's JVM options write there",
     "tomcat/catalina/files.py": "recognises libraries of the distribution",
     "tomcat/mod_jk/rules.py": "recognises directories that the distribution's Apache serves",
+    "redis_cluster/instance/snapshot.py": "large files go to /var/tmp unless TMPDIR is set: /tmp may be in memory",
     "redis_cluster/params.py": "systemd puts RuntimeDirectory= below /run",
     "redis_cluster/rules.py": "systemd puts RuntimeDirectory= and LogsDirectory= below /run and /var/log",
     "redis_cluster/templates/steadfast-redis@.service.j2": "systemd puts RuntimeDirectory= below /run",

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from ...host.process import Run
@@ -13,24 +13,37 @@ from .instance.change import InstanceChange
 from .instance.local import LocalInstance, load_wanted_files
 from .instance.sandbox import run_test_server
 from .instance.tls import switch_tls
-from .types import NodeConfig, TlsSwitch
+from .types import InstanceConfig, NodeConfig, Preparation, TlsSwitch
 
 
-def apply_action(run: Run, node: NodeConfig, port: int, action: str) -> None:
+def apply_action(
+    run: Run, node: NodeConfig, port: int, action: str, preparations: Collection[Preparation] = ()
+) -> None:
     """Change one instance. Raises HostError, Rejected, CommandError, OSError.
 
     ``restart`` only sets what the running instance accepts. ``restarted`` follows in its turn, and restarts it.
     """
-    instance = next(instance for instance in node["instances"] if instance["port"] == port)
+    instance = _find_instance(node, port)
     change = InstanceChange(run, node, instance)
     if action == "start":
-        change.start()
+        change.start(preparations)
+    elif action == "promoted":
+        change.take_over()
     elif action == "reset":
         change.reset()
     elif action == "restarted":
         change.restart()
     else:
         change.reload(run_test_server(node["server"]["binary"], node["server"]["user"], load_wanted_files(instance)))
+
+
+def keep_data(run: Run, node: NodeConfig, port: int, directory: str) -> None:
+    """Copy the data of an instance, running or stopped. Raises HostError, CommandError, OSError."""
+    InstanceChange(run, node, _find_instance(node, port)).keep_data(directory)
+
+
+def _find_instance(node: NodeConfig, port: int) -> InstanceConfig:
+    return next(instance for instance in node["instances"] if instance["port"] == port)
 
 
 def switch_cluster_tls(node: NodeConfig, local: LocalInstance, switches: Mapping[str, TlsSwitch]) -> None:

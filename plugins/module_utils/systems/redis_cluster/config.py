@@ -47,6 +47,7 @@ def render_config(host: RedisHost, render: Render) -> NodeConfig:
         connection={**values["connection"], "renamed": renamed},
         goal=values["goal"],
         stopped=values["stopped"],
+        counts_keys=values["counts_keys"],
     )
 
 

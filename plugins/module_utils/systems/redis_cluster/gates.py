@@ -11,7 +11,10 @@ from ...pipeline.errors import group_by_message
 from ...pipeline.plan import shorten_reasons
 from ...pipeline.types import Action
 from .health import get_cluster_problems
+from .instance.data import describe_member
 from .instance.formats import can_read_format, get_server_format
+from .params import get_client_port
+from .starts import Holder, Starts, plan_starts
 from .types import InstanceState, InstanceValidation, Params, Preview, RedisCluster
 
 
@@ -81,7 +84,28 @@ def find_copies(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> 
     }
 
 
-def check_change(cluster: RedisCluster, instances: Sequence[PlannedInstance], preview: Preview) -> list[str]:
+def check_starts(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> Starts:
+    """Compare the keys of the instances that the run connects with each other."""
+    copies, holders = find_copies(cluster, instances), []
+    for instance in instances:
+        if data := instance.validation["data"]:
+            params, is_stopped = cluster.params[instance.host], data["is_stopped"]
+            holders.append(
+                Holder(
+                    instance.name,
+                    f"{params['address']}:{get_client_port(params, instance.port)}",
+                    # A copy starts empty, with a new identity.
+                    describe_member(()) if instance.name in copies else data,
+                    is_changed=not is_stopped and instance.action != "none",
+                    lacks_aof=is_stopped and not instance.validation["has_aof"],
+                )
+            )
+    return plan_starts(holders, cluster.shared_params["allowed_repairs"])
+
+
+def check_change(
+    cluster: RedisCluster, instances: Sequence[PlannedInstance], preview: Preview, starts: Starts
+) -> list[str]:
     """Return every reason against the change."""
     params, copies = cluster.shared_params, find_copies(cluster, instances)
     by_instance = {}
@@ -90,12 +114,14 @@ def check_change(cluster: RedisCluster, instances: Sequence[PlannedInstance], pr
         by_instance[instance.name] = list(_find_impossible(params, instance, copies.get(instance.name, ""))) or [
             f"{message}. To accept this, set redis_cluster_allow_unsafe_change=true" for message in unsafe
         ]
-    errors = [*group_by_message(by_instance), *_check_tls_ports(cluster)]
+    errors = [*group_by_message(by_instance), *_check_tls_ports(cluster), *starts.errors]
+    # The preview also sees replicas on hosts outside of this run.
     errors += [
         f"{instance.name} would start empty or with an old snapshot, and its replica would copy that and lose its "
         f"keys. First run redis_cluster_fix on the other members, with {instance.host} in redis_cluster_absent_members "
-        "and redis_cluster_allowed_repairs: [takeover]. Or send CLUSTER FAILOVER TAKEOVER to the replica"
+        "and redis_cluster_allowed_repairs: [takeover]"
         for instance in instances
+        if not starts.errors and instance.name not in starts.held
         if instance.name in preview["awaited_masters"] and "lose_data" not in params["allowed_repairs"]
         if instance.action == "start" and (instance.name in copies or not instance.validation["has_aof"])
     ]

@@ -19,7 +19,10 @@ def check_health(states: Mapping[str, State]) -> Health:
         for problem in state["problems"]
         if problem not in cluster_problems
     ]
-    return Health([*node_problems, *dict.fromkeys(cluster_problems)], _summarise(states))
+    warnings = [warning for state in states.values() if state["cluster"] for warning in state["cluster"]["warnings"]]
+    # The pipeline warns of absent members itself.
+    warnings = [warning for warning in warnings if not warning.endswith("is declared as down")]
+    return Health([*node_problems, *dict.fromkeys(cluster_problems)], _summarise(states), list(dict.fromkeys(warnings)))
 
 
 def get_cluster_problems(state: State) -> list[str]:

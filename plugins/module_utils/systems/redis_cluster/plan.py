@@ -8,18 +8,21 @@ No gate stands before starts and repairs, so that a run can end an outage.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TypedDict
 
 from ...pipeline.errors import ValidationError, raise_errors
 from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
 from ...pipeline.types import Arguments
-from .gates import PlannedInstance, check_change, find_copies, has_failover, list_instances
+from .effects import describe_effects, describe_step_effect
+from .gates import PlannedInstance, check_change, check_starts, find_copies, has_failover, list_instances
 from .health import check_health
 from .instance.formats import get_server_format
+from .risks import find_standing_consent
+from .starts import Starts
 from .topology.slots import SLOTS
-from .types import NodeArgument, Preview, RedisCluster, TlsSwitch, Values
+from .types import NodeArgument, Preparation, Preview, RedisCluster, TlsSwitch, Values
 
 
 class BackupShard(TypedDict):
@@ -36,6 +39,13 @@ class Details(TypedDict, total=False):
     coordinator: str
     #: host -> port -> start, reset, reload or restart
     actions: dict[str, dict[str, str]]
+    #: the same, for the instances that wait until the replicas in ``promoted`` (host -> ports) have taken over
+    held_actions: dict[str, dict[str, str]]
+    promoted: dict[str, list[int]]
+    #: host -> port -> what is done with its files before its start
+    preparations: dict[str, dict[str, list[Preparation]]]
+    #: host -> the ports whose data is copied before the starts
+    kept: dict[str, list[int]]
     #: host -> the ports to take a snapshot of
     snapshots: dict[str, list[int]]
     #: host -> the ports to stop for good
@@ -76,14 +86,15 @@ def plan_change(cluster: RedisCluster) -> Plan:
         return _plan_backup(cluster, expected)
 
     instances, preview = list_instances(cluster), cluster.validations[coordinator]["preview"]
-    raise_errors(check_change(cluster, instances, preview))
+    starts = check_starts(cluster, instances)
+    raise_errors(check_change(cluster, instances, preview, starts))
     install, change = _plan_install(cluster), _Sequence()
     details = Details(coordinator=coordinator)
     report = _plan_snapshots(cluster, instances, change, details)
     writers = [host for host, validation in cluster.validations.items() if validation["writes_password"]]
     change.add("write_password", [Step(host, "write the password file", "it differs") for host in writers])
     _plan_tls_switch(instances, change, details)
-    _plan_starts_and_reloads(cluster, instances, change, details)
+    _plan_starts_and_reloads(cluster, instances, starts, change, details)
 
     # Replicas first: an old server cannot follow a new one.
     restarts = [instance for instance in instances if instance.action == "restart"]
@@ -210,19 +221,36 @@ def _plan_tls_switch(instances: Sequence[PlannedInstance], change: _Sequence, de
 
 
 def _plan_starts_and_reloads(
-    cluster: RedisCluster, instances: Sequence[PlannedInstance], change: _Sequence, details: Details
+    cluster: RedisCluster, instances: Sequence[PlannedInstance], starts: Starts, change: _Sequence, details: Details
 ) -> None:
+    def list_ports(names: Collection[str]) -> dict[str, list[int]]:
+        return {
+            host: [entry.port for entry in instances if entry.host == host and entry.name in names]
+            for host in cluster.params
+        }
+
     copies = find_copies(cluster, instances)
     changed = [instance for instance in instances if instance.action != "none"]
     details["actions"] = {host: {} for host in cluster.params}
+    details["held_actions"] = {host: {} for host in cluster.params}
+    details["preparations"] = {host: {} for host in cluster.params}
+    details["kept"], details["promoted"] = list_ports(starts.kept), list_ports(starts.promoted)
     for instance in changed:
-        details["actions"][instance.host][str(instance.port)] = "reset" if instance.name in copies else instance.action
+        actions = details["held_actions"] if instance.name in starts.held else details["actions"]
+        actions[instance.host][str(instance.port)] = "reset" if instance.name in copies else instance.action
+        details["preparations"][instance.host][str(instance.port)] = starts.preparations.get(instance.name, [])
+    directory = cluster.values[cluster.shared_params["host"]]["rollback_dir"]
+    change.add("keep_data", [Step(name, "copy its data", f"to {directory}-discarded") for name in sorted(starts.kept)])
+    change.steps += starts.steps
     change.steps += [Step(name, "set its data aside", f"it is a copy of {other}") for name, other in copies.items()]
     change.steps += [
-        Step(instance.name, instance.action, instance.reason) for instance in changed if instance.action != "restart"
+        Step(instance.name, instance.action, instance.reason, _describe_effects(instance))
+        for instance in changed
+        if instance.action != "restart"
     ]
     # An instance that restarts later gets its new settings now, such as the password for its master.
     change.tasks += ["apply"] if changed else []
+    change.tasks += ["take_over"] if starts.promoted else []
 
 
 def _describe_topology_steps(instances: Sequence[PlannedInstance], preview: Preview) -> list[Step]:
@@ -230,18 +258,25 @@ def _describe_topology_steps(instances: Sequence[PlannedInstance], preview: Prev
     if any(instance.validation["tls_switch"] or instance.starts_with_data for instance in instances):
         return [Step("cluster", "repair", "if that is needed then")]
     return [
-        Step("cluster", "change", description, "redirects" if description.startswith("move ") else "nothing")
-        for description in preview["steps"]
+        Step("cluster", "change", description, describe_step_effect(description)) for description in preview["steps"]
     ]
+
+
+def _describe_effects(instance: PlannedInstance, *effects: str) -> str:
+    if instance.action == "start" and not instance.state["stopped"]:
+        effects = ("its connections end",)
+    return "; ".join([*effects, *describe_effects(instance.validation["reasons"])]) or "nothing"
 
 
 def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Step:
     params = cluster.shared_params
     if not instance.state["is_master"]:
-        return Step(instance.name, "restart", instance.reason)
+        return Step(instance.name, "restart", instance.reason, _describe_effects(instance))
     if not has_failover(params) or (params["absent_members"] and not instance.state["replicas"]):
-        return Step(instance.name, "restart", instance.reason, "no answers until it is back")
-    return Step(instance.name, "fail over, restart", instance.reason, "they reconnect")
+        return Step(
+            instance.name, "restart", instance.reason, _describe_effects(instance, "no answers until it is back")
+        )
+    return Step(instance.name, "fail over, restart", instance.reason, _describe_effects(instance, "they reconnect"))
 
 
 def _plan_turn(cluster: RedisCluster, instance: PlannedInstance) -> Turn:
@@ -293,6 +328,8 @@ def _list_warnings(cluster: RedisCluster, preview: Preview, *, is_healthy: bool)
     shared = cluster.shared_params
     warnings = [*shared["warnings"], *preview["unfinished"], *preview["warnings"]]
     warnings += [f"The run stops if this is still so after the starts: {error}" for error in preview["errors"]]
+    if is_healthy and not preview["steps"] and not any(entry["is_pending"] for entry in cluster.validations.values()):
+        warnings += find_standing_consent(shared)
     leaving = [f"{host}:{port}" for host, params in cluster.params.items() for port in params["leaving_ports"]]
     warnings += [
         f"redis_cluster_leaving: {name} is not in this run" for name in shared["leaving"] if name not in leaving

@@ -11,7 +11,7 @@ from typing import Optional
 from ...pipeline.errors import group_by_message
 from ...pipeline.templates import format_location
 from ...pipeline.types import Findings
-from . import memory
+from . import memory, risks
 from .acl import Acl, parse_acl
 from .announce import check_announcements, find_unchecked_announcements
 from .parser import Config, FileError, IncludeReader, parse_config, quote_word
@@ -46,13 +46,15 @@ _NOT_FROM_INCLUDES = {
     "cluster-announce-bus-port": "0",
 }
 _PATH_DIRECTIVES = ("dir", "aclfile", "unixsocket")
-#: Directive -> the server's default. If members differ in these, they judge the same failure differently.
+#: Directive -> the server's default. If members differ in these, a failover changes how the cluster behaves.
 _SHARED_DEFAULTS = {
     "cluster-node-timeout": "15000",
     "cluster-require-full-coverage": "yes",
     "cluster-allow-reads-when-down": "no",
     "cluster-replica-validity-factor": "10",
     "cluster-preferred-endpoint-type": "ip",
+    "appendonly": "no",
+    "maxmemory-policy": "noeviction",
 }
 #: Options of ExecStart that may follow the files. Any other would override redis.conf without being checked.
 _START_OPTIONS = ("--supervised", "--daemonize")
@@ -74,6 +76,9 @@ def check_configs(cluster: RedisCluster) -> Findings:
                 instance, check_announcements(config, by_port)
             )
             warnings[host] += format_errors(instance, [*find_weaknesses(config), *find_unchecked_announcements(config)])
+            warnings[host] += format_errors(
+                instance, risks.find_blocked_writes(config, cluster.params[host]["replicas"])
+            )
         if not errors[host] and not cluster.params[host]["state"]:
             errors[host] += _check_node_memory(cluster, host)
     if cluster.shared_params["mode"] == "cluster":
@@ -84,6 +89,7 @@ def check_configs(cluster: RedisCluster) -> Findings:
     messages = group_by_message(errors)
     if not messages and cluster.shared_params["mode"] == "cluster":
         messages += _check_shared_commands(cluster, configs)
+        messages += risks.check_loopback_addresses({host: node["address"] for host, node in cluster.configs.items()})
     return Findings(messages, group_by_message(warnings))
 
 
@@ -104,6 +110,7 @@ def check_instance(
         *check_acl(acl, node["passwords"][0]),
         *check_service(service, node, instance),
         *check_restart_delay(config, service),
+        *(risks.check_boot_delay(config, service) if node["enabled"] else ()),
         *check_logfile(config, service),
         *check_memory_limit(config, service),
     ]
@@ -296,6 +303,9 @@ def find_weaknesses(config: Config) -> Iterator[FileError]:
             "cluster-allow-replica-migration",
             "a replica may move to a master on its own machine. Write 'cluster-allow-replica-migration no'",
         )
+    yield from risks.find_missing_persistence(config)
+    yield from risks.find_missing_memory_limit(config)
+    yield from risks.find_disabled_failover(config)
 
 
 def _find_differences(config: Config, first_name: str, first: Config) -> Iterator[FileError]:

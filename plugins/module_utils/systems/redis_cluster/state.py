@@ -135,8 +135,8 @@ def _read_cluster(arguments: InfoArguments, member: Optional[LocalInstance]) -> 
         return None
     check_majority = arguments["check_majority"] and bool(arguments["nodes"])
     report, topology = build_report(desired, credentials, check_majority=check_majority)
-    if arguments["write_test"] and not report["problems"]:
-        report["problems"] = check_writes(topology, credentials)
+    if arguments["write_test"]:
+        report["problems"] += check_writes(topology, credentials)
     return report
 
 

@@ -15,6 +15,10 @@ from ...pipeline.types import Action, Cluster, CommonParams, CommonState, Common
 Operation = Literal["", "present", "spread", "balanced", "failover", "backup", "restore"]
 
 
+#: What is done with the files of a stopped instance before its start.
+Preparation = Literal["remove_data", "remove_nodes_conf", "remove_master_address"]
+
+
 class Layout(TypedDict):
     """Where the instances of a node are found. The unit of an instance is ``SERVICE_NAME@PORT.service``."""
 
@@ -255,6 +259,8 @@ class Values(TypedDict):
     coordinator: str
     #: HOST:PORT of the instances that are known to be stopped, or do not exist yet
     stopped: list[str]
+    #: whether an instance is stopped or has no link to its master, so that the keys of all have to be counted
+    counts_keys: bool
     #: whether the run compares and changes the files of the instances
     manages_instances: bool
     rollback_dir: str
@@ -314,6 +320,7 @@ class NodeConfig(TypedDict):
     connection: Connection
     goal: Goal
     stopped: list[str]
+    counts_keys: bool
 
 
 class TlsSwitch(TypedDict):
@@ -328,6 +335,32 @@ class TlsSwitch(TypedDict):
     closed_ports: list[str]
     #: the addresses of the clients that use a closed port
     locked_out: list[str]
+
+
+class InstanceData(TypedDict):
+    """The keys of a member, and its place in the cluster as it knows it. For a stopped one, what its files hold."""
+
+    id: str
+    #: only for a replica: the id of its master, and the HOST:PORT at which it looks for it
+    master_id: str
+    master_address: str
+    #: the ids of the other members of its shard
+    shard_ids: list[str]
+    #: the slots of its shard, such as "0-5460", and its configuration epoch
+    ranges: str
+    epoch: int
+    #: "SLOT:KEYS SLOT:KEYS ..."
+    key_counts: str
+    is_stopped: bool
+    #: seconds since its process started; 0 if it is stopped
+    uptime: int
+    #: seconds since its last write (stopped) or its last contact with its master (running); -1 if that is not known
+    age: int
+    #: why its keys could not be counted, or ''
+    error: str
+    #: The server cannot load its data, or its nodes.conf.
+    is_damaged: bool
+    has_damaged_nodes_conf: bool
 
 
 class InstanceValidation(TypedDict):
@@ -346,6 +379,8 @@ class InstanceValidation(TypedDict):
     data_format: int
     has_aof: bool
     tls_switch: Optional[TlsSwitch]
+    #: only for a member of a cluster, and only if the run may make one instance copy another
+    data: Optional[InstanceData]
 
 
 class Preview(TypedDict):

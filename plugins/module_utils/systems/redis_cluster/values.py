@@ -33,7 +33,8 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     }
     # The playbooks for a running cluster leave the instances alone, unless a repair needs them.
     operation = cluster.shared_params["state"]
-    needs_repair = operation == "present" and not all(instance["is_linked"] for instance in instances.values())
+    has_unlinked = not all(instance["is_linked"] for instance in instances.values())
+    needs_repair = operation == "present" and has_unlinked
     return {
         host: Values(
             password=password,
@@ -41,6 +42,7 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
             goal=goal,
             coordinator=_choose_coordinator(cluster),
             stopped=[name for name, instance in instances.items() if instance["stopped"]],
+            counts_keys=has_unlinked,
             manages_instances=not operation or needs_repair,
             rollback_dir=f"{params['data_dir']}/before-{date}",
         )

@@ -12,6 +12,7 @@ import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.systems.redis_cluster.health import check_health
+from module_utils.systems.redis_cluster.instance.data import describe_member
 from module_utils.systems.redis_cluster.plan import plan_change
 from module_utils.systems.redis_cluster.state import create_stopped_instance
 from module_utils.systems.redis_cluster.topology.reconcile import create_empty_preview
@@ -22,7 +23,7 @@ UNSAFE = {"allow_unsafe_change": True}
 RUNNING = {**create_stopped_instance(), "running": True, "stopped": False, "server": "redis 7.0.15", "replicas": 1}
 UNCHANGED = {
     "action": "none", "reasons": [], "unsafe": [], "is_volatile": False, "known_address": "", "data_format": 0,
-    "has_aof": False, "tls_switch": None,
+    "has_aof": False, "tls_switch": None, "data": None,
 }  # fmt: skip
 
 
@@ -38,6 +39,7 @@ def plan(
     preview: Any = (),
     problems: Any = (),
     node: Any = (),
+    data: Any = (),
     **params: Any,
 ) -> Plan:
     """Three machines with a master at 7000. ``each`` changes state and validation of every instance."""
@@ -47,11 +49,13 @@ def plan(
             port: {**RUNNING, **UNCHANGED, "id": host + port, "is_master": port == "7000", "slots": 1, **dict(each)}
             for port in PORTS
         }
-        report = {"problems": list(problems), "nodes": {}}
+        for port, instance in instances.items():
+            instance["data"] = dict(data).get(f"{host}:{port}")
+        report = {"problems": list(problems), "warnings": [], "nodes": {}}
         states[host] = make_state(running=True, instances=instances, cluster=report, problems=list(problems))
         validations[host] = {
             "instances": instances, "server": target, "is_installed": True, "support_files": [],
-            "disables_package_unit": False, "writes_password": False,
+            "disables_package_unit": False, "writes_password": False, "is_pending": False,
             "preview": {**create_empty_preview(), **dict(preview)},
         }  # fmt: skip
         states[host].update(node)
@@ -159,6 +163,46 @@ def test_no_master_starts_empty_while_its_replica_waits_for_it(empty: Any) -> No
     plan({**stopped, "has_aof": True}, **outage)
 
 
+def test_a_replica_with_better_data_takes_over_before_its_master_starts() -> None:
+    shard = {**describe_member(()), "ranges": "0-9", "epoch": 1}
+    data = {
+        "n1:7000": {**shard, "id": "m", "error": "Bad file format", "is_damaged": True},
+        "n2:7001": {**shard, "id": "r", "master_id": "m", "key_counts": "3:305"},
+    }
+    each = {"action": "start", "has_aof": True}
+    with pytest.raises(ValidationError, match=r"n1:7000 cannot load its data.*lose 305 of its 305 keys.*\[takeover\]"):
+        plan(each, data=data)
+    result = plan(each, data=data, allowed_repairs=["takeover"])
+    details: Any = result.details
+    assert result.tasks[:4] == ["keep_data", "apply", "take_over", "change_topology"]
+    assert (details["kept"]["n1"], details["promoted"]["n2"]) == ([7000], [7001])
+    assert (details["actions"]["n1"], details["held_actions"]["n1"]) == ({"7001": "start"}, {"7000": "start"})
+    assert details["preparations"]["n1"]["7000"] == ["remove_data"]
+    steps = plan(each, data=data, allowed_repairs=["lose_data"]).steps
+    assert ("n2:7001", "discard 305 keys, keep a copy") in [(step.node, step.action) for step in steps]
+
+
+@pytest.mark.parametrize(
+    ("action", "reason", "effect"),
+    [
+        ("reload", "users change", "a removed password"),
+        ("reload", "tls-auth-clients changes", "need a certificate"),
+        ("reload", "hz changes", "not known for hz"),
+        ("restart", "bind changes", "an address that is removed stops answering"),
+    ],
+)
+def test_the_plan_names_the_effect_on_clients(action: str, reason: str, effect: str) -> None:
+    steps = plan({"action": action, "reasons": [reason]}).steps
+    assert [effect in step.clients for step in steps if step.reason == reason] == [True] * 6
+
+
+def test_consent_that_is_not_needed_gets_a_warning() -> None:
+    assert "redis_cluster_allow_data_move is set, but" in plan(allow_data_move=True).warnings[0]
+    assert plan(allow_data_move=True, preview={"steps": ["move slot 1"]}).warnings == []
+
+
 def test_a_problem_of_the_cluster_is_listed_once() -> None:
-    states: Any = {host: make_state(problems=["own", "shared"], cluster={"problems": ["shared"]}) for host in HOSTS}
+    report = {"problems": ["shared"], "warnings": ["no replicas"]}
+    states: Any = {host: make_state(problems=["own", "shared"], cluster=report) for host in HOSTS}
+    assert check_health(states).not_checked == ["no replicas"]
     assert check_health(states).problems == ["n1: own", "n2: own", "n3: own", "shared"]

@@ -137,7 +137,10 @@ def test_a_member_listens_on_the_address_that_it_announces(bind: str, address: s
 def test_a_template_without_an_aof_needs_a_delay_before_the_restart(tmp_path: Path) -> None:
     template = use_template(tmp_path, "config", MINIMAL + "appendonly no")
     assert "RestartSec=32000ms" in list_errors(**template)[0]
-    render_node(**template, unit_extra="RestartSec=1min")
+    assert "must wait 32 s at boot" in list_errors(**template, unit_extra="RestartSec=1min")[0]
+    render_node(**template, unit_extra="RestartSec=1min", enabled=False)
+    render_node(**template, unit_extra="RestartSec=1min\nExecStartPre=/bin/sleep 32")
+    render_node(appendonly=False, node_timeout=2750)
 
 
 @pytest.mark.parametrize(
@@ -205,3 +208,24 @@ def test_a_diff_shows_no_secret_of_a_template(tmp_path: Path) -> None:
     assert "+hz 17" in diff
     assert "SECRET" not in diff
     assert PASSWORD not in diff
+
+
+@pytest.mark.parametrize(
+    ("variables", "warning"),
+    [
+        ({"appendonly": False, "save_points": []}, "a power failure loses all keys"),
+        ({"maxmemory": "0"}, "can grow until it is killed"),
+        ({"config": {"cluster-replica-no-failover": True}}, "does not replace a dead master"),
+        ({"config": {"min-replicas-to-write": 1}}, "writes fail after a failover"),
+        ({"n2": {"maxmemory_policy": "allkeys-lru"}}, "maxmemory-policy is allkeys-lru, but noeviction on n1"),
+        ({}, ""),
+    ],
+)
+def test_a_risk_for_a_bad_day_gets_a_warning(variables: Any, warning: str) -> None:
+    run = make_run(**variables)
+    run.check()
+    assert warning in run.warnings[0] if warning else not run.warnings
+
+
+def test_a_member_with_a_loopback_address_is_refused() -> None:
+    assert "cannot reach the loopback address" in list_errors(address="127.0.1.1", bind=["127.0.1.1"])[0]

@@ -13,7 +13,7 @@ import os
 import pwd
 import shutil
 import time
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Optional
 
 from ....host.files import read_text, write_atomically
@@ -22,12 +22,15 @@ from ....host.systemd import read_journal, systemctl
 from ..parser import parse_config
 from ..replies import parse_fields, parse_nodes
 from ..resp import Client
-from ..types import InstanceConfig, NodeConfig
+from ..topology.takeover import take_over
+from ..types import InstanceConfig, NodeConfig, Preparation
 from .compare import ServerSettings, compare_instance
+from .data import keep_files, prepare_files
 from .local import LocalInstance, load_wanted_files
 
 #: How long a snapshot or the rewrite of an AOF may take.
 SAVE_SECONDS = 3600
+_NO_FAILOVER = "cluster-replica-no-failover"
 _BACKGROUND_JOBS = ("loading", "rdb_bgsave_in_progress", "aof_rewrite_in_progress", "aof_rewrite_scheduled")
 
 
@@ -39,15 +42,33 @@ class InstanceChange:
         self._local = LocalInstance(node["layout"], instance["port"], node["passwords"])
         self._wanted = load_wanted_files(instance)
 
-    def start(self) -> None:
+    def start(self, preparations: Collection[Preparation] = ()) -> None:
         """Stop it if it runs, write its files, give its data to the user of the server, and start it."""
         if self._local.written.unit_text:
             systemctl(self._run, "stop", self._local.unit)
+        prepare_files(self._wanted.config, preparations)
         self._write_files()
         try:
             systemctl(self._run, "start", self._local.unit)
         except HostError as error:
-            raise HostError(f"{error} End of its log: {read_journal(self._run, self._local.unit)}") from None
+            log = read_journal(self._run, self._local.unit)
+            if "redis-check-aof" in log or "valkey-check-aof" in log:
+                log += " Do not follow this advice yet: it deletes keys. Run the playbook redis_cluster_fix first."
+            raise HostError(f"{error} End of its log: {log}") from None
+
+    def keep_data(self, directory: str) -> None:
+        """Copy its data to ``directory/PORT``. A unit that keeps failing is stopped for that."""
+        running = self._local.read_if_running()
+        if running and running.settings.info["loading"] == "0":
+            save_snapshot(self._local, directory)
+        else:
+            self._run(["systemctl", "stop", self._local.unit])
+            keep_files(self._wanted.config, f"{directory}/{self._local.port}")
+
+    def take_over(self) -> None:
+        """Let a replica take its master's place without a vote, unless it was elected meanwhile."""
+        with self._local.connect() as client:
+            take_over(client)
 
     def restart(self) -> None:
         """Restart an instance that answers."""
@@ -58,7 +79,12 @@ class InstanceChange:
             if _wait_until_idle(client)["aof_enabled"] == "1" and needs_rewrite:
                 client.call("BGREWRITEAOF")
                 _wait_until_idle(client)
+            is_held_back = client.pipeline([["CONFIG", "GET", _NO_FAILOVER]])[0] == [_NO_FAILOVER, "yes"]
         self.start()
+        # What an operator has switched by hand stays so.
+        if is_held_back and not any(files.config.find(_NO_FAILOVER) for files in (self._local.started, self._wanted)):
+            with LocalInstance(self._node["layout"], self._local.port, self._node["passwords"]).connect() as client:
+                client.pipeline([["CONFIG", "SET", _NO_FAILOVER, "yes"]])
 
     def reload(self, tested: Optional[ServerSettings]) -> None:
         """Change what needs no restart. Files come last: with ``appendonly yes`` and no AOF it would start empty."""

@@ -17,9 +17,10 @@ from ..parser import Config, FileError
 from ..replies import parse_nodes
 from ..resp import CommandError, Unreachable
 from ..rules import check_instance, format_errors
-from ..types import InstanceConfig, InstanceValidation, NodeConfig, TlsSwitch
+from ..types import InstanceConfig, InstanceData, InstanceValidation, NodeConfig, TlsSwitch
 from . import compare
 from .compare import InstanceFiles, RunningInstance, ServerSettings
+from .data import read_running_data, read_stopped_data
 from .formats import read_data_format
 from .includes import read_include
 from .local import LocalInstance, load_wanted_files, read_saved_nodes
@@ -57,14 +58,28 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
     local = LocalInstance(node["layout"], instance["port"], node["passwords"])
     try:
         running = local.read_if_running()
+        is_loading = running is not None and running.settings.info["loading"] == "1"
+        # With damaged files, it loads and ends again and again.
+        if running and is_loading and running.settings.info["role"] == "master" and is_installed:
+            data = _read_files(node, wanted.config)
+            if data and data["is_damaged"]:
+                _inspect_stopped(local, wanted.config, result.validation)
+                result.validation["data"] = data
+                return result
         if running:
             _compare_running(node, local, running, result, wanted=wanted, tested=tested)
+            if node["counts_keys"] and running.settings.info["cluster_enabled"] == "1" and not is_loading:
+                with local.connect() as client:
+                    result.validation["data"] = read_running_data(client)
     except (CommandError, Unreachable) as error:
         result.validation["action"], result.validation["reasons"] = "start", [str(error)]
         result.validation["unsafe"] = [f"{error}. It would be restarted without a failover"]
         return result
     if running is None:
         _inspect_stopped(local, wanted.config, result.validation)
+        # Without the server, files cannot be read. The run plans again after it has installed it.
+        if is_installed or not result.validation["data_format"]:
+            result.validation["data"] = _read_files(node, wanted.config)
     result.errors += _check_ports(wanted.config, running)
     result.errors = [f"instance {local.port}: {message}" for message in result.errors]
     result.missing_addresses = [
@@ -88,6 +103,12 @@ def check_bind(config: Config, address: str) -> list[FileError]:
     if config.get("cluster-enabled") != "yes" or is_bound or _try_bind(address, 0):
         return []
     return [config.make_error("bind", f"clients and instances connect to {address}, which bind does not have. Add it")]
+
+
+def _read_files(node: NodeConfig, wanted: Config) -> Optional[InstanceData]:
+    if wanted.get("cluster-enabled") != "yes":
+        return None
+    return read_stopped_data(node["server"]["binary"], node["server"]["user"], wanted)
 
 
 def _try_bind(address: str, port: int) -> int:
@@ -115,6 +136,7 @@ def _describe_start(wanted: Config) -> InstanceValidation:
         data_format=0,
         has_aof=False,
         tls_switch=None,
+        data=None,
     )
 
 

@@ -10,7 +10,7 @@ from typing import Optional
 
 from .desired import DesiredTopology
 from .model import Member, Topology
-from .steps import Assign, Forget, Meet, Move, Promote, Replicate, Reset, Step, describe_step
+from .steps import Assign, Forget, Keep, Meet, Move, Promote, Replicate, Reset, Step, describe_step
 
 
 @dataclass(frozen=True)
@@ -35,7 +35,7 @@ class Builder:
     """Collects steps, and keeps the topology that results from them."""
 
     def __init__(self, desired: DesiredTopology, topology: Topology) -> None:
-        self.desired = desired
+        self.desired, self.original = desired, topology
         self.topology = replace(topology, members={node: replace(member) for node, member in topology.members.items()})
         for instance in topology.absent:
             if not instance.is_down:
@@ -61,8 +61,18 @@ class Builder:
         """Return a member by its id."""
         return self.topology.members[node]
 
+    def keep(self, node: str, keys: int) -> None:
+        """Add a Keep step, unless the instance loses no key or has one already."""
+        if keys and not self.is_kept(node):
+            self.steps.append(Keep(node, keys))
+
+    def is_kept(self, node: str) -> bool:
+        """Tell whether the plan keeps a copy of an instance."""
+        return any(isinstance(step, Keep) and step.node == node for step in self.steps)
+
     def reset(self, member: Member, *, flush: bool = False, is_hard: bool = False) -> None:
-        """Add a Reset step."""
+        """Add a Reset step. With ``flush``, a copy of its keys is kept first."""
+        self.keep(member.id, member.view.keys if flush else 0)
         member.slots, member.master, member.is_joined = frozenset(), "", False
         self.steps.append(Reset(member.id, flush, is_hard))
 

@@ -85,7 +85,10 @@ def find_bus_problems(topology: Topology) -> list[str]:
 
 def find_unfinished_changes(topology: Topology) -> list[str]:
     """Report what an interrupted change has left in the cluster."""
-    messages = [f"the move of {describe_slots(topology.open_slots)} is half done"] if topology.open_slots else []
+    stale = {member.id for member in topology.stale_masters()}
+    views = [member.view for member in topology.running() if not member.master and member.id not in stale]
+    moving = topology.open_slots & frozenset().union(*(view.myself.marked | view.misplaced for view in views))
+    messages = [f"the move of {describe_slots(moving)} is half done"] if moving else []
     for member in topology.running():
         if not member.master and member.view.misplaced:
             messages.append(
@@ -180,6 +183,10 @@ def find_warnings(desired: DesiredTopology, topology: Topology) -> list[str]:
     for master in topology.serving_masters():
         if master.instance is not None and not master.instance.may_be_master:
             messages.append(f"{master.name} is a master, although it is declared as a replica")
+        replicas = topology.replicas_of(master.id)
+        if replicas and all(member.refuses_failover for member in replicas):
+            names = ", ".join(member.name for member in replicas)
+            messages.append(f"no replica would take over from {master.name}: {names} has cluster-replica-no-failover")
     return messages
 
 

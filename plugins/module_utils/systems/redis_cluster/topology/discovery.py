@@ -131,6 +131,10 @@ def build_topology(views: Sequence[View]) -> Topology:
         by_id[view.myself.id] = max(by_id.get(view.myself.id, view), view, key=_rank_original)
     cluster = _find_cluster(by_id)
     members = {node: _build_running_member(view, node in cluster) for node, view in by_id.items()}
+    for member in members.values():
+        # A replica copies whatever answers at the address that it has for its master.
+        if member.master in members and not shares_history(member.view, members[member.master].view):
+            member.link_up = False
     silent = _build_silent_members([view for node, view in by_id.items() if node in cluster], answers)
     # Valkey 8 shows a master's marks on its replicas, too. Only the master can remove them.
     masters = [members[node] for node in sorted(cluster) if not members[node].master]
@@ -146,6 +150,11 @@ def build_topology(views: Sequence[View]) -> Topology:
         copies=tuple(view for view in answers if by_id[view.myself.id] is not view),
         absent=tuple(view.instance for view in unknown if view.instance),
     )
+
+
+def shares_history(replica: View, master: View) -> bool:
+    """Tell whether the data of a replica is an earlier or the present state of a master. Source: PSYNC."""
+    return replica.info.get("master_replid") in (master.info.get("master_replid"), master.info.get("master_replid2"))
 
 
 def _rank_original(view: View) -> tuple[bool, int]:

@@ -10,14 +10,16 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Optional
 
-from ..resp import Client, CommandError, Credentials, Unreachable, Word
+from ..resp import Client, CommandError, Credentials, Word
 from . import checks, steps
 from .builder import Plan
 from .desired import Instance
 from .discovery import build_topology, read_views
+from .keep import dump_instance, write_snapshot
 from .migrate import End, Pace, Progress, move_slot
 from .model import Member, Topology, View
-from .transfer import Target, TransferError, connect, read_libraries
+from .takeover import take_over
+from .transfer import Target, TransferError, call_all, connect, read_libraries
 
 POLL_SECONDS = 0.2
 MEET_AGAIN_SECONDS = 2.0
@@ -42,6 +44,8 @@ class Executor:
     timeout: float = 60.0
     pace: Pace = field(default_factory=Pace)
     progress: Progress = field(default_factory=Progress)
+    keep_dir: str = ""
+    """Directory on this host for copies of the keys that a step deletes. Without it, such a step fails."""
     done: list[str] = field(default_factory=list)
     """Descriptions of the steps that were carried out."""
     views: list[View] = field(default_factory=list)
@@ -55,12 +59,16 @@ class Executor:
         moves = [step for step in plan.steps if isinstance(step, steps.Move)]
         self.progress.total = self.progress.moved + sum(len(step.slots) for step in moves)
         for step, text in zip(plan.steps[: plan.certain], plan.descriptions):
+            copy = ""
             try:
-                if not self._run_step(step):
+                if isinstance(step, steps.Keep):
+                    with self._connect(step.node) as client:
+                        copy = f" ({write_snapshot(self.keep_dir, plan.names[step.node], dump_instance(client))})"
+                elif not self._run_step(step):
                     return False
-            except (CommandError, Unreachable, TransferError, ExecutionError) as error:
+            except (CommandError, OSError, TransferError, ExecutionError) as error:
                 raise ExecutionError(f"cannot {text}: {error}") from None
-            self.done.append(text)
+            self.done.append(text + copy)
         return True
 
     def wait(
@@ -69,22 +77,22 @@ class Executor:
         act: Optional[Callable[[Topology], None]] = None,
         every: float = 0,
         at_least: float = 0,
+        may_end: str = "",
     ) -> Topology:
         """Wait until no condition reports a problem. Raises ExecutionError.
 
-        Meanwhile ``act`` is called at intervals of ``every`` seconds.
+        Meanwhile ``act`` is called at intervals of ``every`` seconds. The member ``may_end`` need not answer.
         """
+        needed = {node: address for node, address in self._addresses.items() if node != may_end}
         seconds = max(self.timeout, at_least)
         deadline, acted, most_copied = time.monotonic() + seconds, float("-inf"), 0
         while True:
             is_last = time.monotonic() > deadline
             self.views = read_views(self.instances, self.credentials, deep=is_last)
             topology = build_topology(self.views)
-            problems = [view.error for view in self.views if view.error and view.address in self._addresses.values()]
+            problems = [view.error for view in self.views if view.error and view.address in needed.values()]
             alive = {node for node, member in topology.members.items() if member.is_alive}
-            problems = problems or [
-                f"{address} has gone away" for node, address in self._addresses.items() if node not in alive
-            ]
+            problems = problems or [f"{address} has gone away" for node, address in needed.items() if node not in alive]
             problems = problems or [text for condition in conditions for text in condition(topology)]
             if not problems:
                 return topology
@@ -120,7 +128,9 @@ class Executor:
             self._copy_functions(step)
         elif isinstance(step, steps.Forget):
             self._forget(step)
-        else:
+        elif isinstance(step, steps.Flush):
+            self._flush(step)
+        elif isinstance(step, steps.Reset):
             self._reset(step)
         return True
 
@@ -176,12 +186,16 @@ class Executor:
             )
 
         def ask(_topology: Topology) -> None:
-            self._call(step.node, "CLUSTER", "FAILOVER", *(["TAKEOVER"] if step.is_forced else []))
+            with self._connect(step.node) as client:
+                if step.is_forced:
+                    take_over(client)
+                else:
+                    client.call("CLUSTER", "FAILOVER")
 
-        if not step.is_forced:
-            self.wait(checks.find_disagreements, _check_in_sync(step.node))
+        conditions = [] if step.is_forced else [checks.find_disagreements, _check_in_sync(step.node)]
+        old_master = self.wait(*conditions).members[step.node].master
         # The old master's link is not waited for: in an upgrade it may be unable to read the new master's data.
-        self.wait(check_promoted, act=ask, every=FAILOVER_AGAIN_SECONDS)
+        self.wait(check_promoted, act=ask, every=FAILOVER_AGAIN_SECONDS, may_end=old_master)
 
     def _announce(self, step: steps.Announce) -> None:
         for member in self.wait().running():
@@ -206,9 +220,12 @@ class Executor:
         )
         where = f"{topology.members[step.source].name} to {topology.members[step.target].name}"
         slots = sorted(step.slots)[: self.pace.max_slots - self.progress.moved if self.pace.max_slots else None]
-        with self._connect(step.source) as source, self._connect(step.target) as target:
+        linked = [replica.id for replica in topology.replicas_of(step.target) if replica.link_up]
+        with contextlib.ExitStack() as stack:
+            clients = [stack.enter_context(self._connect(node)) for node in (step.source, step.target, *linked)]
+            source, target = End(step.source, clients[0]), End(step.target, clients[1], clients[2:])
             for slot in slots:
-                move_slot(slot, End(step.source, source), End(step.target, target), self.pace, self.progress)
+                move_slot(slot, source, target, self.pace, self.progress, keep_dir=self.keep_dir)
                 self.progress.moved += 1
                 self.progress.report(where)
         self.progress.report(where, is_last=True)
@@ -240,6 +257,20 @@ class Executor:
                     self._call(member.id, "CLUSTER", "FORGET", step.node)
 
         self.wait(lambda topology: [f"{member.name} still knows it" for member in find_knowing(topology)], act=ask)
+
+    def _flush(self, step: steps.Flush) -> None:
+        view = self.wait(_check_not_needed(step.node)).members[step.node].view
+        with self._connect(step.node) as client:
+            client.set_timeout(self.timeout)
+            if view.info.get("role") != "slave":
+                client.call("FLUSHALL")
+                return
+            # A late UPDATE message about itself makes a new replica a master in the cluster, while it goes on
+            # replicating. Only an empty master can become a replica, and only the reset of a replica ends the link.
+            master = next(line.id for line in view.nodes if line.slots)
+            setting = client.call("CONFIG", "GET", "replica-read-only")
+            reset = [["MULTI"], ["FLUSHALL"], ["CLUSTER", "REPLICATE", master], ["CLUSTER", "RESET", "SOFT"], ["EXEC"]]
+            call_all(client, [["CONFIG", "SET", "replica-read-only", "no"], *reset, ["CONFIG", "SET", *setting]])
 
     def _reset(self, step: steps.Reset) -> None:
         if not step.flush:

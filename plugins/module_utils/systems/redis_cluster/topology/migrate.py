@@ -14,10 +14,16 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from ..resp import Client, CommandError, Word
+from ....host.process import poll
+from ..replies import parse_fields
+from ..resp import Client, CommandError, Unreachable, Word
+from .keep import DumpedKey, dump_keys, write_snapshot
+from .transfer import TransferError
 
 MIGRATE_SECONDS = 20.0
 WRITE_SECONDS = 0.5
+UNCONFIRMED_BYTES = 8 * 1024**2
+"""After this much data, a move waits for the replicas of its target."""
 
 
 @dataclass(frozen=True)
@@ -54,22 +60,45 @@ class Progress:
 
 @dataclass(frozen=True)
 class End:
-    """One end of a move: the master's id and the connection to it."""
+    """One end of a move: the master's id, the connection to it, and for a target those to its replicas."""
 
     id: str
     client: Client
+    replicas: Sequence[Client] = ()
 
 
-def move_slot(slot: int, source: End, target: End, pace: Pace, progress: Progress) -> None:
-    """Move one slot. Raises CommandError, Unreachable; then the slot stays open until the next run."""
+def move_slot(slot: int, source: End, target: End, pace: Pace, progress: Progress, *, keep_dir: str) -> None:
+    """Move one slot. Raises CommandError, OSError, TransferError; then the slot stays open until the next run.
+
+    The source deletes a key before the replicas of the target have it. If the move fails in that moment, such keys
+    are written to a file in ``keep_dir``.
+    """
     target.client.call("CLUSTER", "SETSLOT", slot, "IMPORTING", source.id)
     source.client.call("CLUSTER", "SETSLOT", slot, "MIGRATING", target.id)
-    while keys := source.client.call("CLUSTER", "GETKEYSINSLOT", slot, pace.batch_keys):
-        _migrate_keys(keys, source.client, target)
-        progress.keys += len(keys)
-        progress.report(f"slot {slot}")
-        if pace.pause_ms:
-            time.sleep(pace.pause_ms / 1000)
+    unconfirmed: list[DumpedKey] = []
+    try:
+        while keys := source.client.call("CLUSTER", "GETKEYSINSLOT", slot, pace.batch_keys):
+            # MIGRATE may use its timeout twice, once for each direction.
+            source.client.set_timeout(source.client.credentials.timeout + 2 * MIGRATE_SECONDS)
+            unconfirmed += dump_keys(source.client, keys) if target.replicas else []
+            _migrate_keys(keys, source.client, target)
+            progress.keys += len(keys)
+            progress.report(f"slot {slot}")
+            if sum(len(key.payload) for key in unconfirmed) > UNCONFIRMED_BYTES:
+                _wait_for_replicas(target)
+                unconfirmed.clear()
+            if pace.pause_ms:
+                time.sleep(pace.pause_ms / 1000)
+        if unconfirmed:
+            _wait_for_replicas(target)
+    except (CommandError, Unreachable, TransferError) as error:
+        if not unconfirmed:
+            raise
+        copy = write_snapshot(keep_dir, f"slot-{slot}", unconfirmed)
+        raise TransferError(
+            f"{error}. If the target fails over now, keys of slot {slot} may be missing. The module redis_restore "
+            f"brings them back from this copy: {copy}"
+        ) from None
     # The target first: should it fail now, the source still redirects clients to it.
     target.client.call("CLUSTER", "SETSLOT", slot, "NODE", target.id)
     try:
@@ -81,14 +110,21 @@ def move_slot(slot: int, source: End, target: End, pace: Pace, progress: Progres
             raise
 
 
+def _wait_for_replicas(target: End) -> None:
+    def read_offset(client: Client) -> int:
+        return int(parse_fields(client.call("INFO", "replication"))["master_repl_offset"])
+
+    offset = read_offset(target.client)
+    if not poll(lambda: min(map(read_offset, target.replicas)) >= offset, bool, MIGRATE_SECONDS, 0.002):
+        raise TransferError(f"the replicas of the target have not received the keys after {MIGRATE_SECONDS:g} s")
+
+
 def _migrate_keys(keys: Sequence[str], client: Client, target: End) -> None:
     credentials = client.credentials
     # The password travels from master to master inside the protocol, never on a command line.
     secret: list[Word] = (
         ["AUTH2", credentials.username or "default", credentials.password] if credentials.password else []
     )
-    # MIGRATE may use its timeout twice, once for each direction.
-    client.set_timeout(credentials.timeout + 2 * MIGRATE_SECONDS)
     host, _colon, port = target.client.address.rpartition(":")
     # REPLACE: an interrupted move may have left a copy. Clients use the source's key as long as it exists.
     client.call("MIGRATE", host, port, "", 0, round(MIGRATE_SECONDS * 1000), "REPLACE", *secret, "KEYS", *keys)

@@ -34,6 +34,12 @@ class View:
     """Slots in which it holds keys although its shard does not serve them."""
     link_error: str = ""
     """Why a replica cannot connect to its master, if the cause was found."""
+    key_slots: Optional[frozenset[int]] = None
+    """The slots in which it holds keys. Like the next two, it is read only if it may have to give up its keys."""
+    unique_keys: int = 0
+    """Number of its keys that the masters of their slots lack."""
+    missing_keys: int = 0
+    """Number of keys that its master has and it lacks. Read only if it has unique keys."""
 
     @property
     def myself(self) -> NodeLine:
@@ -77,6 +83,11 @@ class Member:
     def may_be_master(self) -> bool:
         """Whether it runs, and its declared role lets it be a master."""
         return self.instance is not None and self.instance.may_be_master and self.is_alive
+
+    @property
+    def refuses_failover(self) -> bool:
+        """Whether ``cluster-replica-no-failover`` is switched on."""
+        return bool(self.view.nodes) and "nofailover" in self.view.myself.flags
 
     @property
     def is_down(self) -> bool:
@@ -133,6 +144,23 @@ class Topology:
         """Return the masters that hold keys in a slot and do not serve it."""
         masters = [member for member in self.running() if not member.master]
         return [member for member in masters if slot in member.view.misplaced and slot not in member.slots]
+
+    def stale_masters(self) -> list[Member]:
+        """Return the masters that hold an old copy of the keys of another master.
+
+        Slots move one at a time. So keys in several slots that are not being sent to it do not come from a move.
+        """
+        served = ALL_SLOTS - self.uncovered()
+        return [
+            member
+            for member in self.running()
+            if not member.master and len((member.view.misplaced & served) - member.slots - self.sent_to(member)) > 1
+        ]
+
+    def sent_to(self, target: Member) -> set[int]:
+        """Return the slots whose masters redirect clients to ``target``."""
+        lines = [master.view.myself for master in self.serving_masters() if master.view.nodes]
+        return {slot for line in lines for slot, node in line.migrating if node == target.id}
 
     def uncovered(self) -> frozenset[int]:
         """Return the slots without a master."""

@@ -6,11 +6,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ....pipeline.errors import ValidationError, suggest
+from ....pipeline.errors import ValidationError, raise_errors, suggest
 from ..types import Goal
 from .builder import Builder, Plan
 from .checks import RUN_FIX, find_unfinished_changes
 from .desired import DesiredTopology, find_design_warnings
+from .losses import check_reassigned_replicas
 from .model import Member, Topology
 from .placement import Place, choose_masters, compute_fair_limit
 from .repair import CONSENT, repair
@@ -49,6 +50,7 @@ def plan_present(desired: DesiredTopology, topology: Topology, *, is_exact: bool
             # A shape that is impossible must not keep the cluster down. It is refused after the repair.
             del builder.steps[builder.certain :]
             builder.warnings += error.messages
+    raise_errors(check_reassigned_replicas(builder))
     return builder.plan()
 
 
@@ -61,7 +63,7 @@ def plan_spread(desired: DesiredTopology, topology: Topology) -> Plan:
         raise ValidationError(*(reasons or ["there is no cluster yet. Run the playbook redis_cluster"]))
     shards = [
         [
-            Place(member.id, member.machine, member.may_be_master and (member.link_up or not member.master))
+            Place(member.id, member.machine, member.may_be_master and (not member.master or _can_take_over(member)))
             for member in builder.topology.shard(master)
         ]
         for master in masters
@@ -103,6 +105,10 @@ def _require_consent(builder: Builder) -> None:
     raise ValidationError(f"the inventory asks to {described}. To move the slots with their keys, set {CONSENT}")
 
 
+def _can_take_over(replica: Member) -> bool:
+    return replica.link_up and not replica.refuses_failover
+
+
 def _hand_over(builder: Builder, replica: Member) -> None:
     master = builder.member(replica.master)
     if not master.is_alive:
@@ -126,8 +132,13 @@ def _find_member(builder: Builder, name: str) -> Member:
 def _choose_successor(builder: Builder, master: Member, leaving: set[str]) -> Member:
     """Return a replica that is in sync and not a target itself, on the machine with the fewest masters."""
     held = builder.topology.masters_by_machine()
-    candidates = [member for member in builder.topology.replicas_of(master.id) if member.link_up]
+    candidates = [member for member in builder.topology.replicas_of(master.id) if _can_take_over(member)]
     candidates = [member for member in candidates if member.id not in leaving and member.may_be_master]
     if not candidates:
+        if held_back := [member.name for member in builder.topology.replicas_of(master.id) if member.refuses_failover]:
+            raise ValidationError(
+                f"{master.name} cannot hand over: cluster-replica-no-failover is on at {', '.join(held_back)}. "
+                "Switch it off, or name that replica in the playbook redis_cluster_failover"
+            )
         raise ValidationError(f"{master.name} has no replica in sync that could take its place. {RUN_FIX}")
     return min(candidates, key=lambda member: (held.get(member.machine, 0), -member.offset, member.name))

@@ -13,6 +13,7 @@ from ..resp import Credentials
 from ..types import Preview, Shard
 from . import checks
 from .builder import Plan
+from .compare import compare_keys
 from .desired import DesiredTopology, Instance
 from .discovery import build_topology, read_views
 from .execute import POLL_SECONDS, ExecutionError, Executor
@@ -56,9 +57,12 @@ def _choose_wait_seconds(topology: Topology, timeout: float) -> float:
     suspected = {line.id for member in running for line in member.view.nodes if line.is_failing}
     for member in topology.joined():
         if not member.is_alive and (member.instance is None or (member.is_down and member.serves_slots)):
-            is_election = (
-                member.serves_slots and can_vote and member.id in suspected and topology.replicas_of(member.id)
+            # A replica that has not been connected since its start does not stand for election.
+            has_candidate = any(
+                replica.view.info.get("master_link_down_since_seconds") != "-1" and not replica.refuses_failover
+                for replica in topology.replicas_of(member.id)
             )
+            is_election = member.serves_slots and can_vote and member.id in suspected and has_candidate
             if is_election or not member.is_failed:
                 return timeout
     return (
@@ -82,7 +86,8 @@ def read_settled_topology(
         elif errors:
             raise ValidationError(*errors)
         elif deep:
-            return views, topology
+            views = compare_keys(views, credentials)
+            return views, build_topology(views)
         else:
             deep = True
 
@@ -144,9 +149,17 @@ def reconcile(
     rounds = 0
     while True:
         rounds += 1
-        views, topology = read_settled_topology(
-            desired.instances, executor.credentials, executor.timeout, absent_is_fine=is_whole and is_check
-        )
+        try:
+            views, topology = read_settled_topology(
+                desired.instances, executor.credentials, executor.timeout, absent_is_fine=is_whole and is_check
+            )
+        except ValidationError as error:
+            if is_whole or not outcome.done:
+                raise
+            raise ExecutionError(
+                f"the failover is done, but an instance is down now: {'; '.join(error.messages)}. Read its log; "
+                "a former master ends if it cannot write to its disk"
+            ) from None
         plan = planner(topology)
         outcome.warnings = list(plan.warnings)
         outcome.plan += plan.descriptions[: None if is_check else plan.certain]

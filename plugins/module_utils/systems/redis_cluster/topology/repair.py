@@ -7,15 +7,14 @@ A step that can lose data needs its keyword in ``allowed_repairs``. docs/redis-c
 
 from __future__ import annotations
 
-import itertools
-
 from ....pipeline.errors import ValidationError
 from .builder import Builder
 from .checks import describe_copy, knows_address
 from .desired import BUS_OFFSET
+from .losses import check_cut_off_replicas, check_rivals, check_stale_masters, has_copy, require_repair
 from .model import Member
 from .slots import describe_slots, divide_slots
-from .steps import Announce, Close, Merge, Reset
+from .steps import Announce, Close, Keep, Merge, Reset
 
 CONSENT = "redis_cluster_allow_data_move: true"
 
@@ -27,17 +26,20 @@ def repair(builder: Builder) -> bool:
     if not current.copies:
         running = current.running()
         lost = [member for member in running if not all(knows_address(other.view, member.view) for other in running)]
-        reasons += _check_rivals(builder)
+        reasons += check_rivals(builder) + check_cut_off_replicas(builder)
         builder.meet(lost)
         if lost:
             builder.unfinished.append(
                 f"not all members know the address of {', '.join(member.name for member in lost)}"
             )
     # Roles and slots may change as soon as the members hear each other again.
-    is_connected = not builder.steps
+    if all(isinstance(step, Keep) for step in builder.steps) and not current.copies:
+        reasons += check_stale_masters(builder)
+    is_connected = all(isinstance(step, Keep) for step in builder.steps)
     if is_connected:
         reasons += _replace_dead(builder)
-        builder.read_again()
+        if not all(isinstance(step, Keep) for step in builder.steps):
+            builder.read_again()
         reasons += _serve_all_keys(builder)
         _redirect_replicas(builder)
     if reasons:
@@ -45,21 +47,15 @@ def repair(builder: Builder) -> bool:
     return is_connected
 
 
-def _require_repair(builder: Builder, problem: str, **repairs: str) -> list[str]:
-    """Return an error that names the possible repairs, unless one is allowed. ``repairs``: keyword -> its effect."""
-    if builder.desired.allowed_repairs & set(repairs):
-        return []
-    return [
-        ". ".join([problem, *(f"redis_cluster_allowed_repairs: [{word}] {effect}" for word, effect in repairs.items())])
-    ]
-
-
 def _check_members(builder: Builder) -> list[str]:
     errors = []
     for member in builder.topology.members.values():
         if member.instance is not None:
             if not member.is_alive and not member.is_down:
-                errors.append(f"{member.name} does not answer: start it, or list it in redis_cluster_absent_members")
+                errors.append(
+                    f"{member.name} does not answer: start it with the playbook redis_cluster_fix, which compares its "
+                    "data with its shard first. Or list it in redis_cluster_absent_members"
+                )
         elif member.is_joined and member.is_alive and not _is_leaving(builder, member):
             if not builder.desired.allow_data_move and "remove" not in builder.desired.allowed_repairs:
                 errors.append(
@@ -77,21 +73,6 @@ def _check_members(builder: Builder) -> list[str]:
     return errors
 
 
-def _check_rivals(builder: Builder) -> list[str]:
-    """A master that the cluster has forgotten may come back with its slots. The loser of a slot deletes its keys."""
-    errors = []
-    for member, other in itertools.permutations(builder.topology.running(), 2):
-        slots = member.view.myself.slots & other.view.myself.slots
-        loser = min(member, other, key=lambda member: member.view.myself.epoch)
-        if slots and loser.view.keys and all(line.id != member.id for line in other.view.nodes):
-            problem = (
-                f"{member.name} claims {describe_slots(slots)} of {other.name}, which does not know it. "
-                f"To keep all keys, stop {member.name} and its replicas, delete their nodes.conf, and allow merge_keys"
-            )
-            errors += _require_repair(builder, problem, lose_data=f"deletes the keys of {loser.name} in these slots")
-    return errors
-
-
 def _is_leaving(builder: Builder, member: Member) -> bool:
     # Its address has the port that it announces. The operator names the port that it listens on.
     port = member.view.info.get("tcp_port") or member.bus_port - BUS_OFFSET
@@ -101,17 +82,18 @@ def _is_leaving(builder: Builder, member: Member) -> bool:
 def _reset_copies(builder: Builder) -> list[str]:
     errors = []
     for copy in builder.topology.copies:
-        errors += _require_repair(
+        errors += require_repair(
             builder, describe_copy(builder.topology, copy), reset_copy=f"empties {copy.name} and gives it a new id"
         )
         if copy.keys and not copy.myself.is_replica:
             problem = (
                 f"{copy.name} runs as a master with {copy.keys} keys, and clients may have written to it. "
-                "If it is the original, stop the other instance and empty that one's data directory"
+                "If it is the original, stop the other instance and rename that one's data directory"
             )
-            errors += _require_repair(builder, problem, lose_data=f"deletes the keys of {copy.name}")
+            errors += require_repair(builder, problem, lose_data=f"deletes the keys of {copy.name}, and keeps a copy")
         # Its id would mean the original, so the step has its address.
         builder.names[copy.address] = copy.name
+        builder.keep(copy.address, copy.keys)
         builder.steps.append(Reset(copy.address, flush=True, is_hard=True))
     return errors
 
@@ -130,7 +112,7 @@ def _replace_dead(builder: Builder) -> list[str]:
         elif member.serves_slots:
             errors += _replace_master(builder, member)
         if member.is_failed and not (member.instance or member.is_replaced or _is_leaving(builder, member)):
-            errors += _require_repair(
+            errors += require_repair(
                 builder, f"{member.name} is a dead member that is not declared", remove="forgets it"
             )
     errors += _rescue_replicas(builder)
@@ -153,30 +135,28 @@ def _redirect_replicas(builder: Builder) -> None:
                         builder.replicate(member.id, master.id)
 
 
-def _has_copy(replica: Member) -> bool:
-    """False for an empty replica that has not been connected to its master since it started."""
-    return bool(replica.view.keys) or replica.view.info.get("master_link_down_since_seconds") != "-1"
-
-
 def _replace_master(builder: Builder, dead: Member) -> list[str]:
     current, slots = builder.topology, dead.slots
-    if replicas := current.replicas_of(dead.id):
-        newest = max(
-            replicas, key=lambda member: (_has_copy(member), member.offset, member.view.keys, member.may_be_master)
-        )
+    replicas = current.replicas_of(dead.id)
+    if copies := [member for member in replicas if has_copy(current, member)]:
+        newest = max(copies, key=lambda member: (member.offset, member.view.keys, member.may_be_master))
         builder.promote(newest.id, is_forced=True)
-        if _has_copy(newest):
-            problem = f"{dead.name} is dead, and {newest.name} was not elected to serve its {describe_slots(slots)}"
-            return _require_repair(
-                builder, problem, takeover="promotes it without a vote. Make sure first that the master is off"
-            )
-    problem = (
-        f"{dead.name} is dead, and no replica has a copy of its {describe_slots(slots)}. Start it again if you can"
-    )
+        problem = f"{dead.name} is dead, and {newest.name} was not elected to serve its {describe_slots(slots)}"
+        effect = f"promotes it without a vote, with its {newest.view.keys} keys. Make sure first that the master is off"
+        return require_repair(builder, problem, takeover=effect)
+    problem = f"{dead.name} is dead, and no replica has a copy of its {describe_slots(slots)}"
+    for member in replicas:
+        if member.view.keys:
+            problem += f". {member.name} has copied another master, which answers at the former address"
+            builder.reset(member, flush=True)
+    if empty := current.replicas_of(dead.id):
+        builder.promote(max(empty, key=lambda member: member.may_be_master).id, is_forced=True)
+    absent = ", ".join(instance.name for instance in builder.desired.instances if instance.is_down)
+    problem += f". Bring {absent or 'it'} back if you can, and run the playbook redis_cluster_fix"
     repairs = {"lose_data": "goes on without its keys"}
     if holders := [member.name for member in current.not_joined() if member.view.keys and member.slots & slots]:
         repairs = {"merge_keys": f"serves the keys that are on {', '.join(holders)}", **repairs}
-    return _require_repair(builder, problem, **repairs)
+    return require_repair(builder, problem, **repairs)
 
 
 def _rescue_replicas(builder: Builder) -> list[str]:
@@ -189,7 +169,7 @@ def _rescue_replicas(builder: Builder) -> list[str]:
         # One slot: its master was new, and died while it received its first slot.
         if slots & current.uncovered() or (master.is_failed and len(slots) == 1):
             problem = f"only the replica {member.name} holds some keys of {describe_slots(slots)}"
-            errors += _require_repair(builder, problem, takeover="promotes it without a vote")
+            errors += require_repair(builder, problem, takeover="promotes it without a vote")
             builder.promote(member.id, is_forced=True)
     return errors
 
@@ -203,26 +183,27 @@ def _serve_all_keys(builder: Builder) -> list[str]:
             builder.assign(member.id, slots)
             if others := sorted({other.name for slot in slots for other in current.holders(slot)}):
                 problem = f"both {member.name} and {', '.join(others)} hold keys in slots that have no master"
-                errors += _require_repair(
+                errors += require_repair(
                     builder, problem, merge_keys=f"keeps all keys; the values of {member.name} win"
                 )
     adopted = _adopt_lost_members(builder)
-    outside = [member for member in current.not_joined() if member.instance]
+    # An instance that this plan has reset already is joined by the next one.
+    outside = [member for member in current.not_joined() if member.instance and not _was_reset(builder, member)]
     merged = []
     for member in (member for member in outside if member.view.keys):
         twins = [other.name for other in adopted if other.slots & member.slots]
         problem = f"{member.name} holds {member.view.keys} keys but does not belong to the cluster"
         merge = f"copies the keys that the cluster lacks; the values of {', '.join(twins) or 'the cluster'} win"
         if not twins:
-            errors += _require_repair(builder, problem, merge_keys=merge, lose_data="deletes them")
+            errors += require_repair(builder, problem, merge_keys=merge, lose_data="deletes them, and keeps a copy")
         elif "lose_data" not in builder.desired.allowed_repairs:
-            errors += _require_repair(builder, f"{problem}: its nodes.conf was lost", merge_keys=merge)
+            errors += require_repair(builder, f"{problem}: its nodes.conf was lost", merge_keys=merge)
         if twins or "merge_keys" in builder.desired.allowed_repairs:
             if not member.master:
                 merged.append(member)
             elif member.master not in {other.id for other in outside}:
                 problem += ", and is a replica. Send it CLUSTER FAILOVER TAKEOVER, so that its keys can be read"
-                errors += _require_repair(builder, problem, lose_data="deletes them")
+                errors += require_repair(builder, problem, lose_data="deletes them, and keeps a copy")
     if merged or current.open_slots:
         # Keys can be written only while all slots are served.
         masters = [other.id for other in current.serving_masters() or current.running() if not other.master]
@@ -237,6 +218,10 @@ def _serve_all_keys(builder: Builder) -> list[str]:
     if is_repair:
         builder.read_again()
     return errors
+
+
+def _was_reset(builder: Builder, member: Member) -> bool:
+    return any(isinstance(step, Reset) and step.node == member.id for step in builder.steps)
 
 
 def _adopt_lost_members(builder: Builder) -> list[Member]:

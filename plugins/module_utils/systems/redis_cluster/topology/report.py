@@ -56,23 +56,29 @@ def find_key_in(slots: Collection[int], prefix: str) -> str:
 
 
 def check_writes(topology: Topology, credentials: Credentials) -> list[str]:
-    """Write a key on every running master, read it, and delete it. Return what failed."""
+    """Write, read and delete a key on every running master, at the address that clients get. Return what failed."""
     errors = []
     for master in topology.serving_masters():
-        if not master.is_alive:
+        # Both are reported with their cause.
+        if not master.is_alive or master.view.cluster.get("cluster_state") != "ok":
             continue
+        # Clients are sent to the address that a master announces.
+        own = master.view.myself
+        address = own.address if own.host and own.port else master.address
         key = find_key_in(
             master.slots - topology.open_slots or master.slots, f"steadfast:verify:{secrets.token_hex(4)}"
         )
         value = secrets.token_hex(8)
         try:
-            with connect(master.address, credentials) as client:
+            with connect(address, credentials) as client:
                 client.call("SET", key, value, "EX", TEST_KEY_SECONDS)
                 answer = client.call("GET", key)
                 client.call("DEL", key)
             if answer != value:
                 errors.append(f"{master.name} does not return what was written to it")
-        except (CommandError, Unreachable) as error:
+        except Unreachable as error:
+            errors.append(f"clients cannot reach {master.name} at the address that it announces: {error}")
+        except CommandError as error:
             errors.append(f"{master.name} does not take a write: {error}")
     return errors
 

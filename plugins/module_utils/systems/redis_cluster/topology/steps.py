@@ -22,6 +22,21 @@ class Reset:
 
 
 @dataclass(frozen=True)
+class Keep:
+    """Write the keys of an instance to a file, because the next steps delete ``keys`` that may exist only there."""
+
+    node: str
+    keys: int
+
+
+@dataclass(frozen=True)
+class Flush:
+    """Delete the keys of a master without slots."""
+
+    node: str
+
+
+@dataclass(frozen=True)
 class Meet:
     """Connect instances with each other and with the ``members``."""
 
@@ -102,9 +117,11 @@ class Forget:
     node: str
 
 
-Step = Union[Reset, Meet, Assign, Replicate, Promote, Announce, Move, Close, Merge, CopyFunctions, Forget]
+Step = Union[Keep, Flush, Reset, Meet, Assign, Replicate, Promote, Announce, Move, Close, Merge, CopyFunctions, Forget]
 
 DESCRIPTIONS = {
+    Keep: "discard {keys} keys of {node}, and keep a copy in a file",
+    Flush: "empty {node}, which has an old copy of another shard",
     Reset: "{flush}reset {node}",
     Meet: "connect {nodes} to the cluster",
     Assign: "give {slots} to {node}",
@@ -130,6 +147,8 @@ def describe_step(step: Step, names: Mapping[str, str]) -> str:
     for key, value in vars(step).items():
         if key in FLAGS:
             words[key] = FLAGS[key][value]
+        elif isinstance(value, int):
+            words[key] = str(value)
         elif isinstance(value, tuple):
             words[key] = ", ".join(names.get(item, str(item)) for item in value)
         else:

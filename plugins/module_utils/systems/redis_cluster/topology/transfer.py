@@ -7,7 +7,7 @@ Commands: DUMP, PTTL, RESTORE, FUNCTION and CLUSTER SLOTS of the Redis documenta
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -36,6 +36,20 @@ def call_all(client: Client, commands: Sequence[Sequence[Word]]) -> list[Any]:
         if isinstance(answer, CommandError):
             raise answer
     return answers
+
+
+def scan_keys(client: Client) -> Iterator[list[str]]:
+    """Yield the names of all keys that have not expired, in batches. Raises CommandError, Unreachable."""
+    cursor = ""
+    while cursor != "0":
+        cursor, keys = client.call("SCAN", cursor or "0", "COUNT", BATCH)
+        yield keys
+
+
+def count_keys_by_slot(client: Client) -> dict[int, int]:
+    """Return slot -> number of keys, for the slots that have any. Raises CommandError, Unreachable."""
+    counts = call_all(client, [[b"CLUSTER", b"COUNTKEYSINSLOT", slot] for slot in range(SLOTS)])
+    return {slot: count for slot, count in enumerate(counts) if count}
 
 
 def read_libraries(client: Client) -> dict[str, str]:
@@ -90,10 +104,9 @@ class Target:
             raise TransferError(
                 f"nothing was copied: there are keys in {', '.join(others)}, and a cluster has only db0"
             )
-        result, cursor = Copied(libraries=self._load_libraries(read_libraries(source), is_check)), ""
+        result = Copied(libraries=self._load_libraries(read_libraries(source), is_check))
         before = source.call("CONFIG", "GET", READS_WHEN_DOWN)
-        while cursor != "0":
-            cursor, keys = source.call("SCAN", cursor or "0", "COUNT", BATCH)
+        for keys in scan_keys(source):
             result.keys += len(keys)
             # An instance that has lost its cluster refuses reads. The setting is put back in the same request.
             reads = [[word, key] for key in keys for word in ("PTTL", "DUMP")]

@@ -20,7 +20,9 @@ from module_utils.systems.redis_cluster.topology.steps import (
     Announce,
     Assign,
     Close,
+    Flush,
     Forget,
+    Keep,
     Meet,
     Merge,
     Move,
@@ -212,6 +214,13 @@ class World:
         assert not any(other.master == node.id and node.id in other.knows for other in self.nodes.values())
         node.master, node.slots, node.keys, node.knows = "", set(), {}, set()
         node.alive = not step.is_hard
+
+    def _keep(self, step: Keep) -> None:
+        assert step.keys
+
+    def _flush(self, step: Flush) -> None:
+        assert not self.nodes[step.node].slots
+        self.nodes[step.node].keys = {}
 
     def _meet(self, step: Meet) -> None:
         group = set()

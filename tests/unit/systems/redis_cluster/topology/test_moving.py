@@ -42,7 +42,7 @@ def move(error: str = "", target_error: str = "") -> list[tuple[Any, ...]]:
     one: Any = Master("a", log, ["k1", "k2", "k3"], error)
     two: Any = Master("b", log, error=target_error)
     progress = Progress()
-    move_slot(7, End("a", one), End("b", two), Pace(batch_keys=2), progress)
+    move_slot(7, End("a", one), End("b", two), Pace(batch_keys=2), progress, keep_dir="")
     assert progress.keys == 3
     return log
 

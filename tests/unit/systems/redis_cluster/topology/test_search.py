@@ -19,7 +19,7 @@ from module_utils.systems.redis_cluster.topology.desired import REPAIRS
 from module_utils.systems.redis_cluster.topology.discovery import build_topology
 from module_utils.systems.redis_cluster.topology.planner import plan_failover, plan_present
 from module_utils.systems.redis_cluster.topology.slots import SLOTS
-from module_utils.systems.redis_cluster.topology.steps import CopyFunctions, Meet, Move, Replicate, Reset
+from module_utils.systems.redis_cluster.topology.steps import CopyFunctions, Keep, Meet, Move, Replicate, Reset
 
 SHARDS = [(0, 3), (2, 5), (4, 1)]
 SUBSETS = [
@@ -181,6 +181,7 @@ def test_whoever_was_copied_only_the_copy_is_reset(healthy: Any, desired: Any) -
             plan_present(wanted, topology)
         assert ("lose_data" in str(caught.value)) == bool(keys and nodes[at].slots)
         assert plan_present(replace(wanted, allowed_repairs=frozenset(REPAIRS)), topology).steps == (
+            *([Keep(new.address, keys)] if keys else []),
             Reset(new.address, True, True),
         )
 

@@ -1,0 +1,47 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What clients notice of a change, for the plan. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+#: Directives and other things that change -> what clients notice, apart from a restart.
+_EFFECTS = {
+    "users": "a removed password or right stops working, and users other than default may have to reconnect",
+    "bind": "an address that is removed stops answering",
+    "port tls-port": "a port that is closed stops answering",
+    "tls-auth-clients tls-ca-cert-file": "new connections need a certificate that the new settings accept",
+    "tls-cert-file tls-key-file": "new connections have to trust the new certificate",
+    "cluster-announce-ip cluster-announce-port cluster-announce-tls-port cluster-announce-hostname "
+    "cluster-preferred-endpoint-type": "they are sent to the new address",
+    "maxmemory maxmemory-policy": "at the memory limit, keys are evicted or writes fail as the new values say",
+    "cluster-node-timeout": "a failover takes another time",
+    "cluster-require-full-coverage cluster-allow-reads-when-down": "other answers while a shard is down",
+    "appendonly appendfsync save": "writes take another time, and a crash loses more or fewer of them",
+    "min-replicas-to-write min-replicas-max-lag": "writes fail while too few replicas are in sync",
+    "maxclients timeout": "connections are refused or closed at the new limit",
+    "rename-command": "a command stops working under its former name",
+    # protected-mode has no effect, because every user has a password.
+    "protected-mode masterauth tls-cluster tls-replication loglevel logfile": "",
+}
+_EFFECT_BY_NAME = {name: text for names, text in _EFFECTS.items() for name in names.split()}
+#: the start of a step of the topology -> what clients notice
+_STEP_EFFECTS = {
+    "move ": "redirects",
+    "complete the move": "redirects",
+    "let ": "they reconnect",
+    "discard ": "keys that no master has are gone",
+}
+
+
+def describe_effects(reasons: Iterable[str]) -> list[str]:
+    """Return what clients notice of changes with these reasons, such as "maxmemory changes" or "users change"."""
+    names = [words[0] for words in map(str.split, reasons) if words[1:] in (["changes"], ["change"])]
+    effects = [_EFFECT_BY_NAME.get(name, f"not known for {name}") for name in names if name != "TLS"]
+    return [effect for effect in dict.fromkeys(effects) if effect]
+
+
+def describe_step_effect(description: str) -> str:
+    """Return what clients notice of a step of the topology."""
+    return next((effect for start, effect in _STEP_EFFECTS.items() if description.startswith(start)), "nothing")

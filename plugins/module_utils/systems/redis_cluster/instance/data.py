@@ -1,0 +1,155 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Finds out which keys an instance has, also a stopped one, and prepares its files for a start."""
+
+from __future__ import annotations
+
+import contextlib
+import glob
+import os
+import re
+import shutil
+import time
+from collections import Counter
+from collections.abc import Collection, Mapping, Sequence
+
+from ....host.files import read_text
+from ..parser import Config, quote_word
+from ..replies import NodeLine, parse_fields, parse_nodes
+from ..resp import Client, CommandError
+from ..topology.slots import compute_slot, format_ranges
+from ..topology.transfer import TransferError, count_keys_by_slot, scan_keys
+from ..types import InstanceData, Preparation
+from .compare import STORAGE
+from .local import read_saved_nodes
+from .snapshot import LoadError, serve_files
+
+#: The directives that decide what a server loads.
+_LOAD_DIRECTIVES = "appendonly dbfilename appendfilename appenddirname aof-load-truncated loadmodule".split()
+#: From the log of a server that ends at damaged files. Source: src/aof.c and src/rdb.c.
+_DAMAGE = re.compile(
+    r"Bad file format|Unexpected end of file|Unknown command|Wrong (signature|RDB checksum)|Short read|Internal error "
+    r"in RDB|RDB (ERROR|CRC)|Error reading the RDB|Invalid AOF manifest|AOF MANIFEST FILE ERROR|doesn't exist|"
+    r"truncated file is not the last|RDB has duplicated key|Unknown RDB|Can't handle RDB format"
+)
+
+
+def read_running_data(client: Client) -> InstanceData:
+    """Describe a running member. Raises CommandError, Unreachable."""
+    info = parse_fields(client.call("INFO"))
+    data = describe_member(parse_nodes(client.call("CLUSTER", "NODES")))
+    data["is_stopped"] = False
+    data["uptime"], data["age"] = int(info["uptime_in_seconds"]), int(info.get("master_link_down_since_seconds", -1))
+    if "master_host" in info:
+        data["master_address"] = f"{info['master_host']}:{info['master_port']}"
+    if "db0" in info and info.get("master_link_status") != "up":
+        data["key_counts"] = _format_counts(_scan_slots(client) if data["master_id"] else count_keys_by_slot(client))
+    return data
+
+
+def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
+    """Describe a stopped member. A temporary server loads a copy of its files. Nothing is raised."""
+    data_dir = config.get("dir")
+    data = describe_member(read_saved_nodes(data_dir))
+    if is_nodes_conf_damaged(read_text(f"{data_dir}/nodes.conf")):
+        data = {**describe_member(()), "has_damaged_nodes_conf": True}
+    paths = _list_data_files(config)
+    if not paths:
+        return data
+    lines = [line for name in _LOAD_DIRECTIVES for line in config.find_all(name)]
+    # An AOF has the commands under their new names. Those that count the keys are not in it.
+    lines += [line for line in config.find_all("rename-command") if line.arguments[0].upper() not in ("SCAN", "DBSIZE")]
+    text = "".join(f"{line.name} {' '.join(map(quote_word, line.arguments))}\n" for line in lines)
+    try:
+        data["age"] = max(0, int(time.time() - max(map(os.path.getmtime, paths))))
+        with serve_files(binary, user, lambda directory: _copy_files(data_dir, paths, directory), text) as client:
+            data["key_counts"] = _format_counts(_scan_slots(client))
+    except (TransferError, CommandError, OSError) as error:
+        # The server's own advice is left out: redis-check-aof --fix cuts the AOF off at the damage.
+        damage = _DAMAGE.search(error.log) if isinstance(error, LoadError) else None
+        data["is_damaged"], data["error"] = bool(damage), damage.group() if damage else str(error)
+    return data
+
+
+def is_nodes_conf_damaged(text: str) -> bool:
+    """Tell whether the server would refuse to start with this nodes.conf. It accepts an empty file."""
+    try:
+        lines = parse_nodes("\n".join(line for line in text.splitlines() if not line.startswith("vars ")))
+    except ValueError:
+        return True
+    return bool(text) and not any(line.is_myself for line in lines)
+
+
+def keep_files(config: Config, directory: str) -> None:
+    """Copy the data and the nodes.conf of a stopped instance into a new directory. Raises OSError."""
+    os.makedirs(directory, mode=0o700)
+    data_dir = config.get("dir")
+    _copy_files(data_dir, [*_list_data_files(config), *glob.glob(f"{data_dir}/nodes.conf")], directory)
+
+
+def prepare_files(config: Config, preparations: Collection[Preparation]) -> None:
+    """Change the files of a stopped instance. ``keep_files`` comes first if any is removed. Raises OSError."""
+    nodes_conf = f"{config.get('dir')}/nodes.conf"
+    if "remove_data" in preparations:
+        for path in _list_data_files(config):
+            os.unlink(path)
+    if "remove_nodes_conf" in preparations:
+        with contextlib.suppress(FileNotFoundError):
+            os.unlink(nodes_conf)
+    elif "remove_master_address" in preparations:
+        master = describe_member(read_saved_nodes(config.get("dir")))["master_id"]
+        # As the server writes it when another instance answers at an address.
+        text = re.sub(rf"(?m)^({master}) [^,\s]+(\S*) (\S+)", r"\1 :0@0\2 \3,noaddr", read_text(nodes_conf))
+        with open(os.open(nodes_conf, os.O_WRONLY | os.O_TRUNC | os.O_NOFOLLOW), "w", encoding="utf-8") as file:
+            file.write(text)
+
+
+def parse_counts(text: str) -> dict[int, int]:
+    """Return slot -> number of keys from ``key_counts``."""
+    return {int(slot): int(count) for slot, count in (pair.split(":") for pair in text.split())}
+
+
+def _format_counts(counts: Mapping[int, int]) -> str:
+    return " ".join(f"{slot}:{count}" for slot, count in counts.items())
+
+
+def _scan_slots(client: Client) -> Mapping[int, int]:
+    return Counter(compute_slot(key) for keys in scan_keys(client) for key in keys)
+
+
+def describe_member(lines: Sequence[NodeLine]) -> InstanceData:
+    """Return the place of an instance by its list of members, without keys. An empty list gives a new instance."""
+    myself = next((line for line in lines if line.is_myself), None)
+    head = next((line for line in lines if myself and line.id == myself.master), myself)
+    return InstanceData(
+        id=myself.id if myself else "",
+        master_id=myself.master if myself else "",
+        master_address=head.address if head and head is not myself else "",
+        shard_ids=[line.id for line in lines if head and head.id in (line.id, line.master) and not line.is_myself],
+        ranges=format_ranges(head.slots) if head else "",
+        epoch=head.epoch if head else 0,
+        key_counts="",
+        is_stopped=True,
+        uptime=0,
+        age=-1,
+        error="",
+        is_damaged=False,
+        has_damaged_nodes_conf=False,
+    )
+
+
+def _list_data_files(config: Config) -> list[str]:
+    snapshot, aof, aof_dir = (
+        f"{config.get('dir')}/{config.get(name, STORAGE[name][0])}"
+        for name in ("dbfilename", "appendfilename", "appenddirname")
+    )
+    # The directory belongs to the user of the server, and root reads it. So links are not followed.
+    paths = [snapshot, aof, *([] if os.path.islink(aof_dir) else glob.glob(f"{glob.escape(aof_dir)}/*"))]
+    return [path for path in paths if os.path.isfile(path) and not os.path.islink(path)]
+
+
+def _copy_files(data_dir: str, paths: Sequence[str], directory: str) -> None:
+    for path in paths:
+        target = os.path.join(directory, os.path.relpath(path, data_dir))
+        os.makedirs(os.path.dirname(target), exist_ok=True)
+        shutil.copyfile(path, target, follow_symlinks=False)

@@ -1,0 +1,236 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decides how instances can be started, so that none copies another one and loses keys by that. Pure.
+
+A replica replaces its data with that of whatever answers at its master's address. A master whose slots have gone to
+another one deletes its keys. So the keys of both sides are compared first, by their number in each slot.
+"""
+
+from __future__ import annotations
+
+import functools
+from collections import Counter
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Optional
+
+from ...pipeline.plan import Step
+from .instance.data import parse_counts
+from .topology.losses import ask_consent
+from .topology.slots import parse_ranges
+from .types import InstanceData, Preparation
+
+
+@dataclass(frozen=True)
+class Holder:
+    """An instance of this run with its data."""
+
+    name: str
+    #: HOST:PORT at which replicas will find it
+    address: str
+    data: InstanceData
+    #: It runs, and the run changes it. That may repair its link to its master.
+    is_changed: bool = False
+    #: It is stopped, and starts from a snapshot or empty. Its values may be older than those of its replica.
+    lacks_aof: bool = False
+
+    @property
+    def is_stopped(self) -> bool:
+        """Whether the run starts it."""
+        return self.data["is_stopped"]
+
+    @functools.cached_property
+    def counts(self) -> dict[int, int]:
+        """Slot -> number of keys."""
+        return parse_counts(self.data["key_counts"])
+
+    @property
+    def keys(self) -> int:
+        """The number of its keys."""
+        return sum(self.counts.values())
+
+
+@dataclass
+class Starts:
+    """What has to happen around the starts. Instances are given by name.
+
+    Order: ``kept``, the starts of all but ``held``, ``promoted``, the starts of ``held``.
+    """
+
+    errors: list[str] = field(default_factory=list)
+    steps: list[Step] = field(default_factory=list)
+    #: A copy of their data is kept.
+    kept: set[str] = field(default_factory=set)
+    #: replicas that take their master's place without a vote
+    promoted: list[str] = field(default_factory=list)
+    held: set[str] = field(default_factory=set)
+    preparations: dict[str, list[Preparation]] = field(default_factory=dict)
+
+    def prepare(self, holder: Holder, preparation: Preparation, action: str, reason: str) -> None:
+        """Add a preparation. A copy is kept of files that it removes."""
+        self.preparations.setdefault(holder.name, []).append(preparation)
+        self.steps.append(Step(holder.name, action, reason))
+        if preparation != "remove_master_address":
+            self.kept.add(holder.name)
+
+    def discard(self, holder: Holder, keys: int, reason: str) -> None:
+        """Announce the loss of keys, and keep a copy."""
+        self.kept.add(holder.name)
+        self.steps.append(Step(holder.name, f"discard {keys} keys, keep a copy", reason, "these keys are gone"))
+
+
+def plan_starts(holders: Sequence[Holder], allowed: Collection[str]) -> Starts:
+    """Return what the starts need. ``allowed`` has the words of ``redis_cluster_allowed_repairs``."""
+    starts, refused = Starts(), set()
+    current = [_remove_rival(starts, holders, holder) for holder in holders]
+    for name in [holder.name for holder in sorted(holders, key=lambda holder: (-holder.keys, holder.is_stopped))]:
+        replica = next(holder for holder in current if holder.name == name)
+        errors = len(starts.errors)
+        current = _consider_takeover(starts, current, replica, allowed)
+        if len(starts.errors) > errors:
+            refused |= {replica.data["id"], *replica.data["shard_ids"]}
+    for holder in current:
+        if holder.data["id"] not in refused:
+            _check_holder(starts, current, holder, allowed)
+    return starts
+
+
+def _remove_rival(starts: Starts, holders: Sequence[Holder], holder: Holder) -> Holder:
+    """Start a former master outside the cluster, if it would win its slots back from the replica that has them now.
+
+    A takeover by hand does not always get the higher epoch. Return the holder after that.
+    """
+    data = holder.data
+    for other in holders if holder.is_stopped and not data["master_id"] else ():
+        is_successor = other.data["id"] in data["shard_ids"] and data["id"] not in other.data["shard_ids"]
+        is_rival = not other.data["master_id"] and parse_ranges(other.data["ranges"]) & parse_ranges(data["ranges"])
+        if is_successor and is_rival and other.data["epoch"] <= data["epoch"]:
+            reason = f"it would take its slots back from {other.name}, and delete later writes"
+            starts.prepare(holder, "remove_nodes_conf", "start outside the cluster", reason)
+            return replace(holder, data={**data, "id": "", "shard_ids": [], "ranges": ""})
+    return holder
+
+
+def _find_owners(holders: Sequence[Holder]) -> dict[int, Holder]:
+    """Return slot -> its master after the starts. Of two claims the higher epoch wins."""
+    masters = sorted((holder for holder in holders if not holder.data["master_id"]), key=lambda it: it.data["epoch"])
+    return {slot: master for master in masters for slot in parse_ranges(master.data["ranges"])}
+
+
+def _find_occupant(holders: Sequence[Holder], replica: Holder) -> Optional[Holder]:
+    """Return the instance at the address of a replica's master, unless it is that master."""
+    data = replica.data
+    others = [holder for holder in holders if holder.data["id"] not in (data["master_id"], data["id"])]
+    return next((holder for holder in others if holder.address == data["master_address"]), None)
+
+
+def _compare(holders: Sequence[Holder], holder: Holder) -> tuple[Optional[Holder], int]:
+    """Return the instance whose data will replace that of ``holder``, and the number of keys that are lost by that."""
+    slots, owners = parse_ranges(holder.data["ranges"]), _find_owners(holders)
+    taken = {slot: owners[slot].name for slot in slots if slot in owners and owners[slot].name != holder.name}
+    occupant = _find_occupant(holders, holder)
+    if taken:
+        name = Counter(taken.values()).most_common(1)[0][0]
+        source = next(other for other in holders if other.name == name)
+        masters = {owner.name: owner for owner in owners.values() if owner.name != holder.name}.values()
+    elif occupant and occupant.is_stopped and not holder.is_stopped:
+        source, masters, taken = occupant, {occupant.name: occupant}.values(), dict.fromkeys(slots, occupant.name)
+    else:
+        return None, 0
+    # Any master may have a key: it may be in the middle of a move.
+    elsewhere = sum((Counter(master.counts) for master in masters), Counter[int]())
+    if not (holder.is_stopped or holder.is_changed or source.is_stopped):
+        return None, 0
+    return source, sum(max(0, count - elsewhere[slot]) for slot, count in holder.counts.items() if slot in taken)
+
+
+def _is_continued(holder: Holder, source: Holder, unique: int) -> bool:
+    """Tell whether ``source`` has run in this shard since before the last write of ``holder``.
+
+    Then it has seen the keys of ``holder``, and what it lacks was deleted since.
+    """
+    is_older = source.data["uptime"] > holder.data["age"] >= 0
+    return is_older and source.data["id"] in holder.data["shard_ids"] and unique < holder.keys
+
+
+def _consider_takeover(
+    starts: Starts, holders: list[Holder], replica: Holder, allowed: Collection[str]
+) -> list[Holder]:
+    """Offer to promote a replica that has better data than what it would copy. Return the holders after that."""
+    source, unique = _compare(holders, replica) if replica.data["master_id"] else (None, 0)
+    if source is None or (replica.is_stopped and not source.is_stopped) or _is_continued(replica, source, unique):
+        return holders
+    is_master = source.data["id"] == replica.data["master_id"]
+    if not is_master and source is not _find_occupant(holders, replica):
+        return holders
+    slots, counts = parse_ranges(replica.data["ranges"]), replica.counts
+    missing = sum(max(0, count - counts.get(slot, 0)) for slot, count in source.counts.items() if slot in slots)
+    is_outdated = is_master and source.lacks_aof and not replica.is_stopped and bool(slots & counts.keys())
+    if not is_outdated and (not unique or unique < missing):
+        return holders
+
+    if source.data["error"]:
+        problem = f"{source.name} cannot load its data ({source.data['error']}). Do not repair or start it by hand"
+    else:
+        problem = f"{source.name} {'would start with' if source.is_stopped else 'has'} {source.keys} keys"
+        problem += " from a snapshot or none" * source.lacks_aof + " at the address of another master" * (not is_master)
+    problem += f": the replica {replica.name} would copy it, and lose {unique} of its {replica.keys} keys"
+    effect = f"makes {replica.name} the master first, and its values win"
+    effect += "" if is_master else ". Make sure first that its own master is off"
+    repairs = {"takeover": effect, "lose_data": "deletes these keys, and keeps a copy"}
+    starts.errors += ask_consent(allowed, problem, repairs)
+    if "takeover" not in allowed:
+        if is_outdated and not unique and "lose_data" in allowed:
+            starts.discard(replica, replica.keys, f"{source.name} has older values")
+        return holders
+
+    starts.promoted.append(replica.name)
+    starts.steps.append(
+        Step(replica.name, "take over without a vote", f"it has {unique} keys that {source.name} lacks")
+    )
+    starts.held |= {holder.name for holder in (source, _find_occupant(holders, replica)) if holder}
+    starts.held |= set() if replica.is_stopped else {replica.name}
+    starts.kept |= {source.name} if is_master and source.keys else set()
+    epoch = max(holder.data["epoch"] for holder in holders) + 1
+    # Its uptime says nothing about what it has seen of its master.
+    data: InstanceData = {**replica.data, "master_id": "", "master_address": "", "epoch": epoch, "uptime": 0}
+    return [replace(holder, data=data, is_changed=True) if holder is replica else holder for holder in holders]
+
+
+def _check_holder(starts: Starts, holders: Sequence[Holder], holder: Holder, allowed: Collection[str]) -> None:
+    source, unique = _compare(holders, holder)
+    if holder.data["has_damaged_nodes_conf"]:
+        starts.prepare(holder, "remove_nodes_conf", "set nodes.conf aside", "it is damaged")
+    if holder.is_stopped and (occupant := _find_occupant(holders, holder)):
+        reason = f"{occupant.name} has it now, and must not be copied"
+        starts.prepare(holder, "remove_master_address", "forget the address of its master", reason)
+    if holder.data["is_damaged"]:
+        _check_damaged(starts, holder, source, allowed)
+    elif holder.data["error"] and source:
+        starts.kept.add(holder.name)
+        starts.steps.append(Step(holder.name, "keep a copy", f"its keys were not counted: {holder.data['error']}"))
+    elif source and unique and not _is_continued(holder, source, unique):
+        problem = f"{holder.name} has {unique} keys that {source.name} lacks, and would lose them when they connect"
+        repairs = {"lose_data": "deletes them, and keeps a copy"}
+        if holder.is_stopped:
+            repairs = {"merge_keys": f"copies them into the cluster; the values of {source.name} win", **repairs}
+        else:
+            problem += f". To keep them, stop {holder.name} and run again"
+        starts.errors += ask_consent(allowed, problem, repairs)
+        if holder.is_stopped and "merge_keys" in allowed:
+            starts.prepare(holder, "remove_nodes_conf", "start outside the cluster", f"to merge {unique} keys")
+        else:
+            starts.discard(holder, unique, f"{source.name} lacks them")
+    elif source and unique and not holder.data["master_id"]:
+        starts.discard(holder, unique, f"they were deleted since {source.name} took over, or never reached it")
+
+
+def _check_damaged(starts: Starts, holder: Holder, source: Optional[Holder], allowed: Collection[str]) -> None:
+    if source is None or source.data["error"]:
+        problem = f"{holder.name} cannot load its data ({holder.data['error']}), and no instance in this run has a copy"
+        problem += (
+            ". If a member of its shard is absent, bring it back first. If not, copy the data directory, and then "
+            "repair it with redis-check-aof, which deletes all writes behind the damage"
+        )
+        starts.errors += ask_consent(allowed, problem, {"lose_data": "sets its files aside, and starts it empty"})
+    starts.prepare(holder, "remove_data", "set its data aside", f"it cannot be loaded: {holder.data['error']}")

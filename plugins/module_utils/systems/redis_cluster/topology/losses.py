@@ -1,0 +1,124 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Finds the keys that a plan would delete, asks for consent, and keeps a copy of them. Pure."""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Collection, Mapping
+
+from .builder import Builder
+from .compare import follows_address
+from .discovery import shares_history
+from .model import Member, Topology
+from .slots import describe_slots
+from .steps import Close, Flush, Keep, Replicate, Reset
+
+
+def ask_consent(allowed: Collection[str], problem: str, repairs: Mapping[str, str]) -> list[str]:
+    """Return an error that names the possible repairs, unless one is allowed. ``repairs``: keyword -> its effect."""
+    if set(allowed) & set(repairs):
+        return []
+    offers = [f"redis_cluster_allowed_repairs: [{word}] {effect}" for word, effect in repairs.items()]
+    return [". ".join([problem, *offers])]
+
+
+def require_repair(builder: Builder, problem: str, **repairs: str) -> list[str]:
+    """Call ``ask_consent`` with the repairs that this run may make."""
+    return ask_consent(builder.desired.allowed_repairs, problem, repairs)
+
+
+def has_copy(topology: Topology, replica: Member) -> bool:
+    """Tell whether a replica holds the keys of its own master, and not none or those of another one."""
+    view, slots = replica.view, topology.members[replica.master].slots
+    if view.keys:
+        return view.key_slots is None or bool(view.key_slots & slots)
+    others = [member for member in topology.members.values() if member.is_alive and not member.master]
+    if "master_replid" in view.info and any(shares_history(view, other.view) for other in others):
+        return False
+    return view.info.get("master_link_down_since_seconds") != "-1"
+
+
+def check_rivals(builder: Builder) -> list[str]:
+    """Of two masters that claim a slot, the one with the lower epoch deletes its keys when they meet."""
+    errors = []
+    for member, other in itertools.permutations(builder.topology.running(), 2):
+        slots = member.view.myself.slots & other.view.myself.slots
+        loser = min(member, other, key=lambda member: member.view.myself.epoch)
+        is_forgotten = all(line.id != member.id for line in other.view.nodes)
+        if slots and loser.view.keys and (is_forgotten or (loser is member and loser.view.unique_keys)):
+            count = loser.view.unique_keys or loser.view.keys
+            problem = (
+                f"{member.name} claims {describe_slots(slots)} of {other.name}. "
+                f"To keep all keys, stop {member.name} and its replicas, delete their nodes.conf, and allow merge_keys"
+            )
+            effect = f"deletes the keys of {loser.name} in these slots ({count}), and keeps a copy"
+            errors += require_repair(builder, problem, lose_data=effect)
+            builder.keep(loser.id, count)
+    return errors
+
+
+def check_cut_off_replicas(builder: Builder) -> list[str]:
+    """A replica that does not have the address of its master copies the master as soon as the run connects them."""
+    current, allowed, errors = builder.topology, builder.desired.allowed_repairs, []
+    for master in [member for member in current.running() if not member.master]:
+        replicas = [member for member in current.replicas_of(master.id) if member.view.unique_keys]
+        replicas = [member for member in replicas if not follows_address(member, master)]
+        for replica in sorted(replicas, key=lambda member: -member.view.unique_keys):
+            unique, missing = replica.view.unique_keys, replica.view.missing_keys
+            is_newer = bool(master.slots) and has_copy(current, replica) and unique >= missing
+            problem = (
+                f"{replica.name} has {unique} keys that its master {master.name} lacks, and lacks {missing} of the "
+                f"master's. To keep all keys, stop {replica.name}, delete its nodes.conf, and allow merge_keys"
+            )
+            repairs = {"lose_data": f"deletes the {unique} keys, and keeps a copy"}
+            if is_newer and (not missing or "lose_data" in allowed):
+                repairs = {"takeover": f"makes {replica.name} the master, and its values win", **repairs}
+            errors += require_repair(builder, problem, **repairs)
+            if "takeover" in repairs and "takeover" in allowed:
+                builder.keep(master.id, missing)
+                builder.promote(replica.id, is_forced=True)
+                return errors
+            builder.keep(replica.id, unique)
+    return errors
+
+
+def check_stale_masters(builder: Builder) -> list[str]:
+    """Empty the masters that hold an old copy of another shard. With merge_keys, their keys move like open slots."""
+    current, errors = builder.topology, []
+    for member in current.stale_masters():
+        unique = member.view.unique_keys
+        can_flush = not (member.slots or current.sent_to(member) or member.view.misplaced & current.uncovered())
+        if unique or not can_flush:
+            problem = (
+                f"{member.name} holds keys of {describe_slots(member.view.misplaced)}, which other masters serve. "
+                f"They lack {unique} of these keys"
+            )
+            repairs = {"merge_keys": "brings the keys together; the values that clients see now win"}
+            repairs.update({"lose_data": "deletes them, and keeps a copy"} if can_flush else {})
+            errors += require_repair(builder, problem, **repairs)
+            if not can_flush or "merge_keys" in builder.desired.allowed_repairs:
+                continue
+        builder.keep(member.id, unique)
+        builder.steps.append(Flush(member.id))
+        others = [other.view for other in current.running() if not other.master and other is not member]
+        moving = frozenset().union(*(view.misplaced | view.myself.marked for view in others))
+        if marked := member.view.myself.marked - moving:
+            builder.steps.append(Close(marked))
+    return errors
+
+
+def check_reassigned_replicas(builder: Builder) -> list[str]:
+    """A replica that gets another master, or leaves, loses the keys that only it has."""
+    errors = []
+    for step in builder.steps[: builder.certain]:
+        member = builder.original.members.get(step.node) if isinstance(step, (Replicate, Reset)) else None
+        if member and member.master and member.view.unique_keys and not builder.is_kept(member.id):
+            problem = (
+                f"{member.name} has to give up its data, but has {member.view.unique_keys} keys that no master has. "
+                f"To keep them, stop {member.name}, delete its nodes.conf, and allow merge_keys"
+            )
+            errors += require_repair(builder, problem, lose_data="deletes them, and keeps a copy")
+            builder.steps.insert(0, Keep(member.id, member.view.unique_keys))
+            builder.certain = builder.certain and builder.certain + 1
+    return errors
