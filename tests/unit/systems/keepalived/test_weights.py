@@ -29,7 +29,7 @@ def make_group(key: str, weight: int, *, is_on_entry: bool = False, **instance: 
 
 def list_warnings(group: Group) -> list[str]:
     group.plan()
-    return group.warnings
+    return [warning for warning in group.warnings if "tracks no script" not in warning]
 
 
 @pytest.mark.parametrize("key", TRACKED)

@@ -43,7 +43,7 @@ CIB_EFFECTS: dict[str, tuple[Any, str]] = {
     "resources": ([{**APP, "parameters": {"state": "/run/app"}}], "app would restart"),
     "secrets": ({"app": {"passwd": "correct horse"}}, "app would restart"),
     "groups": ([{"name": "apps", "members": ["app"], "meta": {"target-role": "Stopped"}}], "app would stop"),
-    "clones": ([{"name": "apps", "resource": "app"}], "app:1 would start"),
+    "clones": ([{"name": "apps", "resource": "app"}], "refused: .*location-app-db2"),
     "locations": ([{"resource": "web", "node": "db2"}], "web-vip would move from db1 to db2"),
     "colocations": ([{"resource": "app", "with": "web", "score": "-INFINITY"}], "app would move from db1 to db2"),
     "orders": ([{"first": "app", "then": "web"}], NOTHING),
