@@ -79,6 +79,14 @@ def check_clients(offers: Offers, declared: Declared, answers: Mapping[str, Sequ
             findings = _check_sockets(holder, offer)
             errors += findings.errors
             warnings += findings.warnings
+    # No error: one variable may serve several clusters.
+    vips = {address for held in offers.values() for offer in held for address in offer["addresses"]}
+    warnings += [
+        f"not checked: {_format_endpoint(entry['address'], entry['port'])}, because no node of this cluster holds that "
+        f"address. If it is mistyped, correct {VARIABLE}"
+        for entry in declared or ()
+        if entry["address"] not in ("", *vips)
+    ]
     return Findings(errors, warnings)
 
 

@@ -115,6 +115,11 @@ def test_each_declared_port_has_to_answer() -> None:
     assert f"{VIP}:443: connection refused" in error
 
 
+def test_a_declared_address_that_no_node_holds_is_not_passed_over() -> None:
+    (warning,) = check_clients(make_offers(), parse_client_ports(["192.0.2.99:443"]), {}).warnings
+    assert "not checked: 192.0.2.99:443" in warning
+
+
 @pytest.mark.parametrize("value", [80, "80", ["http"], [0], [70000], ["web:80"], [{"port": 80}], [None], [True]])
 def test_a_wrong_list_of_ports_is_named(value: object) -> None:
     with pytest.raises(ValidationError, match=r"ha_client_ports: .*rite a list"):
