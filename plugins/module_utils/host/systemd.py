@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import datetime
 import hashlib
+import os
 import re
 import tempfile
 from collections.abc import Mapping, Sequence
@@ -25,6 +26,12 @@ REVISION = "STEADFAST_REVISION"
 #: ``systemctl enable`` puts its links here, wherever the unit is.
 ADMIN_DIR = "/etc/systemd/system"
 
+#: A run touches this file, with the full name of a unit appended, before it stops that unit. If the run is interrupted,
+#: the next one starts the unit. The file loses its meaning with the next start, so no task has to remove it.
+STOP_MARK = "/run/steadfast-stopped-"
+
+#: SD_MESSAGE_UNIT_STARTED in sd-messages.h
+_STARTED_MESSAGE = "39f53479d3a045ac8e11786248231fbf"
 _RUNNING_STATES = ("active", "reloading")
 #: what systemd says about a setting that it applies nevertheless
 _IS_ADVICE = re.compile(r"obsolete|deprecated|legacy|not safe|unsafe")
@@ -86,6 +93,38 @@ def parse_timestamp(unit: Unit, name: str) -> float:
         except ValueError:
             continue
     return float("inf")
+
+
+def describe_manual_stop(run: Run, name: str) -> str:
+    """Return a warning with the command that starts a unit, if an operator has stopped it. Otherwise ''.
+
+    That is a unit that is masked and does not run. Or it ran in this boot, has ended without a failure, and no run has
+    stopped it (``STOP_MARK``). ``name`` has its suffix. The caller checks that its role has set the unit up.
+    """
+    unit = read_unit(run, name, "LoadState", "ActiveState", "Result", "InactiveExitTimestamp")
+    warning = f"{name} was stopped by hand and stays stopped. To start it:"
+    if unit.get("LoadState") == "masked" and unit.get("ActiveState") in ("inactive", "failed"):
+        return f"{warning} systemctl unmask {name} && systemctl start {name}"
+    if (unit.get("LoadState"), unit.get("ActiveState"), unit.get("Result")) != ("loaded", "inactive", "success"):
+        return ""
+    started_at = parse_timestamp(unit, "InactiveExitTimestamp")
+    if started_at == float("inf"):
+        started_at = _read_logged_start(run, name)
+    marked_at = os.stat(STOP_MARK + name).st_mtime if os.path.exists(STOP_MARK + name) else 0.0
+    return f"{warning} systemctl start {name}" if marked_at < started_at < float("inf") else ""
+
+
+def mark_stop(name: str) -> None:
+    """Record that this run is about to stop a unit. See ``STOP_MARK``."""
+    Path(STOP_MARK + name).touch()
+
+
+def _read_logged_start(run: Run, name: str) -> float:
+    """Return the last start in this boot, or infinity. systemd forgets the times of a disabled unit when it stops."""
+    matches = ["_PID=1", f"UNIT={name}", f"MESSAGE_ID={_STARTED_MESSAGE}"]
+    output = run(["journalctl", "--boot", "--lines=1", "--quiet", "--no-pager", "--output=short-unix", *matches])[1]
+    seconds = re.match(r"\d+\.\d+", output)
+    return float(seconds[0]) if seconds else float("inf")
 
 
 def read_journal(run: Run, unit: str, lines: int = 20) -> str:
