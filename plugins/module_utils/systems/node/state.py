@@ -21,7 +21,7 @@ from ...host.files import read_text
 from ...host.packages import detect_os_family
 from ...host.process import Run
 from ...pipeline.types import StateQuery
-from . import apply
+from . import apply, risks
 from .change import get_recorded
 from .prerequisites import clock, disks, kernel, managers, members, networks, selinux, updates
 from .types import Clock, Connection, Disk, Link, Needs, Params, Selinux, State
@@ -109,6 +109,8 @@ def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> State:
         "os_family": detect_os_family(),
         "hostname": platform.node(),
         "is_container": os.path.exists("/run/systemd/container"),
+        "machine_id": risks.read_machine_id(),
+        "has_automatic_updates": risks.has_automatic_updates(run),
         "has_selinux": has_selinux,
         "programs": [program for program in _PROGRAMS if shutil.which(program, path=PATH)],
         "files": {path: apply.read_file(path) for path in paths},

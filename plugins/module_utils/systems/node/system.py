@@ -5,8 +5,8 @@
 from __future__ import annotations
 
 from ...pipeline.system import System
-from ...pipeline.types import CommonValidation, Findings
-from . import config, health, params, plan, state, values
+from ...pipeline.types import CommonValidation
+from . import config, health, params, plan, risks, state, values
 from .types import Config, Params, State, Values
 
 NODE: System[Params, State, Values, Config, CommonValidation] = System(
@@ -17,7 +17,7 @@ NODE: System[Params, State, Values, Config, CommonValidation] = System(
     compute_values=values.compute_values,
     render_config=config.render_config,
     validate_on_controller=config.validate_config,
-    check_configs=lambda _cluster: Findings(),
+    check_configs=risks.check_risks,
     plan_change=plan.plan_change,
     check_health=health.check_health,
     list_served=lambda _state: [],

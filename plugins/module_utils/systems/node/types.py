@@ -239,6 +239,9 @@ class State(CommonState, _OptionalState):
     os_family: OsFamily
     hostname: str
     is_container: bool
+    #: equal for hosts on one physical machine, as far as they can see that
+    machine_id: str
+    has_automatic_updates: bool
     has_selinux: bool
     programs: list[str]
     #: path -> text

@@ -1,0 +1,40 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Faults that would hit several members at once."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+from module_utils.pipeline.types import Cluster
+from module_utils.systems.node import risks
+
+
+@pytest.mark.parametrize(
+    ("machines", "updating", "is_staggered", "rule"),
+    [
+        ("12", "a", False, ""),
+        ("11", "", False, "one-machine"),
+        ("12", "ab", False, "simultaneous-updates"),
+        ("12", "ab", True, ""),
+    ],
+)
+def test_a_rule_warns(machines: str, updating: str, is_staggered: bool, rule: str) -> None:
+    states: Any = {
+        host: {"machine_id": machine, "has_automatic_updates": host in updating}
+        for host, machine in zip("ab", machines)
+    }
+    params: Any = {host: {"stagger_updates": is_staggered} for host in states}
+    warnings = risks.check_risks(Cluster(list(states), params, states)).warnings
+    assert [warning.rpartition(" ")[2] for warning in warnings] == [f"{rule})"] * bool(rule)
+
+
+def test_a_guest_of_hyper_v_knows_its_machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    records = {"PhysicalHostNameFullyQualified": "hv1.example.com", "PhysicalHostName": "hv1"}
+    (tmp_path / "pool").write_text(
+        "".join(key.ljust(512, "\0") + value.ljust(2048, "\0") for key, value in records.items())
+    )
+    monkeypatch.setattr(risks, "_HYPER_V_VALUES", str(tmp_path / "pool"))
+    assert risks.read_machine_id() == "hv1"
