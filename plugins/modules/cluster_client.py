@@ -12,6 +12,7 @@ short_description: Ask the services at the VIPs as a client would
 version_added: 0.2.0
 description:
   - Internal. Connects to each port, sends nothing, and waits until the program answers or closes the connection.
+  - With a C(url), it then asks for that page. An HTTP status of 500 or more is an error.
   - A task gives O(system). Its action takes the ports from the states that are registered as C(__cluster_state).
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
@@ -20,7 +21,7 @@ options:
     description: Name of the system, which is that of its role.
     type: str
   endpoints:
-    description: Set by the action. Each has C(address) and C(port).
+    description: Set by the action. Each has C(address) and C(port), and may have a C(url).
     type: list
     elements: dict
     default: []

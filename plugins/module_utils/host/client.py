@@ -1,20 +1,33 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Asks TCP services as a client would, without knowing their protocol."""
+"""Asks TCP services as a client would. Of all protocols, it knows only HTTP."""
 
 from __future__ import annotations
 
 import errno
+import re
 import socket
+import ssl
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import TypedDict
+from urllib.parse import urlsplit
 
 TIMEOUT_S = 3.0
+#: begins the error of an answer with a status of 500 or more
+SERVER_ERROR = "HTTP status"
+#: A page may take longer than a reaction.
+_PAGE_TIMEOUT_FACTOR = 4
 _PARALLEL_CONNECTIONS = 32
 
 
-class Endpoint(TypedDict):
+class _Page(TypedDict, total=False):
+    #: What to ask for, such as ``https://www.example.com/health``. The host is only named in the request, and may be
+    #: empty. Without a URL, nothing is sent.
+    url: str
+
+
+class Endpoint(_Page):
     """Where a client connects."""
 
     address: str
@@ -33,11 +46,36 @@ class Answer(Endpoint):
 def ask_services(endpoints: Sequence[Endpoint], timeout_s: float = TIMEOUT_S) -> list[Answer]:
     """Return the answer of each endpoint. Each has ``timeout_s`` seconds to accept, and as many to react."""
     with ThreadPoolExecutor(_PARALLEL_CONNECTIONS) as pool:
-        errors = list(pool.map(lambda endpoint: _ask_service(endpoint, timeout_s), endpoints))
-    return [
-        {"address": endpoint["address"], "port": endpoint["port"], "error": error, "is_local": _is_local(endpoint)}
-        for endpoint, error in zip(endpoints, errors)
-    ]
+        return list(pool.map(lambda endpoint: _ask_endpoint(endpoint, timeout_s), endpoints))
+
+
+def _ask_endpoint(endpoint: Endpoint, timeout_s: float) -> Answer:
+    error = _ask_service(endpoint, timeout_s)
+    if not error and "url" in endpoint:
+        error = _ask_page(endpoint, timeout_s * _PAGE_TIMEOUT_FACTOR)
+    return {**endpoint, "error": error, "is_local": _is_local(endpoint)}
+
+
+def _ask_page(endpoint: Endpoint, timeout_s: float) -> str:
+    """An answer that is not HTTP is no error: the server may want a client certificate, or another protocol."""
+    url, address = urlsplit(endpoint["url"]), endpoint["address"]
+    name, path = url.hostname or address, (url.path or "/") + (f"?{url.query}" if url.query else "")
+    host = f"[{name}]" if ":" in name else name
+    try:
+        connection = socket.create_connection((address, endpoint["port"]), timeout_s)
+        if url.scheme == "https":
+            # The question is whether it serves. The nodes need not trust its certificate.
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+            connection = context.wrap_socket(connection, server_hostname=name)
+        with connection, connection.makefile("rb") as response:
+            connection.sendall(f"GET {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n".encode())
+            status = re.match(rb"HTTP/\S+ (5\d\d)", response.readline(200))
+    except socket.timeout:
+        return f"no answer to GET {path} within {timeout_s:g} s"
+    except OSError:
+        return ""
+    return f"{SERVER_ERROR} {status[1].decode()} for GET {path}" if status else ""
 
 
 def _ask_service(endpoint: Endpoint, timeout_s: float) -> str:

@@ -11,8 +11,9 @@ import ipaddress
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
+from urllib.parse import urlsplit
 
-from ..host.client import Answer, Endpoint
+from ..host.client import SERVER_ERROR, Answer, Endpoint
 from ..host.listeners import Listener, Offer, is_listening_at
 from .errors import ValidationError
 from .types import Findings
@@ -20,6 +21,10 @@ from .types import Findings
 VARIABLE = "ha_client_ports"
 #: MySQL and MariaDB block a host after 100 connections without a login (``max_connect_errors``).
 _MYSQL_PORT = 3306
+#: Other ports get no request, unless a web server has them: databases log it as an attack, and printers print it.
+_WEB_PORTS = {80: "http", 8000: "http", 8080: "http", 443: "https", 8443: "https"}
+_WEB_SERVERS = frozenset(("apache2", "httpd", "lighttpd", "caddy", "varnishd"))
+_DEFAULT_PORTS = {"http": 80, "https": 443, "tcp": 0}
 _ADVICE = f"To name the ports that clients use, set {VARIABLE}"
 
 #: running node -> what it offers
@@ -38,23 +43,47 @@ class _Service:
 
 
 def parse_client_ports(value: object) -> Declared:
-    """Return the entries of ``ha_client_ports``, such as 443 or ``192.0.2.10:5432``. Raises ValidationError."""
+    """Return the entries of ``ha_client_ports``, such as 443, ``192.0.2.10:5432`` or a URL. Raises ValidationError."""
     if value is None:
         return None
-    example = "such as [80, '192.0.2.10:5432', '[2001:db8::10]:443']"
+    example = "such as [80, '192.0.2.10:5432', 'https://www.example.com/health']"
     if not isinstance(value, list):
         raise ValidationError(f"{VARIABLE}: write a list, {example}")
     endpoints: list[Endpoint] = []
     for entry in value:
-        host, _colon, port = str(entry).rpartition(":")
         try:
-            endpoints.append({"address": host and str(ipaddress.ip_address(host.strip("[]"))), "port": int(port)})
-            is_valid = 0 < int(port) < 65536
-        except ValueError:
+            endpoints.append(_parse_url(entry) if "://" in str(entry) else _parse_port(str(entry)))
+            is_valid = 0 < endpoints[-1]["port"] < 65536
+        except (ValueError, KeyError):
             is_valid = False
         if not is_valid:
-            raise ValidationError(f"{VARIABLE}: '{entry}' is not a TCP port or ADDRESS:PORT. Write a list, {example}")
+            raise ValidationError(f"{VARIABLE}: '{entry}' is no port, ADDRESS:PORT or URL. Write a list, {example}")
     return endpoints
+
+
+def _parse_port(text: str) -> Endpoint:
+    host, _colon, port = text.rpartition(":")
+    return _build_endpoint(host and str(ipaddress.ip_address(host.strip("[]"))), int(port))
+
+
+def _parse_url(entry: object) -> Endpoint:
+    """A host name is asked at every VIP. ``tcp://`` sends nothing."""
+    url = urlsplit(str(entry))
+    default_port = _DEFAULT_PORTS[url.scheme]
+    if url.username is not None or len(str(entry).split()) > 1:
+        raise ValueError(entry)
+    try:
+        address = str(ipaddress.ip_address(url.hostname or ""))
+    except ValueError:
+        address = ""
+    endpoint = Endpoint(address=address, port=url.port or default_port)
+    return endpoint if url.scheme == "tcp" else {**endpoint, "url": url.geturl()}
+
+
+def _build_endpoint(address: str, port: int, owners: Sequence[str] = ()) -> Endpoint:
+    scheme = _WEB_PORTS.get(port, "" if _WEB_SERVERS.isdisjoint(owners) else "http")
+    endpoint = Endpoint(address=address, port=port)
+    return {**endpoint, "url": f"{scheme}:///"} if scheme else endpoint
 
 
 def list_endpoints(host: str, offers: Offers, declared: Declared) -> list[Endpoint]:
@@ -71,7 +100,8 @@ def check_clients(offers: Offers, declared: Declared, answers: Mapping[str, Sequ
         for service in _list_services(holder, held, declared):
             client = _choose_client(holder, offers)
             failures = list(filter(None, (_judge(point, service, client, answers) for point in service.endpoints)))
-            if len(failures) == len(service.endpoints):
+            # A firewall may close a port on purpose. It never answers with an error page.
+            if len(failures) == len(service.endpoints) or any(SERVER_ERROR in failure for failure in failures):
                 errors += [f"clients are not served by {service.name}: {failure}" for failure in failures]
             else:
                 warnings += [f"{service.name} serves, but not everywhere: {failure}" for failure in failures]
@@ -100,18 +130,16 @@ def _list_services(holder: str, offers: Sequence[Offer], declared: Declared) -> 
         addresses = [address for address in offer["addresses"] if not ipaddress.ip_address(address).is_link_local]
         for entry in declared or ():
             for address in (address for address in addresses if entry["address"] in ("", address)):
-                yield _Service(offer["name"], holder, [{"address": address, "port": entry["port"]}])
+                yield _Service(offer["name"], holder, [{**entry, "address": address}])
         for name, listeners in offer["listeners"].items() if declared is None else ():
-            endpoints = sorted(
-                {
-                    (address, listener["port"])
-                    for address in addresses
-                    for listener in listeners
-                    if _may_ask(listener) and is_listening_at(listener, address)
-                }
-            )
+            endpoints = {
+                (address, listener["port"]): _build_endpoint(address, listener["port"], listener["owners"])
+                for address in addresses
+                for listener in listeners
+                if _may_ask(listener) and is_listening_at(listener, address)
+            }
             if endpoints:
-                yield _Service(name, holder, [{"address": address, "port": port} for address, port in endpoints])
+                yield _Service(name, holder, [endpoints[key] for key in sorted(endpoints)])
 
 
 def _may_ask(listener: Listener) -> bool:
@@ -122,14 +150,20 @@ def _judge(endpoint: Endpoint, service: _Service, client: str, answers: Mapping[
     """Return why clients are not served at an endpoint, or ''."""
 
     def find_answer(host: str) -> Optional[Answer]:
-        key = endpoint["address"], endpoint["port"]
-        return next((answer for answer in answers.get(host, ()) if (answer["address"], answer["port"]) == key), None)
+        keys = "address", "port", "url"
+        own = answers.get(host, ())
+        return next((answer for answer in own if all(answer.get(key) == endpoint.get(key) for key in keys)), None)
 
     holder, place = service.holder, _format_endpoint(endpoint["address"], endpoint["port"])
     inside, outside = find_answer(holder), find_answer(client)
     if inside is None or outside is None:
         silent = client if outside is None else holder
         return f"not checked: {silent} has not asked {place}. Set {VARIABLE} for all nodes alike"
+    if outside["error"].startswith(SERVER_ERROR) and not (outside["is_local"] and client != holder):
+        return (
+            f"{place}: {outside['error']}. Look at the service on {holder}, and at its backends. If clients use "
+            f"another host name or path, put that URL into {VARIABLE}"
+        )
     if inside["error"] and (outside["error"] or outside["is_local"]):
         return f"{place}: {inside['error']}. Look at the service on {holder}"
     # With direct routing every node has the VIP on lo, and reaches only itself.

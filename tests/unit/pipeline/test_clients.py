@@ -4,8 +4,10 @@
 
 from __future__ import annotations
 
+import http.server
 import socket
 import socketserver
+import ssl
 import subprocess
 import threading
 from collections.abc import Iterator, Sequence
@@ -65,7 +67,7 @@ def test_the_holder_and_one_other_node_ask_the_ports_of_the_services(
     services: list[str], addresses: list[str], asked: list[tuple[str, int]]
 ) -> None:
     offers = make_offers(*services, addresses=addresses)
-    endpoints = {host: [tuple(entry.values()) for entry in list_endpoints(host, offers, None)] for host in offers}
+    endpoints = {host: [tuple(entry.values())[:2] for entry in list_endpoints(host, offers, None)] for host in offers}
     assert endpoints == {"n1": asked, "n2": asked, "n3": []}
 
 
@@ -107,7 +109,7 @@ def test_a_service_that_listens_only_elsewhere_fails_and_one_that_cannot_be_aske
 def test_each_declared_port_has_to_answer() -> None:
     offers, declared = make_offers(addresses=[VIP, "192.0.2.20"]), parse_client_ports([80, f"{VIP}:443"])
     endpoints = list_endpoints("n1", offers, declared)
-    assert [tuple(entry.values()) for entry in endpoints] == [(VIP, 80), ("192.0.2.20", 80), (VIP, 443)]
+    assert [tuple(entry.values())[:2] for entry in endpoints] == [(VIP, 80), ("192.0.2.20", 80), (VIP, 443)]
     answers: list[Answer] = [
         {**entry, "error": "connection refused" * (entry["port"] == 443), "is_local": False} for entry in endpoints
     ]
@@ -120,7 +122,23 @@ def test_a_declared_address_that_no_node_holds_is_not_passed_over() -> None:
     assert "not checked: 192.0.2.99:443" in warning
 
 
-@pytest.mark.parametrize("value", [80, "80", ["http"], [0], [70000], ["web:80"], [{"port": 80}], [None], [True]])
+@pytest.mark.parametrize(
+    "value",
+    [
+        80,
+        "80",
+        ["http"],
+        [0],
+        [70000],
+        ["web:80"],
+        ["ftp://a/"],
+        ["tcp://a"],
+        ["http://u:p@a/"],
+        [{"port": 80}],
+        [None],
+        [True],
+    ],
+)
 def test_a_wrong_list_of_ports_is_named(value: object) -> None:
     with pytest.raises(ValidationError, match=r"ha_client_ports: .*rite a list"):
         parse_client_ports(value)
@@ -151,3 +169,37 @@ def test_the_sockets_of_this_machine_are_read_with_their_program(live_port: int)
     (listener,) = (entry for entry in read_listeners(run) if (entry["protocol"], entry["port"]) == ("tcp", live_port))
     assert listener["address"] == "127.0.0.1"
     assert Path("/proc/self/comm").read_text().strip() in listener["owners"]
+
+
+class StatusPage(http.server.BaseHTTPRequestHandler):
+    """The path is the status. Another host than www.example.com gets 503."""
+
+    def do_GET(self) -> None:
+        self.send_response(int(self.path[1:]) if self.headers["Host"] == "www.example.com" else 503)
+        self.end_headers()
+
+
+@pytest.mark.parametrize("scheme", ["http", "https"])
+def test_a_server_error_is_no_service(scheme: str, tmp_path: Path) -> None:
+    with http.server.HTTPServer(("127.0.0.1", 0), StatusPage) as server:
+        if scheme == "https":
+            key = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key"
+            subprocess.run(f"openssl req -x509 -subj /CN=a -out cert {key}".split(), cwd=tmp_path, check=True)
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            context.load_cert_chain(tmp_path / "cert", tmp_path / "key")
+            server.socket = context.wrap_socket(server.socket, server_side=True)
+        threading.Thread(target=server.serve_forever, args=[0.01]).start()
+        site = f"{scheme}://www.example.com:{server.server_port}"
+        urls = [f"{site}/200", f"{site}/404", f"{site}/502", f"{scheme}://:{server.server_port}"]
+        declared = parse_client_ports([*urls, f"tcp://:{server.server_port}"]) or []
+        answers = ask_services([{**entry, "address": "127.0.0.1"} for entry in declared], 30)
+        server.shutdown()
+    errors = ["", "", "HTTP status 502 for GET /502", "HTTP status 503 for GET /", ""]
+    assert [answer["error"] for answer in answers] == errors
+
+
+def test_a_server_error_fails_although_another_port_answers_and_only_web_ports_get_a_request() -> None:
+    offers, page = make_offers("nginx"), {80: "HTTP status 502 for GET /"}
+    assert [entry.get("url") for entry in list_endpoints("n1", offers, None)] == ["http:///", None]
+    (error,) = check_clients(offers, None, answer_all(offers, n1=page, n2=page)).errors
+    assert f"not served by nginx: {VIP}:80: HTTP status 502" in error
