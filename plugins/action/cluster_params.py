@@ -35,7 +35,7 @@ class ActionModule(StepAction):
         try:
             variables = self._resolve_variables()
             own = {name.removeprefix(f"{self.system.name}_"): value for name, value in variables.items()}
-            members = own["members"] or self.arguments["members"]
+            members = own["members"] or self._assume_members()
             host_input = HostInput(
                 variables={**own, **self.arguments["extra"], "host": self.host, "members": members},
                 group_names=to_builtin(self.task_vars["group_names"]),
@@ -46,6 +46,17 @@ class ActionModule(StepAction):
         except ValidationError as error:
             return {**facts, "errors": error.messages}
         return {**facts, "params": params, "variables": variables, "errors": [], "_ansible_no_log": self.is_hidden}
+
+    def _assume_members(self) -> list[str]:
+        """Without its group, verify takes the hosts of the play. Raises ValidationError if some may be left out."""
+        members: list[str] = self.arguments["members"]
+        if members and self.system.needs_all_members and self.task_vars.get("ansible_limit"):
+            name = self.system.name
+            raise ValidationError(
+                f"{name}_group: this inventory group has no hosts, so it is unknown which members --limit leaves out. "
+                f"Run without --limit, or set {name}_group"
+            )
+        return members
 
     def _resolve_variables(self) -> Variables:
         """Return the variables of the system's roles by their full names. Raises ValidationError."""
