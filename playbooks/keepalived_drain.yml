@@ -30,11 +30,11 @@
       steadfast.ha.keepalived_info:
       register: state_before
 
-    - name: Read the state of the other nodes, which could take over
+    - name: Read the state of all members, to see which could take over
       steadfast.ha.keepalived_info:
-      loop: "{{ members | reject('in', [inventory_hostname]) | list }}"
+      loop: "{{ members }}"
       delegate_to: "{{ item }}"
-      register: others
+      register: states
       ignore_unreachable: true
       when: is_drain
 
@@ -42,13 +42,12 @@
       ansible.builtin.assert:
         that:
           - state_before.maintenance_file | length > 0
-          - not is_drain or others.results | selectattr('running', 'defined') | selectattr('running') | rejectattr('is_in_maintenance')
-            | selectattr('problems', 'equalto', []) | list | length > 0
+          - not is_drain or states.results | steadfast.ha.keepalived_ready_nodes | difference([inventory_hostname]) | length > 0
         fail_msg: >-
           Nothing was changed.
           {{ (state_before.maintenance_file | length == 0) | ternary(
             'keepalived on ' ~ inventory_hostname ~ ' watches no file that would drain it. Run the playbook steadfast.ha.keepalived first.',
-            'All other nodes are unhealthy or drained, so no node would have the addresses.') }}
+            'All other nodes are unhealthy or drained, so clients would not be served. steadfast.ha.keepalived_verify says why.') }}
         quiet: true
 
     - name: Drain
@@ -68,11 +67,16 @@
 
     - name: Wait until keepalived has noticed the change
       steadfast.ha.keepalived_info:
+        wait: "{{ is_drain | ternary(0, 30) }}"
       register: state_after
-      until:
-        - state_after.running
-        - not is_drain or state_after.held_here | length == 0
-        - is_drain or state_after.problems | length == 0
+      until: not is_drain or state_after.held_here | length == 0
       retries: 30
       delay: 1
       when: not ansible_check_mode
+
+    - name: Fail unless the node runs, and can take over again after a drain
+      ansible.builtin.fail:
+        msg: >-
+          The drain has {{ is_drain | ternary('begun', 'ended') }}, but: {{ state_after.problems | join('; ') }}.
+          See 'journalctl -u keepalived' on {{ inventory_hostname }}.
+      when: not ansible_check_mode and (not state_after.running or (not is_drain and state_after.problems | length > 0))

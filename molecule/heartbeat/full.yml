@@ -2,6 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+- name: Work beside an operator
+  ansible.builtin.import_playbook: operators.yml
+
 # What make test leaves out: each change of what all members share, and of who is a member, on a running cluster. The
 # client goes on asking, and each node writes down which addresses it has: tests_after/test_holders.py looks at that.
 

@@ -22,6 +22,9 @@
 - name: Keep clients from being served
   ansible.builtin.import_playbook: clients.yml
 
+- name: Work beside an operator
+  ansible.builtin.import_playbook: operators.yml
+
 - name: Take over a node that somebody has set up by hand
   ansible.builtin.import_playbook: by_hand.yml
 

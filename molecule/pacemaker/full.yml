@@ -43,6 +43,9 @@
 - name: Work beside an operator
   ansible.builtin.import_playbook: operators.yml
 
+- name: Leave alone what an operator has stopped
+  ansible.builtin.import_playbook: stopped.yml
+
 - name: Let members log in on each other
   ansible.builtin.import_playbook: trust.yml
 

@@ -43,9 +43,26 @@
         name: pacemaker.service
         state: stopped
         enabled: false
+      register: together_stopped
       when: inventory_hostname == groups.pacemaker | reject('in', together_seen.resources['web-server'].nodes) | first
 
-- name: Bring it back
+- name: Run without that node
+  ansible.builtin.import_playbook: steadfast.ha.pacemaker
+  vars: *other
+
+- name: Start it by hand
+  hosts: pacemaker
+  gather_facts: false
+  tasks:
+    - name: Start pacemaker, which the run has left stopped
+      ansible.builtin.systemd_service:
+        name: pacemaker.service
+        state: started
+      register: together_started
+      failed_when: together_started is not changed
+      when: together_stopped is not skipped
+
+- name: Let it start at boot again
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars: *other
 

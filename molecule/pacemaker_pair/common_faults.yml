@@ -131,7 +131,9 @@
             on node2 systemctl unmask --runtime corosync
             on node2 systemctl stop pacemaker corosync
         - {name: Verify with two holders, playbook: pacemaker_verify, with: *unfenced, fails: true, says: "node2: this node still has .* two nodes may answer"}
-        - {name: Follow that advice too, with: *unfenced, says: "holds web-vip, web-server; node. is ready"}
+        # Whether it counts as crashed or as stopped by hand depends on how often systemd has tried to restart it.
+        - {name: Start the cluster software there, at: node2, shell: systemctl start pacemaker}
+        - {name: Run with both nodes, with: *unfenced, says: "holds web-vip, web-server; node. is ready"}
         - {name: Clean up after the crash, playbook: pacemaker_cleanup}
 
         - {name: Declare the cluster of the inventory, with: {pacemaker_scope: full}}

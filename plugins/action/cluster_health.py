@@ -52,7 +52,8 @@ class ActionModule(StepAction):
                 findings = Findings(findings.errors, [*findings.warnings, *absent])
             else:
                 states = {state["item"]: state for state in self.arguments["results"]}
-                findings = Findings()  # A drill has its own client.
+                # A drill has its own client, and needs every node.
+                findings = Findings([f"{host}: {stop}" for host in states if (stop := states[host].get("manual_stop"))])
         except ValidationError as error:
             return {
                 "verdict": "unhealthy",

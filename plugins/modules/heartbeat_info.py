@@ -20,6 +20,14 @@ options:
     description: Directory of the daemon's control socket.
     type: path
     default: /run/heartbeat
+  service_name:
+    description: Name of the unit, without C(.service). It tells whether a daemon was stopped by hand.
+    type: str
+    default: heartbeat
+  config_dir:
+    description: Directory with C(ha.cf). It is read only if no daemon answers.
+    type: path
+    default: /etc/ha.d
   timeout:
     description: Seconds to wait for the daemon's answer.
     type: float
@@ -64,10 +72,15 @@ running:
   type: bool
   returned: always
   sample: true
-node:
-  description: Name of the node that answered.
+manual_stop:
+  description: If it was stopped or masked by hand, a warning with the command that starts it. Otherwise empty.
   type: str
-  returned: when running
+  returned: always
+  sample: ""
+node:
+  description: Name of this node.
+  type: str
+  returned: when running, or stopped by hand
   sample: node1
 state:
   description: State of this node, V(init), V(up), V(active) or V(leaving).
@@ -130,7 +143,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat.control.client import ask
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.health import Expected
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.state import read_state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.state import Installation, read_state
 
 
 def main() -> None:
@@ -138,6 +151,8 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "runtime_dir": {"type": "path", "default": "/run/heartbeat"},
+            "service_name": {"type": "str", "default": "heartbeat"},
+            "config_dir": {"type": "path", "default": "/etc/ha.d"},
             "timeout": {"type": "float", "default": 5.0},
             "wait": {"type": "float", "default": 0.0},
             "absent": {"type": "list", "elements": "str", "default": []},
@@ -154,6 +169,7 @@ def main() -> None:
             lambda request: ask(request, arguments["runtime_dir"], arguments["timeout"]),
             expected,
             arguments["wait"],
+            Installation(arguments["service_name"], arguments["config_dir"]),
         )
     except PermissionError as error:
         module.fail_json(msg=f"{error}. {NEEDS_ROOT}" if os.geteuid() else str(error))

@@ -58,6 +58,11 @@ running:
   type: bool
   returned: always
   sample: true
+manual_stop:
+  description: If it was stopped or masked by hand, a warning with the command that starts it. Otherwise empty.
+  type: str
+  returned: always
+  sample: ""
 pid:
   description: Its process, V(0) without one.
   type: int
@@ -128,6 +133,11 @@ is_in_maintenance:
   sample: false
 offers:
   description: For each instance that this node holds, its C(name) and C(addresses), and the sockets of its services.
+  type: list
+  elements: dict
+  returned: always
+standby_offers:
+  description: The same for the other instances.
   type: list
   elements: dict
   returned: always

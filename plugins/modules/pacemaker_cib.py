@@ -113,6 +113,12 @@ undeclared:
   elements: str
   returned: always
   sample: ["resource old-vip"]
+left_alone:
+  description: Those of them that stay. Bundles and bans that were made by hand stay in every scope.
+  type: list
+  elements: str
+  returned: always
+  sample: ["bundle web"]
 kept_secrets:
   description: >-
     Declared resources and alerts to secrets that they have and that are not declared. They stay, in every scope.

@@ -153,6 +153,11 @@ unfenced:
   elements: str
   returned: always
   sample: []
+manual_stop:
+  description: If it was stopped or masked by hand, a warning with the command that starts it. Otherwise empty.
+  type: str
+  returned: always
+  sample: ""
 problems:
   description: What is wrong, one sentence each. Empty when the cluster is healthy.
   type: list
@@ -226,9 +231,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.hea
     list_awaited_nodes,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import LAYOUT_OPTION
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.serving import (
-    list_stranded_resources,
-)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.serving import check_failover
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.state import read_state
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.types import State
 
@@ -263,12 +266,14 @@ def main() -> None:
 
     def is_final(state: State) -> bool:
         awaited = set(list_awaited_nodes(state))
-        return not state["problems"] or bool(awaited and awaited <= set(params["absent"]))
+        return not state["problems"] or bool(state["manual_stop"] or (awaited and awaited <= set(params["absent"])))
 
     try:
         state = poll(read, is_final, params["wait"], 1)
-        if params["simulates_failover"] and not state["problems"]:
-            state["lost_redundancy"] += list_stranded_resources(cli, state)
+        if params["simulates_failover"]:
+            findings = check_failover(cli, state)
+            state["problems"] += findings.errors
+            state["lost_redundancy"] += findings.warnings
         result = dict(state)
         if params["export"] and state["running"]:
             export = Export(cli.query_cib())

@@ -20,6 +20,7 @@ _LISTS = ("reasons", "missing", "metrics_reasons", "split_brain_risks", "removed
 UNCHANGED = {
     **{name: [] for name in (*_LISTS, "new_addresses", "ending_services", "restarted_services")},
     "action": "none", "former_members": {}, "configuration_hash": "2", "migration": None, "is_new": False,
+    "moving_addresses": {}, "new_targets": [],
 }  # fmt: skip
 
 
@@ -42,6 +43,7 @@ class Pair:
         """Return the state of a node where heartbeat does not run."""
         own = {"address": f"192.0.2.1{name[1:]}", "prefix": 24, "scope": "global", "label": "eth0"}
         network = {"interfaces": {"lo": [], "eth0": [own]}, "default_interface": "eth0", "offers": []}
+        network["manual_stop"] = ""
         return {"running": False, "held_here": [], "problems": ["heartbeat is not running here"], **network}
 
     def make_running(self, name: str, holder: str = "n1") -> dict[str, Any]:

@@ -45,7 +45,8 @@ def make_idle(name: str, network: str = "192.0.2", interface: str = "eth0") -> d
         "shared_hash": "", "maintenance_file": "", "is_in_maintenance": False, "instances": {}, "neighbours": {},
         "interfaces": {"lo": [], interface: [dict(zip(("address", "prefix", "scope"), entry)) for entry in addresses]},
         "default_interface": interface, "macs": [name], "vips": [], "held_here": [], "members": [], "not_checked": [],
-        "os_family": "Debian", "problems": ["keepalived.service does not run"], "offers": [],
+        "os_family": "Debian", "problems": ["keepalived.service does not run"], "offers": [], "manual_stop": "",
+        "standby_offers": [],
     }  # fmt: skip
 
 

@@ -30,7 +30,7 @@ from pipeline_run import ROOT
 NOTHING_PENDING = {
     **dict.fromkeys(("missing_packages", "upgrades", "restart_reasons", "cib_changes", "cib_moves", "undeclared"), ()),
     **dict.fromkeys(("certificate_reason", "pcs_reason")),
-    **dict.fromkeys(("enabled_units", "active_resources", "join_moves"), ()),
+    **dict.fromkeys(("enabled_units", "active_resources", "join_moves", "new_addresses"), ()),
     **dict.fromkeys(("environment_differs", "link_agent_differs"), False),
 }
 
@@ -63,6 +63,7 @@ class Machine:
     #: addresses that corosync does not use
     other_addresses: list[str] = field(default_factory=list)
     cib: dict[str, Any] = field(default_factory=dict)
+    manual_stop: str = ""
 
 
 class Simulator:
@@ -100,6 +101,7 @@ class Simulator:
         return {
             **state,
             "running": bool(machine.loaded),
+            "manual_stop": machine.manual_stop,
             "quorate": is_quorate,
             "dc": nodes[min(online)].name if online else "",
             "maintenance_mode": state["cib"]["in_run_maintenance"],

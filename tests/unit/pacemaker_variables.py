@@ -44,6 +44,7 @@ def make_bare_state() -> dict[str, Any]:
         "offers": [],
         "lost_redundancy": [],
         "host_name": "machine",
+        "manual_stop": "",
     }
 
 

@@ -10,7 +10,8 @@ FILES = "cd /etc/ha.d; stat -c '%n %a %U %y' ha.cf authkeys haresources; sha256s
 #: what the way back has to leave as the package had made it
 TRACES = (
     "find /etc/ha.d /usr/local/sbin /usr/local/lib/steadfast /etc/systemd/system | sort; dpkg --verify heartbeat; "
-    "dpkg-divert --list; stat -c '%n %a %U %G' /run/heartbeat /var/lib/heartbeat; systemctl is-enabled heartbeat"
+    "dpkg-divert --list; stat -c '%n %a %U %G' /run/heartbeat /var/lib/heartbeat; systemctl is-enabled heartbeat; "
+    "find /var/lib/heartbeat -name '*.json'; stat -c '%n %a' /var/lib/heartbeat/hb_generation"
 )
 
 
@@ -41,6 +42,7 @@ def test_there_and_back(pair: Pair) -> None:
     said = migrate(pair, "forward", OURS)
     for row in ("deadtime 5 kept", "coredumps false dropped", "/24/eth0 mapped", "shop kept"):
         assert row in said
+    assert "steadfast.ha.rolling" not in said
     assert monitored(pair) == before
 
     pair.stop("node2")

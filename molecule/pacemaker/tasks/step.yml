@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# One step of an operator. Either `shell` on the host `at`, or a run of `playbook` with the variables `with`.
+# One step of an operator. Either `shell` on the host `at`, or a run of `playbook` with the variables `with` and the `options`.
 # A run has to print `says`, and to fail if `fails`. `inventory` replaces that of the lab.
 
 - name: "Shell: {{ step.name }}"
@@ -18,7 +18,7 @@
       {{ [ansible_playbook_python | dirname ~ '/ansible-playbook', 'steadfast.ha.' ~ step.playbook | default('pacemaker')]
          + ansible_inventory_sources | map('replace', scenario_inventory, step.inventory | default(scenario_inventory))
            | map('regex_replace', '^', '--inventory=') | list
-         + ['--extra-vars', step.with | default({}) | to_json] }}
+         + ['--extra-vars', step.with | default({}) | to_json] + step.options | default([]) }}
   environment:
     STEADFAST_RUNS: ""
     ANSIBLE_LOG_PATH: "{{ scenario_proof }}/steps.log"

@@ -16,8 +16,8 @@ Variables = Mapping[str, Any]
 #: Arguments for a module or a task file. Every TypedDict fits.
 Arguments = Mapping[str, object]
 
-#: What the daemon of a node needs in order to run the new files.
-Action = Literal["none", "reload", "restart", "start"]
+#: What the daemon of a node needs in order to run the new files. ``write``: the daemon is left as it is.
+Action = Literal["none", "write", "reload", "restart", "start"]
 #: What the role node can provide.
 Prerequisite = Literal[
     "network", "watchdog", "disks", "packages", "services", "hostname", "hosts", "firewall", "sysctl", "time"
@@ -41,6 +41,13 @@ class CommonState(TypedDict):
     running: bool
     #: what is wrong with this node, judged without the other nodes
     problems: list[str]
+
+
+class DaemonState(CommonState):
+    """The state of a node with one daemon."""
+
+    #: If an operator has stopped the daemon: a warning with the command that starts it. Otherwise ''.
+    manual_stop: str
 
 
 class Unmet(TypedDict):

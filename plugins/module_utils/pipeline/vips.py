@@ -24,7 +24,7 @@ def order_nodes(members: Sequence[str], actions: Mapping[str, Action], held: Hel
     changing = [member for member in members if actions.get(member, "none") != "none"]
     holders = [member for member in changing if held[member]]
     order = [member for member in changing if member not in holders] + holders[::-1]
-    return sorted(order, key=lambda member: actions[member] == "start")
+    return sorted(order, key=lambda member: actions[member] in ("start", "write"))
 
 
 def check_takeover(system: str, restarts: Mapping[str, Sequence[str]], held: Held, ready: Sequence[str]) -> list[str]:

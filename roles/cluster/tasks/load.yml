@@ -3,8 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # For all nodes together, or for one node in its turn.
+- name: Let systemd read the unit of a daemon that stays stopped
+  ansible.builtin.systemd_service:
+    daemon_reload: true
+  when: __cluster_validation.action == 'write'
+
 - name: Reload or restart the daemon
-  when: __cluster_validation.action != 'none'
+  when: __cluster_validation.action not in ['none', 'write']
   block:
     - name: Load the configuration into {{ cluster_system }}
       ansible.builtin.systemd_service:

@@ -2,6 +2,20 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# See STOP_MARK in host/systemd.py. If the node becomes a member again, that run starts it.
+- name: Record that this run stops former members
+  ansible.builtin.file:
+    path: /run/steadfast-stopped-{{ __cluster_params.service_name }}.service
+    state: touch
+    mode: "0644"
+  delegate_to: "{{ item.host }}"
+  loop: "{{ __cluster_plan.details.former_members }}"
+  loop_control:
+    label: "{{ item.name }}"
+  ignore_unreachable: true
+  any_errors_fatal: false
+  failed_when: false
+
 # This comes first: a daemon that no longer hears the members would take their addresses.
 # Each member runs the task, because with run_once an unreachable node would end the play without a message.
 - name: Stop the daemon on former members

@@ -38,8 +38,8 @@
     - name: Reload systemd, and set whether keepalived starts at boot
       ansible.builtin.systemd_service:
         name: "{{ keepalived_service_name }}.service"
-        enabled: "{{ keepalived_enabled }}"
-        masked: false
+        enabled: "{{ omit if __keepalived_config.is_stopped_by_hand else keepalived_enabled }}"
+        masked: "{{ omit if __keepalived_config.is_stopped_by_hand else false }}"
         daemon_reload: true
 
     - name: Enable the units that restart a service when its check asks for that

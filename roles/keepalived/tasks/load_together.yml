@@ -7,7 +7,7 @@
   when: __keepalived_node.action == 'reload'
 
 - name: Start or restart the daemon
-  when: __keepalived_node.action in ['start', 'restart']
+  when: __keepalived_node.action in ['start', 'restart', 'write']
   block:
     - name: Write the configuration
       ansible.builtin.include_tasks: "{{ __cluster_system_tasks }}/apply.yml"

@@ -362,9 +362,8 @@ argument_specs:
           - V(additive) changes what they name and leaves the rest. V(full) removes what they do not name. V(refuse_on_drift) adds what is
             missing and
             refuses when something is there that they do not name, or name otherwise.
-          - Whatever the scope, what operators switch by hand (C(target-role), C(is-managed), C(maintenance), C(maintenance-mode), standby, the
-            constraints
-            of a move) is left alone unless it is declared.
+          - Whatever the scope, what operators switch by hand (C(target-role), C(is-managed), C(maintenance), C(maintenance-mode), standby, bans,
+            the constraints of a move) is left alone unless it is declared. So are bundles.
       pacemaker_absent:
         type: list
         elements: str

@@ -13,3 +13,4 @@
   vars:
     cluster_turn:
       expected: "{{ __pacemaker_plan.details.joined }}"
+  when: not __pacemaker_values.by_host[inventory_hostname].stays_stopped

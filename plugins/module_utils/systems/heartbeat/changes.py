@@ -4,10 +4,11 @@
 
 from __future__ import annotations
 
+import re
 from typing import Optional
 
-from ...heartbeat.settings.model import Configuration, KeyRing, Mcast, Medium, Ucast
-from .status import Status
+from ...heartbeat.settings.model import Configuration, Failback, KeyRing, Mcast, Medium, Ucast
+from .status import Status, get_holders, list_held_groups
 
 
 def find_split_brain_risks(old: Configuration, new: Configuration, status: Optional[Status] = None) -> list[str]:
@@ -21,6 +22,30 @@ def find_split_brain_risks(old: Configuration, new: Configuration, status: Optio
     if status is not None and "differences" not in status:
         risks += _check_group_keys(old, new)
     return risks
+
+
+def list_new_targets(old: Configuration, new: Configuration) -> list[str]:
+    """Return the IP addresses that a node will send to, if these are its only links and none of them is in use now."""
+    targets = [medium.address for medium in new.settings.media if isinstance(medium, Ucast)]
+    present = [medium.address for medium in old.settings.media if isinstance(medium, Ucast)]
+    has_other_link = len(targets) < len(new.settings.media) or new.settings.serials or set(targets) & set(present)
+    return [] if has_other_link or not all(re.fullmatch(r"[\d.]+|.*:.*", target) for target in targets) else targets
+
+
+def find_moving_addresses(new: Configuration, status: Status) -> dict[str, str]:
+    """Return each address of this node that the new configuration puts elsewhere -> that node or interface."""
+    held = [entry.split() for group in list_held_groups(status) for entry in group["addresses"]]
+    devices = {words[0].partition("/")[0]: words[-1] if "dev" in words else "" for words in held}
+    moving = {}
+    for group in new.groups:
+        holder = get_holders(status).get(group.key) or status["node"]
+        node = holder if new.settings.auto_failback is Failback.OFF else group.preferred
+        for address in (address for address in group.addresses() if address.bare_ip() in devices):
+            if node != status["node"]:
+                moving[address.bare_ip()] = node
+            elif address.device and devices[address.bare_ip()] not in ("", address.device):
+                moving[address.bare_ip()] = address.device
+    return moving
 
 
 def _check_keys(old: KeyRing, new: KeyRing) -> list[str]:

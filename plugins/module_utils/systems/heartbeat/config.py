@@ -80,6 +80,7 @@ def render_config(host: HeartbeatHost, render: Render) -> Config:
         "group": params["client_group"],
         "service_units": params["service_units"],
         "enabled": params["enabled"],
+        "is_stopped_by_hand": bool(host.state["manual_stop"]),
     }
 
 

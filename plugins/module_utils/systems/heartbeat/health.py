@@ -12,6 +12,7 @@ from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
 
+from ...pipeline.manual_stops import check_manual_stops
 from ...pipeline.types import Health
 from ...pipeline.vips import describe_holders, list_missing_standbys
 from .status import GroupStatus, Problem, Status, get_holders, get_peer_states, list_addresses, list_held_groups
@@ -74,10 +75,11 @@ def check_health(states: Mapping[str, State]) -> Health:
     Beside the problems of each node: every group has exactly one holder, all nodes name that holder, and all run the
     same configuration.
     """
+    stopped = [state["node"] for state in states.values() if state["manual_stop"]]
     problems = [
         problem if problem.startswith(f"{host} ") else f"{host}: {problem}"
         for host, state in states.items()
-        for problem in state["problems"]
+        for problem in _list_problems_without(state, stopped)
     ]
     statuses = [state["status"] for state in states.values() if state["running"]]
     for key in dict.fromkeys(key for status in statuses for key in get_holders(status)):
@@ -93,7 +95,16 @@ def check_health(states: Mapping[str, State]) -> Health:
         groups = "; ".join(", ".join(nodes) for nodes in nodes_by_hash.values())
         problems.append(f"the nodes run different configurations: {groups}")
     held = {host: list_served(state) for host, state in states.items() if state["running"]}
-    return Health(problems, describe_holders(held), list_missing_standbys(held))
+    return Health(problems, describe_holders(held), list_missing_standbys(held)).add(check_manual_stops(states))
+
+
+def _list_problems_without(state: State, stopped: Sequence[str]) -> list[str]:
+    """Return the problems of a node that remain if the nodes ``stopped`` are not expected."""
+    if not state["running"]:
+        return [] if state["manual_stop"] else state["problems"]
+    status = state["status"]
+    explained = set(find_node_problems(status, Expected())) - set(find_node_problems(status, Expected(stopped)))
+    return [problem for problem in state["problems"] if problem not in explained]
 
 
 def _check_holder(key: str, statuses: Sequence[Status]) -> list[str]:

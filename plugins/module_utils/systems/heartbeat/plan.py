@@ -4,12 +4,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import TypedDict
 
 from ...heartbeat.settings.haresources import parse_haresources
 from ...pipeline import vips
 from ...pipeline.errors import group_by_message, raise_errors
+from ...pipeline.manual_stops import list_manual_stops
 from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
 from .config import HARESOURCES, describe_foreign_files
 from .health import describe_group
@@ -69,6 +70,7 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
         for host, validation in validations.items()
         if validation["metrics_reasons"]
     ]
+    stopped = [state["node"] for state in cluster.states.values() if state["manual_stop"]]
     tasks = ["remove_members"] if former_members else []
     if order:
         tasks += ["apply", "load"] if is_all_at_once else ["rolling"]
@@ -81,7 +83,8 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
         tasks=tasks,
         turns=[] if is_all_at_once else [_build_turn(cluster, host) for host in order],
         details=Details(former_members=former_members),
-        warnings=new_addresses.warnings,
+        warnings=[*new_addresses.warnings, *list_manual_stops(cluster.states)],
+        expected={host: {"absent": [*_list_absent(cluster, host), *stopped]} for host in validations if stopped},
         new_hosts=[host for host, validation in validations.items() if validation["is_new"]],
     )
 
@@ -113,6 +116,7 @@ def _check_outages(cluster: HeartbeatCluster) -> list[str]:
     """Return the changes that would interrupt the service, or give two holders for a time."""
     validations = cluster.validations
     risks = dict.fromkeys(risk for validation in validations.values() for risk in validation["split_brain_risks"])
+    risks.update(dict.fromkeys(_find_lost_peers(cluster) if len(validations) > 1 else ()))
     if risks:
         return [
             "While this change goes through the nodes one at a time, they do not hear each other, and two take the "
@@ -134,6 +138,18 @@ def _check_outages(cluster: HeartbeatCluster) -> list[str]:
     return errors
 
 
+def _find_lost_peers(cluster: HeartbeatCluster) -> Iterator[str]:
+    """Yield the new names and addresses by which the nodes would not find each other."""
+    interfaces = [entries for state in cluster.states.values() for entries in state["interfaces"].values()]
+    addresses = {entry["address"] for entries in interfaces for entry in entries}
+    for host, state in cluster.states.items():
+        name, targets = cluster.params[host]["node_name"].lower(), cluster.validations[host]["new_targets"]
+        if state["running"] and cluster.configs[host]["rendered"] and state["node"] != name:
+            yield f"the others do not know {state['node']} by its new name {name}"
+        if targets and addresses.isdisjoint(targets):
+            yield f"{host} would send only to {', '.join(targets)}, which no member has"
+
+
 def _find_former_members(cluster: HeartbeatCluster) -> list[FormerMember]:
     """Return the nodes that a daemon knows, and that the new configuration does not have."""
     states: dict[str, str] = {}
@@ -144,17 +160,23 @@ def _find_former_members(cluster: HeartbeatCluster) -> list[FormerMember]:
     return [{"name": name, "state": state, "host": hosts.get(name, name)} for name, state in states.items()]
 
 
+def _list_absent(cluster: HeartbeatCluster, host: str) -> list[str]:
+    """Return the node names of the members that are declared as absent."""
+    other_names = {other: name for name, other in cluster.values[host]["other_hosts"].items()}
+    return [other_names.get(member, member).lower() for member in cluster.params[host]["absent_members"]]
+
+
 def _build_turn(cluster: HeartbeatCluster, host: str) -> Turn:
     """New nodes and new groups come up only when all nodes know them, so a turn does not wait for these."""
     validation = cluster.validations[host]
+    if validation["action"] == "write":
+        return Turn(host, {host: {}}, ["apply", "load"])
     not_running = [
         cluster.params[other]["node_name"] for other, entry in cluster.validations.items() if not entry["is_running"]
     ]
-    other_names = {other: name for name, other in cluster.values[host]["other_hosts"].items()}
-    absent = [other_names.get(member, member).lower() for member in cluster.params[host]["absent_members"]]
     holders = [pair for state in cluster.states.values() for pair in state.get("holders", {}).items()]
     expected = ExpectedArguments(
-        absent=[*absent, *not_running],
+        absent=[*_list_absent(cluster, host), *not_running],
         groups=sorted({key for key, holder in holders if holder}),
         configuration_hash=validation["configuration_hash"],
     )
@@ -180,6 +202,22 @@ def _describe_effect(
     return "; ".join([*parts, *(f"restart of {name}" for name in restarted)]) or "nothing"
 
 
+def _list_moves(cluster: HeartbeatCluster, host: str) -> list[str]:
+    """Return what a reload of this node sends away, or what goes home to it when it starts."""
+    validation, name = cluster.validations[host], cluster.params[host]["node_name"].lower()
+    if validation["action"] == "start":
+        moves = [move for entry in cluster.validations.values() for move in entry["moving_addresses"].items()]
+        return [f"{address} moves to {name}" for address, target in moves if target == name]
+    down = {
+        cluster.params[other]["node_name"].lower()
+        for other, entry in cluster.validations.items()
+        if not entry["is_running"]
+    }
+    down.update(_list_absent(cluster, host))
+    moves = list(validation["moving_addresses"].items()) if validation["action"] == "reload" else []
+    return [f"{address} moves to {target}" for address, target in moves if target not in down]
+
+
 def _describe_step(cluster: HeartbeatCluster, host: str, is_all_at_once: bool) -> Step:
     state, validation = cluster.states[host], cluster.validations[host]
     action = validation["action"]
@@ -187,5 +225,7 @@ def _describe_step(cluster: HeartbeatCluster, host: str, is_all_at_once: bool) -
     removed = [*validation["removed_addresses"], *validation["ending_services"]]
     how = "interrupted" if is_all_at_once else "handed over"
     clients = _describe_effect(moved, removed, how, validation["restarted_services"])
-    title = f"{action}, all at once" if is_all_at_once and action != "start" else action
+    if moves := _list_moves(cluster, host):
+        clients = "; ".join([clients, *moves] if clients != "nothing" else moves)
+    title = f"{action}, all at once" if is_all_at_once and action in ("reload", "restart") else action
     return Step(host, title, shorten_reasons(validation["reasons"]), clients)

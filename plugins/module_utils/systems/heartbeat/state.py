@@ -5,13 +5,15 @@
 from __future__ import annotations
 
 import os
-from typing import Optional, TypedDict
+from typing import NamedTuple, Optional, TypedDict
 
-from ...host import network
+from ...heartbeat.settings.load import local_node_name
+from ...host import network, systemd
 from ...host.files import read_text
 from ...host.listeners import build_offer, read_listeners
 from ...host.process import Run, poll
 from ...pipeline.types import StateQuery
+from .config import MARK
 from .health import Expected, find_node_problems
 from .status import Ask, get_holders, get_peer_states, list_addresses, list_held_groups, read_status
 from .types import Params, RunningState, State
@@ -27,20 +29,43 @@ class StateArguments(TypedDict):
     """The arguments of the module heartbeat_info."""
 
     absent: list[str]
+    service_name: str
+    config_dir: str
+
+
+class Installation(NamedTuple):
+    """Where to look if no daemon answers."""
+
+    service_name: str = "heartbeat"
+    config_dir: str = "/etc/ha.d"
+
+
+_DEFAULT = Installation()
 
 
 def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
     """Name the members that are down on purpose. The daemon knows them by their node names."""
     names: list[Optional[str]] = [query.get_variable(host, "heartbeat_node_name") for host in query.absent]
-    return {"absent": [name.lower() for name in (*query.absent, *names) if name]}
+    return {
+        "absent": [name.lower() for name in (*query.absent, *names) if name],
+        "service_name": query.get_variable(query.host, "heartbeat_service_name") or _DEFAULT.service_name,
+        "config_dir": query.get_variable(query.host, "heartbeat_config_dir") or _DEFAULT.config_dir,
+    }
 
 
-def read_state(run: Run, ask: Ask, expected: Expected, wait_s: float = 0.0) -> State:
+def read_state(
+    run: Run, ask: Ask, expected: Expected, wait_s: float = 0.0, installation: Installation = _DEFAULT
+) -> State:
     """Return the state of this node. Waits up to ``wait_s`` seconds until it has no problems.
 
     Raises PermissionError if this user may not ask the daemon.
     """
-    daemon = poll(lambda: ask_daemon(ask, expected), lambda state: not state["problems"], wait_s, _POLL_INTERVAL_S)
+    daemon = ask_daemon(ask, expected)
+    if not daemon["running"] and (manual_stop := _describe_manual_stop(run, installation)):
+        node = local_node_name(installation.config_dir)
+        daemon = {**daemon, "node": node, "problems": [manual_stop], "manual_stop": manual_stop}
+    elif daemon["problems"] and wait_s:
+        daemon = poll(lambda: ask_daemon(ask, expected), lambda state: not state["problems"], wait_s, _POLL_INTERVAL_S)
     groups = list_held_groups(daemon["status"]) if daemon["running"] else []
     sockets = read_listeners(run) if groups else []
     return {
@@ -56,6 +81,17 @@ def read_state(run: Run, ask: Ask, expected: Expected, wait_s: float = 0.0) -> S
     }
 
 
+def _describe_manual_stop(run: Run, installation: Installation) -> str:
+    """Linux-HA has a unit of the same name. Ours has a revision, unless a mask has replaced it."""
+    name = f"{installation.service_name}.service"
+    unit = systemd.read_unit(run, name, "LoadState", "FragmentPath")
+    if unit.get("LoadState") == "masked":
+        is_ours = MARK in read_text(f"{installation.config_dir}/ha.cf")
+    else:
+        is_ours = bool(systemd.parse_revision(read_text(unit.get("FragmentPath", ""))))
+    return systemd.describe_manual_stop(run, name) if is_ours and not find_linux_ha_pid() else ""
+
+
 def ask_daemon(ask: Ask, expected: Expected) -> RunningState:
     """Return what the daemon reports, or why it does not answer."""
     try:
@@ -63,9 +99,11 @@ def ask_daemon(ask: Ask, expected: Expected) -> RunningState:
     except PermissionError:
         raise
     except (OSError, ValueError) as error:
-        return {"running": False, "held_here": [], "problems": [LINUX_HA_RUNS if find_linux_ha_pid() else str(error)]}
+        problem = LINUX_HA_RUNS if find_linux_ha_pid() else str(error)
+        return {"running": False, "held_here": [], "problems": [problem], "manual_stop": ""}
     return {
         "running": True,
+        "manual_stop": "",
         "node": status["node"],
         "state": status["state"],
         "holders": get_holders(status),

@@ -73,7 +73,7 @@ def find_metrics_reasons(run: Run, config: Config) -> list[str]:
         return []
     unit = systemd.read_unit(run, os.path.basename(entry["path"][0]), *UNIT_PROPERTIES)
     if not systemd.is_running(unit):
-        return ["it does not run"]
+        return [] if systemd.describe_manual_stop(run, unit["Id"]) else ["it does not run"]
     if systemd.read_revision(systemd.get_main_pid(unit)) != systemd.parse_revision(content):
         return ["it was started from an earlier version of its files"]
     return [] if config["enabled"] == (unit.get("UnitFileState") == "enabled") else ["its start at boot differs"]

@@ -10,7 +10,7 @@ from ...host.files import FileEntry
 from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
 from ...pipeline.templates import RenderedFile
-from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Host
+from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Host
 from .status import Status
 
 Direction = Literal["", "forward", "back"]
@@ -72,13 +72,13 @@ class Params(CommonParams):
     enabled: bool
 
 
-class DaemonState(CommonState):
+class _NodeState(DaemonState):
     """What every node reports, whether or not its daemon runs."""
 
     held_here: list[str]
 
 
-class RunningState(DaemonState, total=False):
+class RunningState(_NodeState, total=False):
     """What a node reports if its daemon answers."""
 
     node: str
@@ -189,6 +189,7 @@ class Config(TypedDict):
     group: str
     service_units: list[str]
     enabled: bool
+    is_stopped_by_hand: bool
 
 
 class MigrationGroup(TypedDict):
@@ -253,10 +254,14 @@ class Validation(CommonValidation):
     stale_metrics: list[str]
     #: why nodes with the running and with the new configuration would not hear each other
     split_brain_risks: list[str]
+    #: the addresses of the ucast lines, if the node will send to none of those that it sends to now
+    new_targets: list[str]
     #: nodes that the new configuration no longer has -> their state, as this daemon sees it
     former_members: dict[str, str]
     #: addresses that this node holds, and that the new configuration no longer has
     removed_addresses: list[str]
+    #: addresses that this node holds, and that the new configuration puts elsewhere -> that node or interface
+    moving_addresses: dict[str, str]
     #: services that run here, and that the new configuration no longer has
     ending_services: list[str]
     #: services that run here, and that the change stops and starts

@@ -26,7 +26,7 @@ from ...host.network import probe_addresses
 from ...host.process import Run, read_arguments
 from ...pipeline.types import Action, Prerequisite, Unmet
 from . import support
-from .changes import find_split_brain_risks
+from .changes import find_moving_addresses, find_split_brain_risks, list_new_targets
 from .config import MARK, SECRET_DIRECTIVE
 from .migration.validate import add_migration
 from .rules import describe_diagnostic
@@ -114,6 +114,10 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         reload_reasons=_find_reload_reasons(config, unit, status),
     )
     action, reasons = decide_action(daemon, config["revision"], new_hash)
+    if action == "start" and config["is_stopped_by_hand"] and not config["migration"]:
+        # Writing the unit would remove a mask.
+        reasons = [] if unit.get("LoadState") == "masked" else [f"{path} differs" for path in daemon.differing]
+        action = "write" if reasons else "none"
     if action in ("start", "restart") and run(["env", config["python"], "-c", _PYTHON_VERSION_TEST])[0]:
         message = (
             f"{config['python']} is missing or older than Python 3.9, which the daemon needs. Set heartbeat_python"
@@ -139,8 +143,10 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         "metrics_reasons": metrics_reasons,
         "stale_metrics": support.find_stale_metrics(config),
         "split_brain_risks": find_split_brain_risks(*changes, status) if changes else [],
+        "new_targets": list_new_targets(*changes) if changes else [],
         "former_members": _find_former_members(*changes, status) if changes else {},
         "removed_addresses": _find_removed_addresses(new, status) if new and status else [],
+        "moving_addresses": find_moving_addresses(new, status) if new and status else {},
         "ending_services": find_ending_services(new, status) if new and status else [],
         "restarted_services": (
             find_restarted_services(new, status, is_restart=action == "restart") if new and status else []

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import Optional
 
 from ...pipeline.types import Action
+from .checks import describe_checks
 from .parser import Document, Statement, find_all, merge_blocks
 from .routers import Router, read_routers
 from .types import Change
@@ -30,8 +31,14 @@ class Running:
 def decide_change(running: Optional[Running], wanted: Document) -> Change:
     """Return the least that is enough to run ``wanted``."""
     if running is None:
-        reasons = ["keepalived does not run"]
-        return Change(action="start", reasons=reasons, split_brain_risks=[], synchronized_changes=[], removed=[])
+        return Change(
+            action="start",
+            reasons=["keepalived does not run"],
+            split_brain_risks=[],
+            synchronized_changes=[],
+            removed=[],
+            newly_checked=[],
+        )
     old_routers, unreadable = read_routers(running.document)
     new_routers = read_routers(wanted)[0]
     pairs = _pair_routers(old_routers, new_routers)
@@ -54,24 +61,38 @@ def decide_change(running: Optional[Running], wanted: Document) -> Change:
         "split_brain_risks": risks,
         "synchronized_changes": _describe([(old, list_advert_differences(old, new)) for old, new in pairs]),
         "removed": sorted(_list_forwardings(running.document) - _list_forwardings(wanted)),
+        "newly_checked": [
+            old["name"]
+            for old, new in pairs
+            if describe_checks(wanted, new["name"]) - describe_checks(running.document, old["name"])
+        ],
     }
 
 
 def _list_forwardings(document: Document) -> set[str]:
-    """Return what clients use beside the addresses: virtual servers, and the routes of instances."""
-    servers = {" ".join(server.words) for server in find_all(document.statements, "virtual_server")}
-    instances = find_all(document.statements, "vrrp_instance")
-    routes = [line for instance in instances for line in merge_blocks(instance.block, "virtual_routes")]
-    return servers | {f"route {' '.join(route.words)}" for route in routes}
+    """Return what clients use beside the addresses: virtual and real servers, and the routes and rules of instances."""
+    servers = find_all(document.statements, "virtual_server")
+    names = {" ".join(entry.words) for server in servers for entry in (server, *find_all(server.block, "real_server"))}
+    names |= {
+        f"virtual_server {' '.join(line.words)}" for line in merge_blocks(document.statements, "virtual_server_group")
+    }
+    return names | {
+        f"{kind} {' '.join(line.words)}"
+        for instance in find_all(document.statements, "vrrp_instance")
+        for kind in ("route", "rule")
+        for line in merge_blocks(instance.block, f"virtual_{kind}s")
+    }
 
 
 def list_protocol_differences(first: Router, second: Router) -> list[str]:
     """Return the settings that keep two nodes from hearing each other at all."""
+    groups = {first["multicast_group"], second["multicast_group"]} - {""}
     differences = {
         "virtual_router_id": first["virtual_router_id"] != second["virtual_router_id"],
         "version": first["version"] != second["version"],
         "address family": first["family"] != second["family"],
         "mode (unicast or multicast)": bool(first["unicast_peers"]) != bool(second["unicast_peers"]),
+        "multicast group": first["family"] == second["family"] and len(groups) > 1,
     }
     return [name for name, is_different in differences.items() if is_different]
 

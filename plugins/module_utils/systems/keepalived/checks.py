@@ -5,10 +5,12 @@
 from __future__ import annotations
 
 from .file_rules import TRACKED
-from .parser import Document, Statement, find_all, get_value, merge_blocks
+from .parser import Document, Statement, find_all, get_value, merge_blocks, walk
 
 #: the name of the ``track_file`` that drains a node
 _MAINTENANCE_SWITCH = "steadfast_maintenance"
+#: the settings of a check that can make it fail on a healthy node
+_DECIDING = ("script", "user", "timeout", "process", "quorum", "quorum_max", "file", "neighbor_ip", "source_ip")
 #: the block that tracks something -> the block that defines it, and the keyword there that names the program
 _WATCHERS = {"track_script": ("vrrp_script", "script"), "track_process": ("vrrp_track_process", "process")}
 
@@ -48,6 +50,30 @@ def find_unchecked_instances(document: Document) -> list[str]:
             for keyword in TRACKED
             for entry in merge_blocks(section.block, keyword)
         )
+    ]
+
+
+def describe_checks(document: Document, instance: str) -> set[str]:
+    """Return what an instance depends on, each with the settings that decide whether it passes."""
+    sections, checks = list_sections(document, instance), set()
+    script_user = get_value(merge_blocks(document.statements, "global_defs"), "script_user")
+    for keyword in (*TRACKED, "track_interface"):
+        for name in {entry.keyword for section in sections for entry in merge_blocks(section.block, keyword)}:
+            blocks = [
+                entry for entry in find_all(document.statements, *TRACKED.get(keyword, ())) if entry.value == name
+            ]
+            settings = [" ".join(line.words) for entry in blocks for line in find_all(entry.block, *_DECIDING)]
+            checks.add(" ".join([keyword, name, *settings, script_user if keyword == "track_script" else ""]))
+    return checks
+
+
+def find_direct_routing(document: Document) -> list[str]:
+    """Return a warning for each virtual server whose real servers have the VIP, too."""
+    return [
+        f"{server.location}: not checked: with direct routing or a tunnel, the real servers have the VIP, too. If they "
+        "answer ARP for it, clients bypass the balancer. Set net.ipv4.conf.all.arp_ignore=1 and arp_announce=2 there"
+        for server in find_all(document.statements, "virtual_server")
+        if any(line.value.startswith(("DR", "TUN")) for line in find_all(walk(server.block), "lvs_method", "lb_kind"))
     ]
 
 

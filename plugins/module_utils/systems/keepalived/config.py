@@ -50,6 +50,7 @@ def render_config(host: KeepalivedHost, render: Render) -> Config:
         "services": params["services"],
         "user": params["script_user"].split()[0],
         "enabled": params["enabled"],
+        "is_stopped_by_hand": bool(host.state["manual_stop"]),
         "package": params["packages"][0],
         "version": params["version"],
         "member_addresses": host.values["member_addresses"],

@@ -4,9 +4,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
+from ...host.listeners import is_listening_at
 from ...pipeline import vips
+from ...pipeline.manual_stops import check_manual_stops
 from ...pipeline.types import Health
 from .header import OWN_TEMPLATE
 from .types import State
@@ -37,12 +39,18 @@ def find_node_problems(state: State, holds: Iterable[str] = ()) -> list[str]:
 
 def check_health(states: Mapping[str, State]) -> Health:
     """Judge a group at rest: each instance has one master, which all nodes find at its addresses."""
+    health = _check_nodes({node: state for node, state in states.items() if not state["manual_stop"]})
+    return health.add(check_manual_stops(states))
+
+
+def _check_nodes(states: Mapping[str, State]) -> Health:
     problems = [f"{node}: {problem}" for node, state in states.items() for problem in state["problems"]]
     problems += [f"{node}: keepalived.conf was changed by hand" for node, state in states.items() if state["is_edited"]]
     running = {node: state for node, state in states.items() if state["running"]}
     names = sorted({name for state in running.values() for name in state["instances"]})
     for name in names:
         problems += _check_instance(name, running)
+    problems += [problem for node in running for problem in _check_standby(node, running)]
     nodes_by_hash: dict[str, list[str]] = {}
     for node, state in running.items():
         if state["shared_hash"] != OWN_TEMPLATE:
@@ -67,6 +75,38 @@ def check_health(states: Mapping[str, State]) -> Health:
         if not state["is_enabled"] and any(other["is_enabled"] for other in running.values())
     ]
     return Health(problems, vips.describe_holders(held, drained), not_checked)
+
+
+def list_ready_nodes(states: Mapping[str, State]) -> list[str]:
+    """Return the nodes that would serve if they got the addresses."""
+    return [
+        node
+        for node, state in states.items()
+        if state["running"]
+        and not (state["is_in_maintenance"] or state["problems"] or any(_check_standby(node, states)))
+    ]
+
+
+def _check_standby(node: str, states: Mapping[str, State]) -> Iterator[str]:
+    """Yield the services that listen at all addresses on the master, and only at other ones than the VIP here.
+
+    Nothing follows from a master that listens at the VIP alone: some programs bind an address when it appears.
+    """
+    held = {offer["name"]: offer for state in states.values() for offer in state["offers"]}
+    for offer in states[node]["standby_offers"] if not states[node]["is_in_maintenance"] else ():
+        for service, sockets in offer["listeners"].items():
+            at_master = held[offer["name"]]["listeners"].get(service, []) if offer["name"] in held else []
+            missing = [
+                address
+                for address in offer["addresses"]
+                if any(is_listening_at(entry, address) and entry["address"] != address for entry in at_master)
+                and not any(is_listening_at(entry, address) for entry in sockets)
+            ]
+            if missing:
+                yield (
+                    f"{node} could not serve {offer['name']}: {service} does not listen at {', '.join(missing)} there. "
+                    "Let it listen on all addresses, as on the master"
+                )
 
 
 def list_served(state: State) -> list[str]:

@@ -8,8 +8,10 @@ from typing import TypedDict
 
 from ...pipeline import vips
 from ...pipeline.errors import raise_errors
+from ...pipeline.manual_stops import list_manual_stops
 from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
 from .config import CONF
+from .health import list_ready_nodes
 from .routers import list_vips
 from .timing import compute_bounds
 from .types import KeepalivedCluster
@@ -85,7 +87,10 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
         package_steps=package_steps,
         package_tasks=package_tasks,
         steps=[
-            *(Step(name, "stop keepalived", "it is no longer a member") for name in former_members),
+            *(
+                Step(name, "stop keepalived", "it is no longer a member", _describe_removal(cluster))
+                for name in former_members
+            ),
             *(_describe_step(cluster, host, is_all_at_once) for host in order),
         ],
         tasks=tasks,
@@ -95,7 +100,7 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
             reloading=[host for host in order if actions[host] == "reload"],
             starts_in_order=True,
         ),
-        warnings=new_addresses.warnings,
+        warnings=[*new_addresses.warnings, *list_manual_stops(cluster.states)],
     )
 
 
@@ -160,8 +165,7 @@ def _check_order(cluster: KeepalivedCluster) -> list[str]:
             f"All nodes have to load at once that {'; '.join(synchronized)}, but another part of this change needs "
             f"restarts, one node at a time. Make them in two runs, or restart all nodes at once with {_ALLOW}"
         ]
-    ready = [host for host, state in running.items() if not state["is_in_maintenance"] and not state["problems"]]
-    return vips.check_takeover("keepalived", restarts, _get_held(cluster), ready)
+    return vips.check_takeover("keepalived", restarts, _get_held(cluster), list_ready_nodes(cluster.states))
 
 
 def _list_kept(cluster: KeepalivedCluster, host: str) -> list[str]:
@@ -182,17 +186,59 @@ def _list_preempted(cluster: KeepalivedCluster, host: str) -> list[str]:
     return [name for name in _list_kept(cluster, host) if priorities[name][host] < max(priorities[name].values())]
 
 
+def _list_overtaken(cluster: KeepalivedCluster, host: str) -> list[str]:
+    """Return the instances of a master that a backup takes with its new priority, before the master has its own."""
+    instances = cluster.states[host]["instances"]
+    return [
+        name
+        for name in _list_kept(cluster, host)
+        if any(
+            router["name"] == name
+            and router["preempts"]
+            and router["priority"] > instances[name]["priority"] >= old["priority"]
+            for node in list_ready_nodes(cluster.states)
+            if node != host and (old := cluster.states[node]["instances"].get(name))
+            for router in cluster.validations[node]["routers"]
+        )
+    ]
+
+
+def _list_taken_at_start(cluster: KeepalivedCluster, host: str) -> list[str]:
+    """Return the instances that a starting node takes from their masters."""
+    masters = {
+        router["name"]: router["priority"]
+        for node, validation in cluster.validations.items()
+        for router in validation["routers"]
+        if router["name"] in cluster.states[node]["held_here"]
+    }
+    routers = [] if cluster.states[host]["is_in_maintenance"] else cluster.validations[host]["routers"]
+    return [
+        router["name"]
+        for router in routers
+        if router["preempts"] and router["priority"] > masters.get(router["name"], 255)
+    ]
+
+
+def _describe_removal(cluster: KeepalivedCluster) -> str:
+    """An instance that no member holds is on a former member."""
+    held = {name for names in _get_held(cluster).values() for name in names}
+    names = sorted({name for state in cluster.states.values() for name in state["instances"]} - held)
+    return f"{', '.join(names)} moves" if names else "nothing"
+
+
 def _build_turn(cluster: KeepalivedCluster, host: str) -> Turn:
     """A reload must not move any address, unless the plan says so."""
+    if cluster.validations[host]["action"] == "write":
+        return Turn(host, {host: {}}, ["apply", "load"])
     kept = _list_kept(cluster, host) if cluster.validations[host]["action"] == "reload" else []
-    holds = [name for name in kept if name not in _list_preempted(cluster, host)]
+    holds = [name for name in kept if name not in (*_list_preempted(cluster, host), *_list_overtaken(cluster, host))]
     return Turn(host, {host: TurnArguments(expected={"holds": holds})}, ["apply", "load", "wait_healthy"])
 
 
 def _describe_step(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) -> Step:
     validation = cluster.validations[host]
     action = validation["action"]
-    title = f"{action}, all at once" if is_all_at_once and action != "start" else action
+    title = f"{action}, all at once" if is_all_at_once and action in ("reload", "restart") else action
     return Step(host, title, shorten_reasons(validation["reasons"]), _describe_effect(cluster, host, is_all_at_once))
 
 
@@ -218,4 +264,12 @@ def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool
         effects.append(f"{', '.join(moving)} {'interrupted' if is_interrupted else 'moves'}{duration}")
     elif preempted := _list_preempted(cluster, host):
         effects.append(f"{', '.join(preempted)} moves")
+    elif not is_all_at_once and (overtaken := _list_overtaken(cluster, host)):
+        effects.append(f"{', '.join(overtaken)} moves, and may come back")
+    elif validation["action"] == "start" and (taken := _list_taken_at_start(cluster, host)):
+        effects.append(f"{', '.join(taken)} moves")
+    if checked := [name for name in kept if name in validation["newly_checked"]]:
+        # A node that is ready has passed the new check in its turn, which comes first.
+        has_standby = set(list_ready_nodes(cluster.states)) - {host} and not is_all_at_once
+        effects.append(f"{', '.join(checked)} {'moves' if has_standby else 'ends'} if its new check fails")
     return "; ".join(effects) or "nothing"

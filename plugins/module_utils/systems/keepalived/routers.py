@@ -43,15 +43,17 @@ class Router(TypedDict):
     unicast_src_ip: str
     #: empty for multicast
     unicast_peers: list[str]
+    #: empty for unicast
+    multicast_group: str
 
 
 def read_routers(document: Document) -> tuple[list[Router], list[str]]:
     """Return the instances, and a message for each part of the document that is not understood."""
-    default_version = get_value(merge_blocks(document.statements, "global_defs"), "vrrp_version", "2")
+    global_defs = merge_blocks(document.statements, "global_defs")
     routers, unreadable = [], list(document.unreadable)
     for statement in find_all(document.statements, "vrrp_instance"):
         try:
-            routers.append(_read_router(statement, default_version))
+            routers.append(_read_router(statement, global_defs))
         except ValueError as error:
             unreadable.append(str(error))
     return routers, unreadable
@@ -72,7 +74,7 @@ def list_passwords(document: Document) -> list[str]:
     return [statement.value for statement in find_all(walk(document.statements), "auth_pass", "password")]
 
 
-def _read_router(instance: Statement, default_version: str) -> Router:
+def _read_router(instance: Statement, global_defs: Sequence[Statement]) -> Router:
     """Raises ValueError, which names the line."""
     body = instance.block
     advertised = [_read_address(line) for line in merge_blocks(body, "virtual_ipaddress")]
@@ -80,7 +82,10 @@ def _read_router(instance: Statement, default_version: str) -> Router:
     peers = [_read_address(line).partition("/")[0] for line in merge_blocks(body, "unicast_peer")]
     source = find_last(body, "unicast_src_ip") or find_last(body, "mcast_src_ip")
     is_ipv6 = any(":" in address for address in [*advertised, *peers][:1]) or bool(find_last(body, "native_ipv6"))
-    version = int(_read_number(body, "version", 3 if is_ipv6 or default_version == "3" else 2))
+    version = int(_read_number(body, "version", 3 if is_ipv6 or get_value(global_defs, "vrrp_version") == "3" else 2))
+    group = get_value(
+        global_defs, *(("vrrp_mcast_group6", "ff02::12") if is_ipv6 else ("vrrp_mcast_group4", "224.0.0.18"))
+    )
     authentication = merge_blocks(body, "authentication")
     password = get_value(authentication, "auth_pass").encode()[:PASSWORD_BYTES].hex()
     auth_type = get_value(authentication, "auth_type")
@@ -100,6 +105,7 @@ def _read_router(instance: Statement, default_version: str) -> Router:
         "addresses": advertised + excluded,
         "unicast_src_ip": _read_address(source, 1).partition("/")[0] if source else "",
         "unicast_peers": peers,
+        "multicast_group": "" if peers else get_value(body, "mcast_dst_ip", group).lower(),
     }
 
 

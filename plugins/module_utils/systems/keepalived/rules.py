@@ -58,6 +58,7 @@ def _check_tracking(cluster: KeepalivedCluster, routers: Routers) -> list[str]:
         others = [router for other in routers if other != host for router in routers[other]]
         warnings[host] = list(find_useless_checks(validation["weighted_checks"], routers[host], others))
         warnings[host] += validation["unchecked_instances"] if others else []
+        warnings[host] += validation["direct_routing"]
     return group_by_message(warnings)
 
 

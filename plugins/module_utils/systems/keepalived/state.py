@@ -60,7 +60,11 @@ def read_state(run: Run, arguments: StateArguments, wait_s: float = 0.0, holds: 
 
     ``holds`` are the instances that have to be master here.
     """
-    return poll(lambda: _read_once(run, arguments, holds), lambda state: not state["problems"], wait_s, 0.5)
+    return poll(lambda: _read_once(run, arguments, holds), _is_final, wait_s, 0.5)
+
+
+def _is_final(state: State) -> bool:
+    return not state["problems"] or bool(state["manual_stop"])
 
 
 def read_options(pid: int, default_file: str) -> Options:
@@ -111,14 +115,17 @@ def _read_once(run: Run, arguments: StateArguments, holds: Sequence[str]) -> Sta
     routers, unreadable = read_routers(document)
     maintenance_file = find_maintenance_file(document)
     links = network.read_links(run)
+    manual_stop = systemd.describe_manual_stop(run, f"{name}.service") if header.shared_hash and not pid else ""
     state: State = {
         "running": False,
-        "problems": [f"{name}.service does not run. Start it: systemctl start {name}"],
+        "problems": [manual_stop or f"{name}.service does not run. Start it: systemctl start {name}"],
+        "manual_stop": manual_stop,
         "pid": pid,
         "is_enabled": is_enabled,
         "instances": {},
         "held_here": [],
         "offers": [],
+        "standby_offers": [],
         "vips": sorted(set(list_vips(routers))),
         "config_file": options.config_file,
         "is_foreign": bool(document.statements or unreadable) and not header.shared_hash and (pid > 0 or is_enabled),
@@ -137,12 +144,11 @@ def _read_once(run: Run, arguments: StateArguments, holds: Sequence[str]) -> Sta
     if not pid:
         return state
     state = _add_daemon_state(run, state, bool(routers or unreadable), holds)
-    sockets = read_listeners(run) if state["held_here"] else []
-    offers = [
-        build_offer(name, state["instances"][name]["addresses"], list_checked_names(document, name), sockets)
-        for name in state["held_here"]
-    ]
-    return {**state, "offers": offers}
+    sockets = read_listeners(run) if state["instances"] else []
+    for name, instance in sorted(state["instances"].items()):
+        offers = state["offers"] if name in state["held_here"] else state["standby_offers"]
+        offers.append(build_offer(name, instance["addresses"], list_checked_names(document, name), sockets))
+    return state
 
 
 def _add_daemon_state(run: Run, state: State, expects_instances: bool, holds: Sequence[str]) -> State:

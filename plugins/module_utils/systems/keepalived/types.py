@@ -11,7 +11,7 @@ from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
 from ...host.packages import OsFamily
 from ...pipeline.templates import RenderedFile
-from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Host
+from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Host
 from .routers import Router
 from .weights import WeightedCheck
 
@@ -91,7 +91,7 @@ class InstanceState(TypedDict):
     became_master: int
 
 
-class State(CommonState):
+class State(DaemonState):
     """See RETURN of the module keepalived_info."""
 
     pid: int
@@ -99,6 +99,7 @@ class State(CommonState):
     instances: dict[str, InstanceState]
     held_here: list[str]
     offers: list[Offer]
+    standby_offers: list[Offer]
     vips: list[str]
     config_file: str
     is_foreign: bool
@@ -188,6 +189,7 @@ class Config(TypedDict):
     services: list[str]
     user: str
     enabled: bool
+    is_stopped_by_hand: bool
     package: str
     version: str
     member_addresses: list[str]
@@ -204,8 +206,10 @@ class Change(TypedDict):
     split_brain_risks: list[str]
     #: what all nodes have to load at the same moment
     synchronized_changes: list[str]
-    #: the virtual servers and routes that the new configuration no longer has
+    #: the virtual servers, real servers, routes and rules that the new configuration no longer has
     removed: list[str]
+    #: the instances that get a check which has not run on this node yet
+    newly_checked: list[str]
 
 
 class FileSummary(TypedDict):
@@ -220,6 +224,8 @@ class FileSummary(TypedDict):
     weighted_checks: list[WeightedCheck]
     #: the file that drains the node, or ''
     maintenance_file: str
+    #: a warning for each virtual server whose real servers have the VIP, too
+    direct_routing: list[str]
     #: a warning for each instance that tracks nothing
     unchecked_instances: list[str]
     #: the parts of that file that the parser does not understand

@@ -22,7 +22,7 @@ from ...host.process import Run
 from ...pipeline.templates import format_location, mask_secrets
 from ...pipeline.types import Unmet
 from .changes import Running, decide_change
-from .checks import find_maintenance_file, find_unchecked_instances
+from .checks import find_direct_routing, find_maintenance_file, find_unchecked_instances
 from .config_test import has_user, run_config_test
 from .file_rules import check_file
 from .header import parse_header
@@ -52,6 +52,9 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
     present = parse_config(read_text(options.config_file), options.config_file, options.config_id, read_matching_files)
     present_routers = read_routers(present)[0]
     change = decide_change(_read_running(run, config, unit, options, present), wanted)
+    if config["is_stopped_by_hand"] and change["action"] == "start":
+        change["reasons"] = [f"{path} differs" for path in _list_differing_files(config)]
+        change["action"] = "write" if change["reasons"] else "none"
 
     is_installed, is_changing = os.path.exists(config["binary"]), change["action"] != "none"
     test_errors = run_config_test(run, config, options.config_id) if is_installed and is_changing else []
@@ -95,6 +98,11 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
     }
 
 
+def _list_differing_files(config: Config) -> list[str]:
+    conf = config["conf"]
+    return [conf["path"]] * (read_text(conf["path"]) != conf["content"]) + find_differing([config["drop_in"]])
+
+
 def describe_file(document: Document, salt: str) -> FileSummary:
     """Return what the rules need. A keyed hash stands for each password, so equal passwords stay equal."""
     routers, unreadable = read_routers(document)
@@ -107,6 +115,7 @@ def describe_file(document: Document, salt: str) -> FileSummary:
         "file_errors": check_file(document, routers),
         "weighted_checks": read_weighted_checks(document),
         "maintenance_file": find_maintenance_file(document),
+        "direct_routing": find_direct_routing(document),
         "unchecked_instances": find_unchecked_instances(document),
         "unreadable": unreadable,
     }
@@ -208,6 +217,6 @@ def _list_missing(run: Run, config: Config, unit: systemd.Unit) -> list[str]:
         return missing
     if any(entry.get("NeedDaemonReload") == "yes" for entry in (unit, *units.values())):
         missing.append("systemd has not read changed unit files")
-    if (unit.get("UnitFileState") == "enabled") != config["enabled"]:
+    if (unit.get("UnitFileState") == "enabled") != config["enabled"] and not config["is_stopped_by_hand"]:
         missing.append(f"{config['service_name']}.service has to be {'enabled' if config['enabled'] else 'disabled'}")
     return missing

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ...pipeline.errors import ValidationError
 from ...pipeline.templates import NoValues, Render, RenderedFile, Template, format_location
-from ...pipeline.types import Host
+from ...pipeline.types import Action, Host
 from .cib.rules import do_both_halves_fence
 from .corosync import qdevice
 from .corosync.changes import COMPARED_SECTIONS, compare_keys, find_secret_keys, needs_restart
@@ -17,7 +17,7 @@ from .corosync.parser import Config as ParsedConfig
 from .corosync.parser import Keys, ParseError, index_nodes, parse_config
 from .environment import parse_environment
 from .layout import LINK_AGENT_PATH, get_config_path
-from .types import Config, CorosyncAction, CorosyncValues, NodeChange, Params, State, Values
+from .types import Config, CorosyncValues, NodeChange, Params, State, Values
 
 COROSYNC_CONF = Template("pacemaker", "corosync.conf.j2", CorosyncValues, "pacemaker_config_template")
 #: becomes a marked block in the distribution's file: its text, without the header
@@ -51,6 +51,7 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
         link_agent=render(LINK_AGENT, NoValues(), LINK_AGENT_PATH),
         configuration=configuration,
         current_keys=state["corosync"]["loaded"] or state["corosync"]["file"]["keys"],
+        current_addresses=state["cib"]["addresses"],
         joining_nodes={
             str(node_id): node.name
             for node_id, node in nodes.items()
@@ -97,8 +98,10 @@ def _derive_change(host: PacemakerHost, keys: Keys, content: str) -> NodeChange:
     has_missed_change = (
         action in ("reload", "restart") and values["is_cluster_quorate"] and not state["corosync"]["quorate"]
     )
-    stops_first = has_missed_change or bool(values["reset_reason"])
+    stops_first = (has_missed_change and not values["stays_stopped"]) or bool(values["reset_reason"])
     services = ["corosync", "qdevice", "pacemaker"] if qdevice.has_device(keys) else ["corosync", "pacemaker"]
+    if values["stays_stopped"]:
+        services = []
     client = state["units"]["qdevice"]
     removes_qdevice = not qdevice.has_device(keys) and bool(client["pid"] or client["is_enabled"])
     service_changes = list(_compare_services(host, services))
@@ -118,8 +121,12 @@ def _derive_change(host: PacemakerHost, keys: Keys, content: str) -> NodeChange:
     )
 
 
-def _choose_action(host: PacemakerHost, keys: Keys, content: str) -> tuple[CorosyncAction, list[str]]:
+def _choose_action(host: PacemakerHost, keys: Keys, content: str) -> tuple[Action, list[str]]:
     corosync = host.state["corosync"]
+    is_same_text = corosync["file"]["checksum"] == hashlib.sha256(content.encode()).hexdigest()
+    if not corosync["loaded"] and host.values["stays_stopped"]:
+        is_same = is_same_text and host.params["current_authkey"] == host.values["authkey"]
+        return ("none", []) if is_same else ("write", ["it is needed at the next start"])
     if not corosync["loaded"]:
         return "start", ["corosync does not run"]
     differences = compare_keys(corosync["loaded"], keys, [*corosync["file"]["secret_keys"], *find_secret_keys(content)])
@@ -132,9 +139,7 @@ def _choose_action(host: PacemakerHost, keys: Keys, content: str) -> tuple[Coros
     if differences:
         reasons = [differences[setting] for setting in sorted(differences, key=needs_restart, reverse=True)]
         return "restart" if any(map(needs_restart, differences)) else "reload", reasons
-    if corosync["file"]["checksum"] != hashlib.sha256(content.encode()).hexdigest():
-        return "write", ["only its text differs"]
-    return "none", []
+    return ("none", []) if is_same_text else ("write", ["only its text differs"])
 
 
 def _compare_services(host: PacemakerHost, services: list[str]) -> Iterator[str]:

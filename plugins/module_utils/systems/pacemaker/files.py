@@ -11,7 +11,7 @@ import time
 from pathlib import Path
 
 from ...host.files import read_text, write_atomically
-from ...host.systemd import systemctl
+from ...host.systemd import mark_stop, systemctl
 from . import daemons
 from .cib.elements import to_text
 from .cib.rename import rename_nodes
@@ -54,6 +54,7 @@ def _rename_nodes_on_disk(cli: Cli, layout: Layout, content: str) -> list[str]:
 def stop_services(cli: Cli, layout: Layout, *, disable: bool) -> None:
     """Stop Pacemaker, the client of the quorum device and corosync, as far as they are installed."""
     for unit in filter(cli.has_unit, (layout["services"][name] for name in ("pacemaker", "qdevice", "corosync"))):
+        mark_stop(unit)
         systemctl(cli.run, "stop", unit)
         if disable:
             systemctl(cli.run, "disable", unit)

@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Optional
 
 from ...pipeline.errors import group_by_message
+from ...pipeline.manual_stops import check_manual_stops
 from ...pipeline.types import Health
 from ...pipeline.vips import describe_holders
 from .cib.elements import LINK_ID_PREFIX
@@ -15,8 +16,8 @@ from .corosync import qdevice
 from .corosync.changes import compare_keys
 from .corosync.parser import get_link_port, get_number, index_nodes
 from .daemons import RESTART_COMMAND
-from .serving import check_declared_resources, check_local_resources, list_leftovers
-from .state import list_own_addresses
+from .serving import check_declared_resources, check_local_resources, list_available_nodes, list_leftovers
+from .state import list_own_addresses, list_own_names
 from .types import Failure, Finding, State, Status
 
 #: The kinds of findings that a caller may tolerate. A missing node or quorum is never tolerated.
@@ -37,7 +38,8 @@ def judge_node(
     By default, all nodes that are not absent are expected.
     """
     if not state["running"]:
-        return {**state, "problems": ["pacemaker does not run here", *list_leftovers(state)], "notes": []}
+        cause = state["manual_stop"] or "pacemaker does not run here"
+        return {**state, "problems": [cause, *list_leftovers(state)], "notes": []}
     absent_names = {name.lower() for name in absent}
     expected = expected_nodes or [name for name in state["nodes"] if name.lower() not in absent_names]
     findings = [
@@ -105,7 +107,8 @@ def _list_lost_redundancy(state: State) -> Iterator[str]:
 
 def check_health(states: Mapping[str, State]) -> Health:
     """Return the verdict on the cluster. A problem that several nodes see is reported once."""
-    problems = group_by_message({host: state["problems"] for host, state in states.items()})
+    stopped = [name for state in states.values() if state["manual_stop"] for name in list_own_names(state)]
+    problems = group_by_message({host: _list_problems_without(state, stopped) for host, state in states.items()})
     running = {host: state for host, state in states.items() if state["running"]}
     if len({state["corosync"]["file"]["checksum"] for state in running.values()}) > 1:
         problems.append(f"corosync.conf is not the same on {', '.join(running)}")
@@ -117,7 +120,16 @@ def check_health(states: Mapping[str, State]) -> Health:
         if (error := state["corosync"]["file"]["error"]) and not state["corosync"]["file"]["is_managed"]
     }
     lost_redundancy = dict.fromkeys(message for state in running.values() for message in state["lost_redundancy"])
-    return Health(problems, _summarize(states), [*lost_redundancy, *group_by_message(not_checked)])
+    health = Health(problems, _summarize(states), [*lost_redundancy, *group_by_message(not_checked)])
+    return health.add(check_manual_stops(states))
+
+
+def _list_problems_without(state: State, stopped: Collection[str]) -> list[str]:
+    """Return the problems of a node that remain if the nodes ``stopped`` are not expected. Unclean ones count."""
+    explained = {state["manual_stop"]}
+    if clean := [name for name, node in state["nodes"].items() if name in stopped and not node["unclean"]]:
+        explained = set(judge_node(state)["problems"]) - set(judge_node(state, absent=clean)["problems"])
+    return [problem for problem in state["problems"] if problem not in explained]
 
 
 def _summarize(states: Mapping[str, State]) -> str:
@@ -256,14 +268,6 @@ def _check_nodes(status: Status, expected_nodes: Collection[str]) -> Iterator[st
         yield f"{name} does not run, and pacemakerd will not restart it. Run '{RESTART_COMMAND}'"
 
 
-def _list_available_nodes(status: Status) -> list[str]:
-    return [
-        name
-        for name, node in status["nodes"].items()
-        if node["online"] and not (node["standby"] or node["maintenance"] or node["pending"])
-    ]
-
-
 def _check_resources(status: Status) -> Iterator[str]:
     for name, resource in status["resources"].items():
         if resource["failed"]:
@@ -280,7 +284,7 @@ def _check_resources(status: Status) -> Iterator[str]:
 
 
 def _explain_stop(status: Status, *names: str) -> str:
-    if not _list_available_nodes(status):
+    if not list_available_nodes(status):
         return ": every node is offline, in standby or in maintenance"
     unclean = [name for name, node in status["nodes"].items() if node["unclean"]]
     if unclean:
@@ -305,7 +309,7 @@ def _check_clones(status: Status) -> Iterator[str]:
             continue
         names = [name, *(member for member, resource in status["resources"].items() if resource["parent"] == name)]
         banned = {ban["node"] for ban in status["bans"] if ban["resource"] in names and not ban["promoted_only"]}
-        allowed = [node for node in _list_available_nodes(status) if node not in banned]
+        allowed = [node for node in list_available_nodes(status) if node not in banned]
         expected_count = min(clone["instances"], len(allowed))
         # Instances of a unique clone may share a node, and an opt-in cluster does not show where a clone may run.
         # A clone that runs nowhere is reported through its members.

@@ -13,7 +13,8 @@ from .cib.checks import require_known
 from .cib.elements import LINK_ID_PREFIX, find_resources, get_id, read_pairs
 from .cib.existing import RUN_MAINTENANCE_ID, is_in_run_maintenance, read_member_names
 from .cib.schema import parse_boolean
-from .health import describe_unclean_node
+from .health import describe_unclean_node, list_resources_on
+from .serving import list_available_nodes
 from .types import Status
 
 Command = tuple[str, ...]
@@ -57,9 +58,15 @@ def _switch(attribute: Command, label: str, value: str, *, enable: bool) -> Oper
 
 
 def plan_standby(node: str, status: Status, *, enable: bool) -> Operation:
-    """Put a node into standby, or end that."""
+    """Put a node into standby, or end that. Raises ValidationError if its resources would stop."""
     if status["nodes"][node]["standby"] == enable:
         return Operation()
+    resources = list_resources_on(status, node)
+    if enable and resources and not set(list_available_nodes(status)) - {node}:
+        raise ValidationError(
+            f"{node} runs {', '.join(resources)}, and all other nodes are offline, in standby or in maintenance. "
+            f"Bring one back first. To stop the resources on purpose, run 'crm_standby --node {node} --update on'"
+        )
     return _switch(
         ("crm_attribute", "--node", node, "--name", "standby"), f"standby of node {node}", "on", enable=enable
     )

@@ -9,7 +9,9 @@ from collections.abc import Iterator, Mapping
 from typing import TypedDict
 
 from ...pipeline.errors import raise_errors
+from ...pipeline.manual_stops import list_manual_stops
 from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
+from ...pipeline.vips import check_new_addresses
 from . import health
 from .preconditions import ClusterChange, check_preconditions
 from .types import PacemakerCluster
@@ -59,10 +61,14 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
     coordinator = next(iter(cluster.values.values()))["coordinator"]
     restarts_all = any(config["change"]["action"] == "restart" for config in cluster.configs.values())
     restarts = _plan_rolling_restarts(cluster, restarts_all)
-    change = ClusterChange(
-        cluster, coordinator, restarts_all or any("corosync" in names for names in restarts.values())
+    restarts_corosync = restarts_all or any("corosync" in names for names in restarts.values())
+    change = ClusterChange(cluster, coordinator, restarts_corosync, restarts_all or _starts_anew(cluster, restarts))
+    new_addresses = check_new_addresses(
+        "pacemaker_resources or pacemaker_web_servers",
+        cluster.validations[coordinator]["new_addresses"],
+        [state["interfaces"] for state in cluster.states.values()],
     )
-    raise_errors(check_preconditions(change))
+    raise_errors([*check_preconditions(change), *new_addresses.errors])
 
     reloading = [] if restarts_all else _select_reloading_hosts(change)
     loses_quorum = bool(reloading) and not change.has_quorum(change.keys, change.list_node_ids(only_running=True))
@@ -72,10 +78,12 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
         *_plan_removals(change),
         *((Phase.RELOAD, Step(host, "reload corosync on all nodes", "corosync.conf changes")) for host in reloading),
         *_plan_maintenance(change, is_needed=restarts_all or bool(restarts) or loses_quorum),
-        *_plan_cib(change),
     ]
+    is_cluster_stopped = cluster.values[coordinator]["stays_stopped"]
+    steps += [] if is_cluster_stopped else _plan_cib(change)
     hosts = {phase: [step.node for other, step in steps if other is phase] for phase in Phase}
-    tasks = _list_task_files(hosts)
+    tasks = [name for name in _list_task_files(hosts) if name != Phase.CIB.value or not is_cluster_stopped]
+    has_stopped_node = any(values["stays_stopped"] for values in cluster.values.values())
     install_steps = [
         Step(host, f"install {', '.join(validation['missing_packages'])}", "not installed")
         for host, validation in cluster.validations.items()
@@ -95,9 +103,18 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
             for host, services in restarts.items()
         ],
         details=Details(hosts={phase.value: names for phase, names in hosts.items()}, joined=joined),
-        warnings=list(_list_warnings(change, restarts_all)),
+        expected={host: {"expected_nodes": joined["expected_nodes"]} for host in cluster.configs if has_stopped_node},
+        warnings=[*new_addresses.warnings, *_list_warnings(change)],
         report=_report_undeclared(change, has_work=bool(tasks or install_steps)),
     )
+
+
+def _starts_anew(cluster: PacemakerCluster, restarts: Mapping[str, list[str]]) -> bool:
+    """Return whether the first Pacemaker starts, or the only one restarts."""
+    running = [host for host in cluster.configs if cluster.states[host]["running"]]
+    if not running:
+        return any(config["change"]["action"] == "start" for config in cluster.configs.values())
+    return len(running) == 1 and "pacemaker" in restarts.get(running[0], ())
 
 
 def _list_task_files(hosts: Mapping[Phase, list[str]]) -> list[str]:
@@ -118,6 +135,8 @@ def _plan_rolling_restarts(cluster: PacemakerCluster, restarts_all: bool) -> dic
         cluster.configs, key=lambda host: cluster.states[host]["dc"] == cluster.params[host]["node_name"]
     ):
         change, validation = cluster.configs[host]["change"], cluster.validations[host]
+        if cluster.values[host]["stays_stopped"]:
+            continue
         services = []
         if validation["upgrades"]:
             services = change["services"]
@@ -220,8 +239,11 @@ def _report_undeclared(change: ClusterChange, *, has_work: bool) -> str:
     return f"{headline}Not declared, and left alone: {', '.join(undeclared)}."
 
 
-def _list_warnings(change: ClusterChange, restarts_all: bool) -> Iterator[str]:
+def _list_warnings(change: ClusterChange) -> Iterator[str]:
     cluster = change.cluster
+    yield from list_manual_stops(
+        {host: state for host, state in cluster.states.items() if cluster.values[host]["stays_stopped"]}
+    )
     for host, config in cluster.configs.items():
         name, host_name = cluster.params[host]["node_name"], cluster.states[host]["host_name"]
         old_name = change.state["cib"]["nodes"].get(str(config["change"]["node_id"]), name)
@@ -239,5 +261,5 @@ def _list_warnings(change: ClusterChange, restarts_all: bool) -> Iterator[str]:
     if manual := [host for host, params in cluster.params.items() if not params["enabled"]]:
         yield f"pacemaker_enabled is false: after a reboot, {' and '.join(manual)} must be started by hand"
     for host in cluster.members:
-        if restarts_all and host not in cluster.params:
+        if change.starts_anew and host not in cluster.params:
             yield f"{host} is absent. The restarted cluster will fence it. Run this again when it is back"

@@ -28,6 +28,8 @@ class ClusterChange:
     coordinator: str
     #: whether corosync restarts on a running member
     restarts_corosync: bool
+    #: whether no Pacemaker runs at some moment, so that the cluster forgets which nodes have left in order
+    starts_anew: bool
 
     @property
     def config(self) -> Config:
@@ -53,9 +55,14 @@ class ClusterChange:
         return name in self.state["nodes"] and self.state["nodes"][name]["unclean"]
 
     def list_node_ids(self, *, only_running: bool = False) -> list[int]:
-        """Return the ids of the nodes in this run."""
-        changes = [config["change"] for config in self.cluster.configs.values()]
+        """Return the ids of the nodes in this run on which corosync runs, or will run."""
+        changes = [config["change"] for host, config in self.cluster.configs.items() if not self.stays_out(host)]
         return [change["node_id"] for change in changes if not only_running or change["action"] != "start"]
+
+    def stays_out(self, host: str) -> bool:
+        """Return whether a member has no vote after this run: it is absent, or corosync was stopped by hand."""
+        state = self.cluster.states.get(host)
+        return state is None or (self.cluster.values[host]["stays_stopped"] and not state["corosync"]["loaded"])
 
     def has_quorum(self, keys: Keys, node_ids: Collection[int], *, after_restart: bool = False) -> bool:
         """Return whether these nodes have quorum under a configuration, by the rules of votequorum(5)."""
@@ -73,7 +80,7 @@ class ClusterChange:
 
 def check_preconditions(change: ClusterChange) -> Iterator[str]:
     """Yield every reason against the change."""
-    of_nodes = _check_services, _check_machines, _check_replacements, _check_removed_nodes
+    of_nodes = _check_services, _check_manual_stops, _check_machines, _check_replacements, _check_removed_nodes
     for check in (*of_nodes, _check_quorum, _check_links, _check_dlm):
         yield from check(change)
 
@@ -85,6 +92,17 @@ def _check_services(change: ClusterChange) -> Iterator[str]:
             if state["running"] and not state["units"][service]["pid"]:
                 unit = change.cluster.params[host]["layout"]["services"][service]
                 yield f"pacemaker_services.{service}: {service} runs on {host}, but not as {unit}. Correct the name"
+
+
+def _check_manual_stops(change: ClusterChange) -> Iterator[str]:
+    """A cluster that starts as a whole fences the nodes that it does not see, or waits for them."""
+    cluster = change.cluster
+    if change.starts_anew:
+        for host in (host for host, values in cluster.values.items() if values["stays_stopped"]):
+            yield (
+                f"This run starts the cluster anew, which would fence {host} or wait for it. Start that node first. "
+                f"{host}: {cluster.states[host]['manual_stop']}"
+            )
 
 
 def _check_machines(change: ClusterChange) -> Iterator[str]:
@@ -184,7 +202,7 @@ def _check_quorum(change: ClusterChange) -> Iterator[str]:
             f"The cluster has no quorum without {', '.join(leaving)}. "
             "Start the other members first, or remove fewer at a time"
         )
-    absent = [node for node in change.config["values"]["nodes"] if node["host"] not in change.cluster.params]
+    absent = [node for node in change.config["values"]["nodes"] if change.stays_out(node["host"])]
     if not absent or not (change.restarts_corosync or change.config["change"]["action"] == "reload"):
         return
     for node in absent:

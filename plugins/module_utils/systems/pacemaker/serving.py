@@ -5,11 +5,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from xml.etree.ElementTree import Element
 
-from .cib.elements import LINK_ID_PREFIX
+from ...pipeline.types import Findings
+from .cib.elements import LINK_ID_PREFIX, get_id
 from .cli import Cli
 from .corosync.parser import index_nodes
-from .types import Finding, LocalResource, ResourceStatus, State
+from .types import Finding, LocalResource, ResourceStatus, State, Status
 
 
 def get_own_name(state: State) -> str:
@@ -65,9 +67,10 @@ def list_leftovers(state: State) -> Iterator[str]:
     """Yield the addresses that a node still has while Pacemaker is stopped on it, for example after a crash."""
     for name, local in state["local"].items():
         if local["address"] and local["is_active"]:
+            advice = "Start Pacemaker here" if state["manual_stop"] else "Run steadfast.ha.pacemaker"
             yield (
                 f"this node still has {local['address']} ({name}), so two nodes may answer. "
-                "Run steadfast.ha.pacemaker: the cluster then stops it on all nodes but one"
+                f"{advice}: the cluster then stops it on all nodes but one"
             )
 
 
@@ -110,8 +113,11 @@ def check_declared_resources(state: State, expected: Mapping[str, str]) -> Itera
             )
 
 
-def list_stranded_resources(cli: Cli, state: State) -> list[str]:
-    """Return a warning if the loss of this node would stop resources for good. Raises HostError."""
+def check_failover(cli: Cli, state: State) -> Findings:
+    """Find the resources that the loss of this node would stop for good. Raises HostError.
+
+    That is an error, unless an operator has ruled out every other node. A node that is offline is reported elsewhere.
+    """
     own_name = get_own_name(state)
     own = {
         name
@@ -119,12 +125,45 @@ def list_stranded_resources(cli: Cli, state: State) -> list[str]:
         if own_name in resource["nodes"] and not resource["cloned"] and name not in state["fencing"]["devices"]
     }
     if not own or not state["quorate"]:
-        return []
-    moves = cli.simulate(cli.query_cib(), f"--node-fail={own_name}")
-    stranded = sorted({move["resource"] for move in moves if move["action"] == "stop"} & own)
+        return Findings()
+    cib = cli.query_cib()
+    moves = cli.simulate(cib, f"--node-fail={own_name}")
+    stopping = {move["resource"] for move in moves if move["action"] == "stop"} & own
+    stranded = sorted(name for name in stopping if _is_managed(state, state["resources"][name]))
     if not stranded:
-        return []
-    return [
+        return Findings()
+    message = (
         f"if {own_name} fails, no other node may run {', '.join(stranded)}. "
-        "See standby, constraints and fail counts in 'crm_mon --one-shot --include=bans,failcounts'"
+        "See standby, constraints, capacities and fail counts in 'crm_mon --one-shot --include=bans,failcounts'"
+    )
+    # One ban is enough for all that is grouped or colocated.
+    names = {
+        *stranded,
+        *(name for key in stranded if key in state["local"] for name in state["local"][key]["containers"]),
+    }
+    chosen_bans = _list_chosen_bans(cib)
+    banned = {ban["node"] for ban in state["bans"] if ban["resource"] in names and ban["id"] in chosen_bans}
+    has_standby = state["symmetric"] and set(list_available_nodes(state)) - banned - {own_name}
+    return Findings(errors=[message]) if has_standby else Findings(warnings=[message])
+
+
+def list_available_nodes(status: Status) -> list[str]:
+    """Return the nodes that take resources."""
+    return [
+        name
+        for name, node in status["nodes"].items()
+        if node["online"] and not (node["standby"] or node["maintenance"] or node["pending"])
     ]
+
+
+def _list_chosen_bans(cib: Element) -> set[str]:
+    """Return the location constraints that do not depend on what an agent measures, such as ping."""
+    permanent = {pair.get("name") for pair in cib.findall("configuration/nodes/node/instance_attributes/nvpair")}
+    return {
+        get_id(location)
+        for location in cib.iter("rsc_location")
+        if all(
+            entry.get("attribute", "").startswith("#") or entry.get("attribute") in permanent
+            for entry in location.iter("expression")
+        )
+    }

@@ -23,7 +23,7 @@ from .cib.schema import parse_boolean
 from .cli import Cli, read_cib_from_disk
 from .corosync import qdevice
 from .corosync.changes import COMPARED_SECTIONS, find_secret_keys
-from .corosync.parser import Keys, ParseError, parse_cmap, parse_config
+from .corosync.parser import Keys, ParseError, index_nodes, parse_cmap, parse_config
 from .layout import Layout, get_config_path, get_key_path
 from .local import list_offers, read_local_resources
 from .status import make_stopped_status
@@ -47,10 +47,15 @@ def read_state(cli: Cli, layout: Layout) -> State:
     resources = [] if cib is None else cib.findall("configuration/resources/*")
     local = read_local_resources(cli.run, resources, links)
     held = [name for name, resource in local.items() if resource["address"] and resource["is_active"]]
+    summary = summarize_cib(cib)
+    corosync = _read_corosync(cli, layout, systemd.parse_timestamp(units["corosync"], "ActiveEnterTimestamp"))
+    # A run stops the daemons only in its own maintenance mode, which the CIB on the disk shows.
+    may_be_manual = not status["running"] and corosync["file"]["is_managed"] and not summary["in_run_maintenance"]
     return {
         **status,
-        "cib": summarize_cib(cib),
-        "corosync": _read_corosync(cli, layout, systemd.parse_timestamp(units["corosync"], "ActiveEnterTimestamp")),
+        "cib": summary,
+        "corosync": corosync,
+        "manual_stop": _describe_manual_stop(cli, layout, corosync) if may_be_manual else "",
         "units": {
             service: {"pid": systemd.get_main_pid(unit), "is_enabled": unit.get("UnitFileState") == "enabled"}
             for service, unit in units.items()
@@ -63,6 +68,24 @@ def read_state(cli: Cli, layout: Layout) -> State:
         "notes": [],
         "lost_redundancy": [],
     }
+
+
+def _describe_manual_stop(cli: Cli, layout: Layout, corosync: CorosyncState) -> str:
+    """If corosync has crashed, systemd may have stopped Pacemaker in order. So corosync decides, unless it runs."""
+    units = layout["services"]
+    if corosync["loaded"]:
+        return systemd.describe_manual_stop(cli.run, units["pacemaker"])
+    others = ["qdevice", "pacemaker"] if qdevice.has_device(corosync["file"]["keys"]) else ["pacemaker"]
+    warning = systemd.describe_manual_stop(cli.run, units["corosync"])
+    # It ends with the command that starts corosync.
+    return warning and " ".join([warning, *(units[name] for name in others)])
+
+
+def list_own_names(state: State) -> list[str]:
+    """Return the name that corosync.conf has for this machine, also while corosync is stopped."""
+    own = {state["host_name"], *list_own_addresses(state)}
+    nodes = index_nodes(state["corosync"]["file"]["keys"]).values()
+    return [node.name for node in nodes if not own.isdisjoint([node.name, *node.addresses.values()])]
 
 
 def list_own_addresses(state: State) -> list[str]:

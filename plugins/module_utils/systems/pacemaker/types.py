@@ -4,13 +4,13 @@
 
 from __future__ import annotations
 
-from typing import Literal, NamedTuple, Optional, TypedDict
+from typing import NamedTuple, Optional, TypedDict
 
 from ...host.listeners import Offer
-from ...host.network import Interfaces
+from ...host.network import AddressProbe, Interfaces
 from ...host.packages import OsFamily
 from ...pipeline.templates import RenderedFile
-from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation
+from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState
 from .cib.types import Configuration, Pairs, Secrets
 from .layout import Layout
 
@@ -258,7 +258,7 @@ class Finding(NamedTuple):
     message: str
 
 
-class State(Status, CommonState):  # type: ignore[misc]  # both bases declare 'running: bool'
+class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'running: bool'
     """What the module pacemaker_info returns."""
 
     cib: CibSummary
@@ -317,7 +317,7 @@ class Values(TypedDict):
     coordinator: str
     #: whether corosync has quorum on that host
     is_cluster_quorate: bool
-    #: the names of the nodes in this run
+    #: the names of the nodes in this run, except those that stay stopped
     present_nodes: list[str]
     #: in base64
     authkey: str
@@ -326,17 +326,16 @@ class Values(TypedDict):
     reset_reason: str
     #: whether this machine takes the place of a known node without having its files
     is_replacement: bool
-
-
-#: ``write``: only the text of the file differs. ``restart``: on all nodes at once.
-CorosyncAction = Literal[Action, "write"]
+    #: whether an operator has stopped Pacemaker here, so that the run does not start it
+    stays_stopped: bool
 
 
 class NodeChange(TypedDict):
     """What the rendered corosync.conf means for one node."""
 
     node_id: int
-    action: CorosyncAction
+    #: ``restart``: on all nodes at once
+    action: Action
     reasons: list[str]
     #: whether the daemons are stopped first, because the node is outside of the cluster
     stops_first: bool
@@ -360,6 +359,8 @@ class Config(TypedDict):
     configuration: Configuration
     #: the keys of corosync before this run
     current_keys: dict[str, str]
+    #: the addresses that resources manage before this run
+    current_addresses: list[str]
     #: node id -> name, for the nodes that this run adds to a running cluster
     joining_nodes: dict[str, str]
     change: NodeChange
@@ -396,6 +397,7 @@ class Validation(CommonValidation):
     enabled_units: list[str]
     #: declared resources that are active on this node already
     active_resources: list[str]
+    new_addresses: list[AddressProbe]
     #: why pacemakerd has to restart
     restart_reasons: list[str]
     #: why the node needs a new certificate from qnetd, and why pcs has to be set up

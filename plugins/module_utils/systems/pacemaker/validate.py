@@ -74,6 +74,7 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         link_agent_differs=read_text(config["link_agent"]["path"]) != config["link_agent"]["content"],
         enabled_units=[],
         active_resources=[],
+        new_addresses=[],
         restart_reasons=_list_restart_reasons(config["units"]["pacemaker"]["pid"], old_block, new_block),
         certificate_reason=_check_certificate(cli, config, keys),
         pcs_reason=_check_pcs(cli, config) if params["manage_pcs"] else None,
@@ -215,9 +216,16 @@ def compare_cib(patcher: CibPatcher, live: Element, config: Config, validation: 
     noticed = [move for move in report["moves"] if _affects_clients(move, live, merged)]
     validation["cib_changes"] = report["changes"] + [move["message"] for move in report["moves"] if move not in noticed]
     validation["cib_moves"] = [move["message"] for move in noticed]
+    validation["cib_moves"] += [
+        f"{address} ends" for address in sorted(_list_addresses(live) - _list_addresses(merged))
+    ]
     validation["join_moves"] = [move["message"] for move in join_moves if _affects_clients(move, merged)]
-    validation["undeclared"] = report["undeclared"] if patcher.scope is Scope.ADDITIVE else []
+    validation["undeclared"] = report["left_alone"]
     validation["diffs"] += report["diffs"]
+
+
+def _list_addresses(cib: Element) -> set[str]:
+    return {primitive.address for primitive in list_primitives(cib.findall("configuration/resources/*"))} - {""}
 
 
 def _affects_clients(move: Move, *cibs: Element) -> bool:
@@ -231,6 +239,10 @@ def _validate_local_resources(cli: Cli, config: Config, validation: Validation) 
     index = build_resources(config["configuration"], AgentInputs({}, {}, {}), ())
     resources = [index.by_name[name] for name in index.top_level]
     local = read_local_resources(cli.run, resources, network.read_links(cli.run))
+    # A new node has no CIB yet, so every address would be new to it.
+    if config["params"]["host"] == config["values"]["coordinator"]:
+        addresses = {resource["address"] for resource in local.values()} - {"", *config["current_addresses"]}
+        validation["new_addresses"] = network.probe_addresses(cli.run, addresses)
     for primitive in list_primitives(resources):
         resource = local[primitive.name]
         if parse_boolean(primitive.meta.get("is-managed")) is False:

@@ -31,17 +31,20 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
     authkey = params["authkey"] or ("" if params["rotate_authkey"] else identity.authkey)
     authkey = authkey or base64.b64encode(secrets.token_bytes(256)).decode()
     password = params["hacluster_password"] or secrets.token_urlsafe(24)
+    # A machine that is set aside joins as a new one.
+    stopped = [host for host, state in cluster.states.items() if state["manual_stop"] and host not in identity.resets]
     return {
         host: Values(
             nodes=nodes,
             known_nodes=known_nodes,
             coordinator=identity.coordinator,
             is_cluster_quorate=cluster.states[identity.coordinator]["corosync"]["quorate"],
-            present_nodes=[node["name"] for node in nodes if node["host"] in cluster.params],
+            present_nodes=[node["name"] for node in nodes if node["host"] in cluster.params.keys() - stopped],
             authkey=authkey,
             hacluster_password=password,
             reset_reason=identity.resets.get(host, ""),
             is_replacement=host in identity.replacements,
+            stays_stopped=host in stopped,
         )
         for host in cluster.members
         if host in cluster.params

@@ -65,7 +65,9 @@ def test_problems_are_named_and_absent_peers_excused(status: dict[str, Any]) -> 
 
 def complaints(*statuses: dict[str, Any]) -> list[str]:
     """What is wrong with a cluster of nodes that are well by themselves."""
-    states = {status["node"]: {"running": True, "status": status, "problems": []} for status in statuses}
+    states = {
+        status["node"]: {"running": True, "status": status, "problems": [], "manual_stop": ""} for status in statuses
+    }
     return list(health.check_health(states).problems)
 
 

@@ -298,6 +298,9 @@ def test_the_address_of_another_machine_is_noticed(monkeypatch: pytest.MonkeyPat
 
 
 def test_a_bare_host_is_called_new_and_a_stopped_one_is_not() -> None:
-    states: Any = {**Pair().states, "n3": {"running": False, "problems": ["heartbeat does not run. Start it"]}}
+    states: Any = {
+        **Pair().states,
+        "n3": {"running": False, "problems": ["heartbeat does not run. Start it"], "manual_stop": ""},
+    }
     assert describe_health_before("heartbeat", check_health, states, Plan(new_hosts=["n3"])) == "n3 is new."
     assert "n3: heartbeat does not run" in describe_health_before("heartbeat", check_health, states, Plan())

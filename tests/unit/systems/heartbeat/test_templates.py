@@ -58,7 +58,7 @@ def make_state(number: int) -> dict[str, Any]:
         device: [{"address": address, "label": label} for address, label in entries]
         for device, entries in addresses.items()
     }
-    return {"running": False, "problems": [], "interfaces": interfaces, "default_interface": "ens3"}
+    return {"running": False, "problems": [], "manual_stop": "", "interfaces": interfaces, "default_interface": "ens3"}
 
 
 def write_files(directory: Path, hosts: dict[str, dict[str, Any]]) -> None:

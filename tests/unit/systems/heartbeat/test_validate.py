@@ -31,6 +31,7 @@ class Node:
             "service_units": [], "rendered": {}, "unit_path": f"{directory}/unit.service",
             "revision": parse_revision(unit), "zipapp_path": f"{directory}/pyz", "zipapp_sha256": "",
             "python": "python3", "user": "root", "group": "root", "enabled": True, "tools": {"state": "absent"},
+            "is_stopped_by_hand": False,
             "migration": "", "metrics_unit": {"path": [metrics_path], "state": "absent"},
             "daemon_files": [
                 {"path": [f"{directory}/unit.service"], "content": unit},

@@ -14,11 +14,13 @@ import pytest
 import yaml
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import format_steps
-from module_utils.systems.pacemaker import validate
+from module_utils.pipeline.types import Findings
+from module_utils.systems.pacemaker import operations, validate
 from module_utils.systems.pacemaker.cib.merge import Scope
 from module_utils.systems.pacemaker.cib.patch import CibPatcher
 from module_utils.systems.pacemaker.cib.types import CONFIGURATION_KEYS
 from module_utils.systems.pacemaker.cli import Cli
+from module_utils.systems.pacemaker.serving import check_failover
 from module_utils.systems.pacemaker.system import PACEMAKER
 from pacemaker_simulator import NOTHING_PENDING, Simulator
 from pipeline_run import ROOT
@@ -39,7 +41,10 @@ RUNNING = {
 NOTHING = "^$"
 #: variable -> a new value, and what clients will notice or the refusal
 CIB_EFFECTS: dict[str, tuple[Any, str]] = {
-    "web_servers": ([{**WEB, "address": "192.0.2.101/24"}], "web-vip would restart.*web-server would restart"),
+    "web_servers": (
+        [{**WEB, "address": "192.0.2.101/24"}],
+        "web-vip would restart.*web-server would restart.*192.0.2.100 ends",
+    ),
     "resources": ([{**APP, "parameters": {"state": "/run/app"}}], "app would restart"),
     "secrets": ({"app": {"passwd": "correct horse"}}, "app would restart"),
     "groups": ([{"name": "apps", "members": ["app"], "meta": {"target-role": "Stopped"}}], "app would stop"),
@@ -229,3 +234,42 @@ def test_a_resource_that_moves_to_a_node_that_starts_is_named(serving: Element, 
     effect = describe_effect(programs, live, cluster, locations=[{"resource": "web", "node": "db2"}])
     assert "web-vip would move from db1 to db2" in effect
     assert re.search(f"db2 +start +{effect}", describe_plan(cluster, join_moves=[effect]))
+
+
+def test_the_address_of_another_machine_is_noticed() -> None:
+    probe = {"address": "192.0.2.7", "is_local": True, "mac": "02:01", "is_gateway": False}
+    assert "another machine (02:01) answers at 192.0.2.7" in describe_plan(Simulator(), new_addresses=[probe])
+    assert describe_plan(Simulator(), new_addresses=[{**probe, "is_gateway": True}]).startswith("refused: ")
+
+
+@pytest.mark.parametrize(
+    ("cause", "is_error"), [("capacity", True), ("ping", True), ("ban", False), ("standby", False)]
+)
+def test_a_missing_standby_is_an_error_unless_it_was_given_up(
+    cause: str, is_error: bool, serving: Element, programs: Cli, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    cluster = Simulator(2)
+    state = cluster.read_state(cluster.machines[0])
+    state["resources"]["app"] = {"nodes": ["db1"], "cloned": False, "managed": True}
+    monkeypatch.setattr(Cli, "query_cib", lambda _cli: serving)
+    assert check_failover(programs, state) == Findings()
+    constraints, db2 = serving.find("configuration/constraints"), serving.find("configuration/nodes/node[@id='2']")
+    if cause == "capacity":
+        db2.find("utilization/nvpair").set("value", "0")
+    elif cause == "standby":
+        SubElement(SubElement(db2, "instance_attributes", id="a"), "nvpair", id="b", name="standby", value="on")
+        db2.insert(0, db2[-1])
+        del db2[-1]
+        state["nodes"]["db2"]["standby"] = True
+        with pytest.raises(ValidationError, match="db1 runs app, and all other nodes are"):
+            operations.plan_standby("db1", state, enable=True)
+    elif cause == "ban":
+        SubElement(constraints, "rsc_location", id=cause, rsc="app", node="db2", score="-INFINITY")
+    else:
+        rule = SubElement(
+            SubElement(constraints, "rsc_location", id=cause, rsc="app"), "rule", id="a", score="-INFINITY"
+        )
+        SubElement(rule, "expression", id="b", attribute="pingd", operation="not_defined")
+    state["bans"] = [{"id": cause, "resource": "app", "node": "db2"}] if cause in ("ban", "ping") else []
+    findings = check_failover(programs, state)
+    assert (len(findings.errors), len(findings.warnings)) == (is_error, not is_error)

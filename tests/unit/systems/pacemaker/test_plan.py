@@ -183,6 +183,7 @@ FOREIGN = {"corosync/file/is_managed": False}
 DLM = {**VIP, "agent": "ocf:pacemaker:controld"}
 #: words of the refusal -> variables and states that close the gate, then those that open it as the words say
 PRECONDITIONS: dict[str, tuple[dict[str, Any], ...]] = {
+    "would fence db1": ({"cluster_name": "other"}, {"manual_stop": "stopped"}, {"cluster_name": "other"}, {}),
     "but not as corosync.service": ({}, {"units/corosync/pid": 0}, {}, {}),
     "Add the address": ({"authkey": KEY}, {"interfaces": {}}, {"authkey": KEY}, {}),
     "Correct the host name": ({}, {"host_name": "db2"}, {}, {}),

@@ -213,7 +213,9 @@ def test_a_daemon_that_pacemakerd_has_given_up_is_missed(tmp_path: Path) -> None
 
 
 def test_nothing_runs() -> None:
-    assert judge_node({**make_stopped_status(), "local": {}})["problems"] == ["pacemaker does not run here"]
+    assert judge_node({**make_stopped_status(), "local": {}, "manual_stop": ""})["problems"] == [
+        "pacemaker does not run here"
+    ]
 
 
 def test_what_is_no_answer_is_refused() -> None:

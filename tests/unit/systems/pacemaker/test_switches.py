@@ -141,3 +141,28 @@ def test_a_ban_is_not_turned_into_the_declared_preference(
     constraints.insert(0, Element("rsc_location", id=name, rsc="web", node="node1", score="-INFINITY"))
     merged = make.merged(declared, cib, scope).cib
     assert [entry.get("score") for entry in merged.findall(".//rsc_location[@rsc='web']")] == ["-INFINITY", "50"]
+
+
+@pytest.mark.parametrize("scope", SCOPES)
+def test_a_bundle_and_a_ban_that_were_made_by_hand_stay(
+    scope: str, declared: dict[str, Any], new_cib: Element, make: Any
+) -> None:
+    live = make.merged(declared, new_cib).cib
+    bundle = SubElement(live.find("configuration/resources"), "bundle", id="box")
+    SubElement(bundle, "podman", image="web")
+    SubElement(bundle, "primitive", {"id": "boxed", "class": "ocf", "provider": "pacemaker", "type": "Dummy"})
+    constraints = live.find("configuration/constraints")
+    SubElement(constraints, "rsc_order", id="box-last", first="lonely", then="box")
+    SubElement(
+        constraints, "rsc_location", id="location-lonely-node2--INFINITY", rsc="lonely", node="node2", score="-INFINITY"
+    )
+    merged = make.merged(declared, live, scope)
+    assert (merged.changes, len(merged.left_alone)) == ((), 4)
+    removed = make.merged({**declared, "absent": ["box", "location-lonely-node2--INFINITY"]}, live, "full")
+    assert len(removed.changes) == 4
+
+
+def test_a_ban_that_is_no_longer_declared_goes(declared: dict[str, Any], new_cib: Element, make: Any) -> None:
+    ban = {"resource": "lonely", "node": "node2", "score": "-INFINITY"}
+    live = make.merged({**declared, "locations": [*declared["locations"], ban]}, new_cib).cib
+    assert make.merged(declared, live, "full").changes == ("removes location constraint location-lonely-node2",)

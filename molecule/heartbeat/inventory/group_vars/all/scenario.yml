@@ -11,3 +11,4 @@ scenario_proof: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') 
 # One address of the first group is taken away on the way.
 scenario_has_third_address: true
 scenario_is_full: "{{ lookup('ansible.builtin.env', 'STEADFAST_FULL') | default('', true) | bool }}"
+scenario_inventory: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/lab/{{ lab_name }}/inventory.yml"

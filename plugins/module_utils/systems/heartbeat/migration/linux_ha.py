@@ -19,7 +19,7 @@ from ..config import MARK
 _SOCKET = "/run/heartbeat/register"
 _FIFO = "/var/lib/heartbeat/fifo"
 #: the one file in its state directory that only our daemon uses
-OUR_STATE = "/var/lib/heartbeat/memory.json"
+OUR_STATE = ("/var/lib/heartbeat/memory.json", "/var/lib/heartbeat/services.json")
 _UNITS = ("/usr/lib/systemd/system/heartbeat.service", "/lib/systemd/system/heartbeat.service")
 #: lines of a unit that are right for one of the two daemons only
 _HOW_TO_RUN = re.compile(r"(?m)^\s*(ExecStart|ExecStop|ExecReload|Type|PIDFile)\s*=")

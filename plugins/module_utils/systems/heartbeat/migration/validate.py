@@ -102,7 +102,7 @@ def _find_edited(ask: Ask, view: View, configuration: Configuration, config_dir:
 
 def _list_leftovers(config: Config) -> list[str]:
     """Return our programs and their state, and the directories that have nothing else in them."""
-    paths = (config["zipapp_path"], config["hbctl_path"], linux_ha.OUR_STATE)
+    paths = (config["zipapp_path"], config["hbctl_path"], *linux_ha.OUR_STATE)
     programs = [path for path in paths if os.path.exists(path)]
     directories = [f"{config['config_dir']}/{name}" for name in ("notify.d", "notify")]
     directories += [path for path in [os.path.dirname(config["zipapp_path"])] if os.path.basename(path) == "steadfast"]

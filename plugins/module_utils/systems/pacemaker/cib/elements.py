@@ -141,6 +141,12 @@ def is_move_constraint(element: Element) -> bool:
     return element.tag == "rsc_location" and get_id(element).startswith(("cli-", MOVE_ID_PREFIX))
 
 
+def list_bundled(cib: Element) -> set[str]:
+    """Return the ids of all bundles, and of the primitives in them."""
+    bundles = cib.findall("configuration/resources/bundle")
+    return {get_id(element) for bundle in bundles for element in (bundle, *bundle.findall("primitive"))}
+
+
 def complete_unit_name(name: str) -> str:
     """Return the name of a unit with its suffix, as Pacemaker completes it."""
     return name if name.endswith(_UNIT_SUFFIXES) else f"{name}.service"

@@ -9,7 +9,15 @@ from dataclasses import dataclass, field, replace
 from xml.etree.ElementTree import Element
 
 from . import fence_delay, fencing
-from .elements import LINK_ID_PREFIX, find_resources, find_secret_names, get_id, read_agent_name, read_pairs
+from .elements import (
+    LINK_ID_PREFIX,
+    find_resources,
+    find_secret_names,
+    get_id,
+    list_bundled,
+    read_agent_name,
+    read_pairs,
+)
 
 #: the id of the property maintenance-mode if a run of the role has set it
 RUN_MAINTENANCE_ID = "steadfast-maintenance-mode"
@@ -23,6 +31,8 @@ class ExistingObjects:
     #: the nodes that need a fence device
     members: Collection[str] = ()
     resources: Collection[str] = ()
+    #: the resources that are bundles, or in one
+    bundled: Collection[str] = ()
     fence_devices: fencing.DeviceTargets = field(default_factory=dict)
     #: whether nodes self-fence with a watchdog
     watchdog: bool = False
@@ -42,8 +52,8 @@ class ExistingObjects:
         return replace(self, nodes=tuple(dict.fromkeys((*self.nodes, *members))), members=tuple(members))
 
     def for_full_scope(self) -> ExistingObjects:
-        """Return only what stays when everything undeclared is removed: nodes and secrets."""
-        return ExistingObjects(nodes=self.nodes, members=self.members, secrets=self.secrets)
+        """Return only what stays when everything undeclared is removed: nodes, bundles and secrets."""
+        return ExistingObjects(nodes=self.nodes, members=self.members, resources=self.bundled, secrets=self.secrets)
 
 
 def find_existing_objects(cib: Element) -> ExistingObjects:
@@ -56,6 +66,7 @@ def find_existing_objects(cib: Element) -> ExistingObjects:
     return ExistingObjects(
         nodes=tuple(dict.fromkeys(nodes)),
         resources=tuple(map(get_id, resources)),
+        bundled=list_bundled(cib),
         fence_devices={get_id(device): fencing.read_targets(device) for device in devices},
         watchdog=fencing.has_watchdog(read_properties(cib)),
         tags=tuple(map(get_id, cib.findall("configuration/tags/tag"))),

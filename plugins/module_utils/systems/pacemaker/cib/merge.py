@@ -4,6 +4,7 @@
 
 In every scope, secrets and the switches of operators stay unless they are declared: target-role, is-managed and
 maintenance of a resource, maintenance-mode of the cluster, attributes of nodes, and the constraints of a move.
+So do bans that were made by hand, and bundles, which the variables cannot express.
 """
 
 from __future__ import annotations
@@ -29,13 +30,14 @@ from .elements import (
     get_id,
     has_rule,
     has_section,
+    list_bundled,
     make_element,
     make_id,
     make_set,
     read_pairs,
 )
 from .fence_delay import DELAY_ID_PREFIX
-from .merge_sections import merge_sections
+from .merge_sections import Keep, merge_sections
 from .reuse_ids import is_equivalent, reuse_ids
 from .schema import READ_ONLY_PROPERTIES, RESOURCE_TAGS, SWITCHED_META, SWITCHED_PROPERTIES
 
@@ -65,6 +67,8 @@ class MergeResult:
     cib: Element
     #: objects of the live CIB that are not declared, such as 'resource old-vip'
     undeclared: tuple[str, ...]
+    #: the undeclared objects that stay
+    left_alone: tuple[str, ...]
     #: one message for each changed object
     changes: tuple[str, ...]
     #: declared resource or alert -> its secrets that stay although they are not declared
@@ -73,17 +77,18 @@ class MergeResult:
 
 def merge_cib(live: Element, desired: DesiredCib, scope: Scope) -> MergeResult:
     """Return the CIB as it should be. ``live`` is not changed. Raises ValidationError if the scope forbids it."""
-    merged = _merge(live, desired, keep_undeclared=False)
+    merged = _merge(live, desired, Keep.NOTHING)
     live_objects, declared_objects = describe_objects(live), describe_objects(merged)
     undeclared = tuple(
         label for label in live_objects if label not in declared_objects and get_object_id(label) not in desired.absent
     )
+    merged = _merge(live, desired, Keep.ALL if scope is Scope.ADDITIVE else Keep.PROTECTED)
+    merged_objects = describe_objects(merged)
     if scope is Scope.REFUSE_ON_DRIFT:
-        _refuse_drift(live, merged, undeclared, desired)
-    if scope is Scope.ADDITIVE:
-        merged = _merge(live, desired, keep_undeclared=True)
-    changes = describe_changes(live_objects, describe_objects(merged), desired.secrets)
-    return MergeResult(merged, undeclared, tuple(changes), _find_kept_secrets(merged, desired))
+        _refuse_drift(live, merged, [label for label in undeclared if label not in merged_objects], desired)
+    left_alone = tuple(label for label in undeclared if label in merged_objects)
+    changes = describe_changes(live_objects, merged_objects, desired.secrets)
+    return MergeResult(merged, undeclared, left_alone, tuple(changes), _find_kept_secrets(merged, desired))
 
 
 def _refuse_drift(live: Element, merged: Element, undeclared: Collection[str], desired: DesiredCib) -> None:
@@ -126,8 +131,8 @@ def _find_kept_secrets(merged: Element, desired: DesiredCib) -> dict[str, tuple[
     return kept
 
 
-def _merge(live: Element, desired: DesiredCib, *, keep_undeclared: bool) -> Element:
-    cib = copy.deepcopy(live)
+def _merge(live: Element, desired: DesiredCib, keep: Keep) -> Element:
+    cib, keep_undeclared = copy.deepcopy(live), keep is Keep.ALL
     _merge_pairs(cib, "crm_config", desired.properties, keep_undeclared)
     _merge_pairs(cib, "rsc_defaults", desired.resource_defaults, keep_undeclared)
     _merge_pairs(cib, "op_defaults", desired.operation_defaults, keep_undeclared)
@@ -135,8 +140,8 @@ def _merge(live: Element, desired: DesiredCib, *, keep_undeclared: bool) -> Elem
         name = node.get("uname", "")
         _merge_node_pairs(node, "instance_attributes", desired.node_attributes.get(name, {}))
         _merge_node_pairs(node, "utilization", desired.node_utilization.get(name, {}))
-    _merge_resources(cib, desired, keep_undeclared)
-    merge_sections(live, cib, desired, keep_undeclared=keep_undeclared)
+    _merge_resources(cib, desired, keep)
+    merge_sections(live, cib, desired, keep)
     _remove_secrets(cib, desired.removed_secrets)
     return cib
 
@@ -227,10 +232,11 @@ class _ResourceMerger:
         return result
 
 
-def _merge_resources(cib: Element, desired: DesiredCib, keep_undeclared: bool) -> None:
+def _merge_resources(cib: Element, desired: DesiredCib, keep: Keep) -> None:
     live = {get_id(resource): resource for resource in find_resources(cib)}
     declared = {get_id(element) for top in desired.resources for element in top.iter() if element.tag in RESOURCE_TAGS}
-    kept = live.keys() - declared - desired.absent if keep_undeclared else set()
+    candidates = {Keep.ALL: set(live), Keep.PROTECTED: list_bundled(cib), Keep.NOTHING: set[str]()}[keep]
+    kept = candidates - declared - desired.absent
     merger = _ResourceMerger(live, kept, {get_id(resource): resource for resource in desired.resources})
     section = ensure_section(cib, "resources")
     in_place = [resource for resource in map(merger.merge_live, section) if resource is not None]

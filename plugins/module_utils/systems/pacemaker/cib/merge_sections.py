@@ -8,6 +8,7 @@ An undeclared entry is removed if the scope says so, if it is in ``absent``, or 
 from __future__ import annotations
 
 import copy
+import enum
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from typing import Optional
@@ -15,7 +16,7 @@ from xml.etree.ElementTree import Element
 
 from .compose import DesiredCib
 from .describe import describe_element
-from .elements import ensure_section, find_resources, get_id, has_section, is_move_constraint
+from .elements import ensure_section, find_resources, get_id, has_section, is_move_constraint, list_bundled, make_id
 from .reuse_ids import reuse_ids
 
 #: entries that are lists of references -> the tag of a reference
@@ -29,9 +30,25 @@ _KEY_ATTRIBUTES = {
 }
 
 
+class Keep(enum.Enum):
+    """Which undeclared objects stay, beside the constraints of a move."""
+
+    NOTHING = enum.auto()
+    #: bans that were made by hand, and bundles with their constraints
+    PROTECTED = enum.auto()
+    ALL = enum.auto()
+
+
+def _is_manual_ban(entry: Element) -> bool:
+    """A ban with the id that the role chooses was declared once."""
+    own_id = make_id("location", entry.get("rsc", ""), entry.get("node", ""), entry.get("role"))
+    return entry.tag == "rsc_location" and entry.get("score") == "-INFINITY" and get_id(entry) != own_id
+
+
 @dataclass(frozen=True)
 class _UndeclaredPolicy:
-    keep: bool
+    keep: Keep
+    bundled: Collection[str]
     absent: Collection[str]
     #: ids that the live CIB has, and the merged one has not
     removed: frozenset[str]
@@ -39,9 +56,15 @@ class _UndeclaredPolicy:
     def with_removed(self, ids: Iterable[str]) -> _UndeclaredPolicy:
         return replace(self, removed=self.removed.union(ids))
 
+    def _is_kept(self, entry: Element) -> bool:
+        concerns_bundle = entry.tag.startswith("rsc_") and not find_dependencies(entry).isdisjoint(self.bundled)
+        if self.keep is Keep.PROTECTED and (concerns_bundle or _is_manual_ban(entry)):
+            return True
+        return self.keep is Keep.ALL or is_move_constraint(entry)
+
     def apply(self, entry: Element) -> Optional[Element]:
         """Return what stays of an undeclared entry, or None if it is removed."""
-        if get_id(entry) in self.absent or not (self.keep or is_move_constraint(entry)):
+        if get_id(entry) in self.absent or not self._is_kept(entry):
             return None
         if entry.tag not in _REFERENCE_TAGS:
             return None if self.removed & find_dependencies(entry) else entry
@@ -52,10 +75,10 @@ class _UndeclaredPolicy:
         return remainder if len(remainder) or not len(entry) else None
 
 
-def merge_sections(live: Element, merged: Element, desired: DesiredCib, *, keep_undeclared: bool) -> None:
+def merge_sections(live: Element, merged: Element, desired: DesiredCib, keep: Keep) -> None:
     """Merge these sections in ``merged``, a copy of ``live`` whose resources are merged already."""
     removed_resources = frozenset(map(get_id, find_resources(live))) - set(map(get_id, find_resources(merged)))
-    policy = _UndeclaredPolicy(keep_undeclared, desired.absent, removed_resources)
+    policy = _UndeclaredPolicy(keep, list_bundled(merged), desired.absent, removed_resources)
     # tags and ACL roles come first, because other entries refer to them
     policy = policy.with_removed(_merge_section(merged, "tags", desired.tags, policy))
     acl_policy = policy.with_removed(_merge_section(merged, "acls", desired.acls, policy, ("acl_role",)))

@@ -36,6 +36,7 @@ class Report(TypedDict):
     changed: bool
     changes: list[str]
     undeclared: list[str]
+    left_alone: list[str]
     kept_secrets: dict[str, list[str]]
     moves: list[Move]
     checked_agents: list[str]
@@ -91,6 +92,7 @@ class CibPatcher:
             changed=bool(merged.changes),
             changes=list(merged.changes),
             undeclared=list(merged.undeclared),
+            left_alone=list(merged.left_alone),
             kept_secrets={owner: list(names) for owner, names in merged.kept_secrets.items()},
             moves=moves,
             checked_agents=sorted(self.agents),
@@ -110,7 +112,7 @@ class CibPatcher:
             if self.cli.apply_patch(patch):
                 on_timeout = f"The cluster has the new configuration, but is still busy after {timeout_s} s"
                 self.cli.wait_until_idle(timeout_s, on_timeout)
-                undeclared = set(map(describe.get_object_id, report["undeclared"]))
+                undeclared = set(map(describe.get_object_id, report["left_alone"]))
                 not_started = list_start_failures(self.cli.read_status(), undeclared)
                 return {**report, "attempts": attempt, "not_started": not_started}
             time.sleep(0.1 * attempt)

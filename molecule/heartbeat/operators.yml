@@ -1,0 +1,71 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Work beside an operator
+  hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: Play one step after the other
+      ansible.builtin.include_tasks: ../pacemaker/tasks/step.yml
+      loop_control: {loop_var: step, label: "{{ step.name }}"}
+      vars:
+        on_all: for node in node1 node2; do env STEADFAST_LAB={{ hostvars.node1.lab_name }} {{ hostvars.node1.lab_driver }} exec $node -- sh -ec
+      loop:
+        - name: Use the role's template, and a longer dead time
+          playbook: heartbeat
+          with: &running
+            scenario_has_third_address: false
+            heartbeat_unit_extra: Environment=STEADFAST_SCENARIO=changed
+            heartbeat_auto_failback: true
+            heartbeat_deadtime: "5"
+        - name: Verify one node of a group with another name
+          playbook: heartbeat_verify
+          options: [--limit=node1]
+          with: {heartbeat_group: unknown}
+          fails: true
+          says: it is unknown which members --limit leaves out
+        - {name: Stop a node, at: node2, shell: systemctl stop heartbeat}
+        - name: Change the cluster meanwhile
+          playbook: heartbeat
+          with: {<<: *running, heartbeat_deadtime: "6"}
+          says: node2 write nothing.*node2. heartbeat.service was stopped by hand and stays stopped
+        - {name: Verify without that node, playbook: heartbeat_verify, says: no node can take over if node1 fails}
+        - name: See that it has the file and stays stopped, and start it
+          at: node2
+          shell: |
+            grep -q '^deadtime 6' /etc/ha.d/ha.cf
+            if systemctl is-active heartbeat; then exit 1; fi
+            systemctl start heartbeat
+
+        - name: Put both nodes on one machine of Hyper-V, and let them install updates
+          shell: |
+            {{ on_all }} 'mkdir /var/lib/hyperv; printf "PhysicalHostName\0\0hv1\0" > /var/lib/hyperv/.kvp_pool_3
+              touch /usr/bin/unattended-upgrade; echo "APT::Periodic::Unattended-Upgrade 1;" > /etc/apt/apt.conf.d/99scenario
+              systemctl unmask apt-daily-upgrade.timer; systemctl start apt-daily-upgrade.timer'; done
+        - name: Plan to add a bare host
+          playbook: heartbeat
+          options: [--check]
+          with: {<<: *running, target: "heartbeat:heartbeat_spare", heartbeat_members: [node1, node2, node3]}
+          says: "^(?!.*(not healthy|systemctl start))(?=.*node3 is new).*node1, node2 are on one physical machine.*node1, node2 install updates"
+        - name: Undo both
+          shell: |
+            {{ on_all }} 'rm -r /var/lib/hyperv /usr/bin/unattended-upgrade /etc/apt/apt.conf.d/99scenario
+              systemctl mask --now apt-daily-upgrade.timer'; done
+
+        - name: Name a time server that does not exist
+          playbook: heartbeat
+          with: {<<: *running, node_time_servers: [ntp.invalid]}
+          fails: true
+          says: "finds no address for ntp.invalid.*node1 : ok=[0-9]+ changed=0"
+
+        - name: Convert a script of resource.d for Pacemaker, and see that it is not taken for a unit
+          at: node1
+          shell: |
+            cd "$(mktemp -d)"
+            cp -a /etc/ha.d/. .
+            install /bin/true resource.d/floatip
+            echo node1 floatip > haresources
+            hbctl migrate --to pacemaker --config-dir . > output
+            if grep floatip.service output; then exit 1; fi
+            sed -n '/Left to do/,$p' output | grep 'resource.d/floatip is a script'

@@ -1,0 +1,45 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Work beside an operator
+  hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: Play one step after the other
+      ansible.builtin.include_tasks: ../pacemaker/tasks/step.yml
+      loop_control: {loop_var: step, label: "{{ step.name }}"}
+      vars:
+        on_all: for node in node1 node2 node3; do env STEADFAST_LAB={{ hostvars.node1.lab_name }} {{ hostvars.node1.lab_driver }} exec $node -- sh -ec
+      loop:
+        - {name: Stop and disable the last backup, at: node3, shell: systemctl disable --now keepalived}
+        - name: Change the group meanwhile
+          playbook: keepalived
+          with: {scenario_haproxy_interval: 3}
+          says: node3 write nothing.*node3. keepalived.service was stopped by hand and stays stopped
+        - name: See that it has the file and stays stopped, and start it
+          at: node3
+          shell: |
+            grep -q 'interval 3' /etc/keepalived/keepalived.conf
+            if systemctl is-active keepalived || systemctl is-enabled keepalived; then exit 1; fi
+            systemctl start keepalived
+        - {name: Change it back, playbook: keepalived, with: {scenario_haproxy_interval: 1}, says: node3 reload nothing}
+
+        - name: Let all web servers answer with an error
+          shell: |
+            {{ on_all }} 'echo "server { listen 8000; return 502; }" > /etc/nginx/conf.d/error.conf; systemctl reload nginx'; done
+        - {name: Verify with the error, playbook: keepalived_verify, fails: true, says: "not served by nginx: [^ ]*:8000: HTTP status 502"}
+        - {name: Repair them, shell: "{{ on_all }} 'rm /etc/nginx/conf.d/error.conf; systemctl reload nginx'; done"}
+
+        - name: Let the balancers of the backups listen on loopback only
+          shell: |
+            {{ on_all }} '[ $0 = node2 ] || { sed -i "s/bind :8080/bind 127.0.0.1:8080/" /etc/haproxy/haproxy.cfg; systemctl restart haproxy; }' $node; done
+        - {name: Verify with them, playbook: keepalived_verify, fails: true, says: "node1 could not serve balancer: haproxy does not listen"}
+        - {name: Try to drain the master, playbook: keepalived_drain, with: {node: node2}, fails: true, says: Nothing was changed}
+        - name: Repair the balancers
+          shell: |
+            {{ on_all }} '[ $0 = node2 ] || { sed -i "s/bind 127.0.0.1:/bind :/" /etc/haproxy/haproxy.cfg; systemctl restart haproxy; }' $node; done
+
+        - {name: Make the files look as if written by hand, shell: "{{ on_all }} 'sed -i.role /^#/d /etc/keepalived/keepalived.conf'; done"}
+        - {name: Verify such a group, playbook: keepalived_verify, says: "this role did not write keepalived.conf, so the files were not compared"}
+        - {name: Put the files back, shell: "{{ on_all }} 'mv /etc/keepalived/keepalived.conf.role /etc/keepalived/keepalived.conf'; done"}

@@ -1,0 +1,35 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Let a node serve that stays
+  ansible.builtin.import_playbook: steadfast.ha.pacemaker_move
+  vars: {resource: web, node: node1}
+
+- name: Leave alone what an operator has stopped or banned
+  ansible.builtin.import_playbook: steps.yml
+  vars:
+    watch_id: stopped
+    watch_title: A node that was stopped by hand, and a ban
+    steps:
+      - {name: Stop a node and ban another one, at: node3, shell: pcs constraint location web avoids node2; pcs cluster stop}
+      - name: Change the cluster meanwhile
+        with: {pacemaker_scope: full, pacemaker_corosync_logging: {syslog_priority: notice}}
+        says: "left alone: location constraint location-web-node2--INFINITY.*node3. corosync.service was stopped by hand and stays stopped"
+      - {name: Try to restart the whole cluster, with: {pacemaker_cluster_name: other}, fails: true, says: would fence node3}
+      - {name: Verify without these nodes, playbook: pacemaker_verify, says: "if node1 fails, no other node may run web"}
+      - name: See that it has the file and stays stopped, and follow the advice
+        at: node3
+        shell: |
+          grep -q 'syslog_priority: notice' /etc/corosync/corosync.conf
+          if systemctl is-active corosync; then exit 1; fi
+          systemctl start corosync.service pacemaker.service
+      - name: Replace the ban by a rule on an attribute that no agent sets
+        at: node1
+        shell: |
+          timeout 120 sh -c 'until crm_mon -1 | grep "Online: . node1 node2 node3"; do sleep 1; done'
+          attrd_updater --name uplink --update 1
+          pcs constraint location web rule constraint-id=uplink score=-INFINITY not_defined uplink
+          pcs constraint remove location-web-node2--INFINITY
+      - {name: Verify with that rule, playbook: pacemaker_verify, fails: true, says: "node1: if node1 fails, no other node may run web"}
+      - {name: Remove the rule, with: {pacemaker_absent: [uplink]}, says: "node2, node3 are ready to take over"}

@@ -1,0 +1,302 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""For each variable of the role: what the plan says when it changes while the group serves.
+
+The role's own validation compares the new files with those that the nodes run.
+"""
+
+from __future__ import annotations
+
+import copy
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+import pytest
+import yaml
+from keepalived_group import VIP, WEB, Group, make_idle
+from module_utils.host import systemd
+from module_utils.host.listeners import build_offer
+from module_utils.pipeline.errors import ValidationError, raise_errors
+from module_utils.pipeline.plan import Plan
+from module_utils.systems.keepalived import health, validate
+from module_utils.systems.keepalived.state import Options
+from module_utils.systems.keepalived.system import KEEPALIVED
+from pipeline_run import ROOT
+
+CHECK = {"name": "check", "service": "nginx.service"}
+SERVER = {"ip": VIP, "port": 80, "real_servers": [{"ip": "192.0.2.21", "port": 80}, {"ip": "192.0.2.22", "port": 80}]}
+SERVERS = [SERVER, {"group": "ports", "real_servers": SERVER["real_servers"][:1]}]
+INSTANCE = {
+    **WEB, "track_scripts": ["check"], "track_files": ["file"], "track_processes": ["process"], "track_bfds": ["bfd"],
+    "virtual_routes": ["198.51.100.0/24 dev eth0"], "virtual_rules": ["from 198.51.100.1 table 7"], "preempt": True,
+    "excluded_addresses": [{"ip": "192.0.2.110"}],
+}  # fmt: skip
+#: A value that begins with ./ is a path on the node.
+RUNNING = {
+    "instances": [INSTANCE], "scripts": [CHECK], "track_files": [{"name": "file", "file": "/run/a"}],
+    "track_processes": [{"name": "process", "process": "nginx"}], "virtual_servers": SERVERS,
+    "bfd_instances": [{"name": "bfd", "neighbor_ip": "192.0.2.1"}], "script_user": "root", "binary": "/bin/sh",
+    "virtual_server_groups": [{"name": "ports", "members": [f"{VIP} 81", f"{VIP} 82"]}], "sysctl": {},
+    "config_dir": "./etc", "script_dir": "/usr", "unit_dir": "./units", "runtime_dir": "/run", "listen_seconds": 0,
+    "sysctl_path": "./sysctl.conf", "tmpfiles_path": "./tmpfiles.conf",
+}  # fmt: skip
+STOP = "keepalived.service was stopped by hand"
+
+NOTHING = "^$"
+RELOAD = "^n2 reload: nothing; n1 reload: nothing$"
+AT_ONCE = "^n2 reload, all at once: nothing; n1 reload, all at once: nothing$"
+RESTART = "n2 restart: nothing; n1 restart: web moves, up to"
+NEW_CHECK = "n2 (reload|restart): nothing; n1 .*web moves if its new check fails$"
+INSTALL = "^(n. install support files: nothing(; |$))+$"
+DEAF = "^refused: .*they do not hear each other"
+#: key of an instance -> its new value, and the plan
+INSTANCE_EFFECTS: dict[str, tuple[Any, str]] = {
+    "name": ("other", "n1 restart: web moves"),
+    "virtual_router_id": (52, DEAF),
+    "addresses": ([{"ip": "192.0.2.101"}], f"n1 reload, all at once: {VIP} ends$"),
+    "excluded_addresses": ([], "n1 reload: 192.0.2.110 ends$"),
+    "interface": ("eth7", "^refused: .*eth7"),
+    "network": ("203.0.113.0/24", "^refused: .*203.0.113.0"),
+    "mode": ("multicast", DEAF),
+    "version": (3, DEAF),
+    "advert_interval": (2, AT_ONCE),
+    "auth": ({"password": "secret"}, AT_ONCE),
+    "preferred": ("n2", "n1 reload: web moves$"),
+    "priorities": ({"n2": 200}, "n1 reload: web moves$"),
+    "preempt": (False, RELOAD),
+    "preempt_delay": (5, RELOAD),
+    "garp": ({"master_refresh": 5}, RELOAD),
+    "virtual_routes": ([], "n1 reload: route 198.51.100.0/24 dev eth0 ends$"),
+    "virtual_rules": ([], "n1 reload: rule from 198.51.100.1 table 7 ends$"),
+    "track_interfaces": (["lo"], NEW_CHECK),
+    **dict.fromkeys(("track_scripts", "track_files", "track_processes", "track_bfds"), ([], RELOAD)),
+    "notify": ({"master": "/bin/true"}, RELOAD),
+    "smtp_alert": (False, RELOAD),
+    "options": ({"use_vmac": True}, RESTART),
+    "extra": ("virtual_ipaddress {\n192.0.2.101\n}", AT_ONCE),
+}
+#: variable -> a new value and the plan. A third entry has more variables that the new value needs.
+EFFECTS: dict[str, list[tuple[Any, ...]]] = {
+    "instances": [
+        ([], "^refused: keepalived_instances is empty"),
+        *(([{**INSTANCE, key: value}], plan) for key, (value, plan) in INSTANCE_EFFECTS.items()),
+    ],
+    "members": [(["n1"], "^n2 stop keepalived: nothing"), (["n2"], "^n1 stop keepalived: web moves;")],
+    "absent_members": [(["n2"], "^n1 reload: web ends if its new check fails", {"scripts": [{**CHECK, "user": "a"}]})],
+    "addresses": [({"web": "192.0.2.99"}, "^refused: ")],
+    "priority_start": [(200, "n1 reload: web moves")],
+    "priority_step": [(5, RELOAD)],
+    "sync_groups": [([{"name": "all", "instances": ["web"], "track_interfaces": ["lo"]}], NEW_CHECK)],
+    "scripts": [([{"name": "check", "command": "/bin/false"}], NEW_CHECK), ([{**CHECK, "fall": 5}], RELOAD)],
+    "track_files": [([{"name": "file", "file": "/run/b"}], NEW_CHECK)],
+    "track_processes": [([{"name": "process", "process": "ngnix"}], NEW_CHECK)],
+    "bfd_instances": [([{"name": "bfd", "neighbor_ip": "192.0.2.2"}], NEW_CHECK)],
+    "virtual_server_groups": [
+        ([{"name": "ports", "members": [f"{VIP} 81"]}], f"n1 reload: virtual_server {VIP} 82 ends$")
+    ],
+    "virtual_servers": [
+        (SERVERS[1:], f"n1 reload: .*virtual_server {VIP} 80 ends$"),
+        (
+            [{**SERVER, "real_servers": SERVER["real_servers"][:1]}, SERVERS[1]],
+            "n1 reload: real_server 192.0.2.22 80 ends$",
+        ),
+    ],
+    "mail": [({"to": ["ops@example.com"]}, RELOAD)],
+    "notify_fifo": [({"path": "/run/fifo"}, RESTART)],
+    "router_id": [("other", RELOAD)],
+    "global_options": [({"vrrp_priority": -20}, RELOAD), ({"nftables": True}, RESTART)],
+    "global_extra": [("vrrp_mcast_group4 224.0.0.81", RELOAD)],
+    "extra": [("static_routes {\n203.0.113.0/24 dev eth0\n}", RELOAD)],
+    "host_extra": [("static_routes {\n203.0.113.0/24 dev eth0\n}", RELOAD)],
+    "script_user": [("daemon", NEW_CHECK)],
+    "script_security_enabled": [(False, RELOAD)],
+    "script_dir": [("/usr/local", NEW_CHECK)],
+    "maintenance_file": [("/run/drained", NEW_CHECK)],
+    "config_dir": [("./other", RESTART)],
+    "version": [("9.9", RESTART)],
+    "sandbox_enabled": [(False, RESTART)],
+    "unit_extra": [("Nice=1", RESTART)],
+    "binary": [("/bin/cat", RESTART)],
+    "service_name": [("other", "^refused: .*but not in other.service")],
+    "enabled": [(False, INSTALL)],
+    "sysctl": [({"net.ipv4.ip_nonlocal_bind": 1}, INSTALL)],
+    "runtime_dir": [("/nonexistent", INSTALL)],
+    "sysctl_path": [("./other.conf", INSTALL)],
+    "tmpfiles_path": [("./other.conf", INSTALL)],
+    "unit_dir": [("./other", "install .*n1 reload: nothing$")],
+    "allow_unsafe_change": [(True, "n1 restart, all at once: web interrupted", {"unit_extra": "Nice=1"})],
+    "packages": [(["keepalived", "ipvsadm"], NOTHING)],
+    "replace_config": [(True, NOTHING)],
+    "settle_timeout": [(5, NOTHING)],
+    "listen_seconds": [(1, NOTHING)],
+}
+#: variable -> why it needs no case here
+OTHERS = {
+    "group": "the default of members",
+    "firewall_openings": "planned by the role node",
+    **dict.fromkeys(
+        ("config_template", "unit_template", "sysctl_template"),
+        "the plan follows the rendered text, as in all cases here",
+    ),
+}
+
+
+class ServingGroup(Group):
+    """Two nodes, of which n1 is master."""
+
+    def __init__(self, **variables: Any) -> None:
+        super().__init__(2)
+        self.running_variables = {**RUNNING, **variables}
+        self.change()
+        self.start()
+        self.installed = self.make_run().render().configs
+        for config in self.installed.values():
+            conf = {"path": [config["conf"]["path"]], "content": config["conf"]["content"]}
+            for entry in (conf, config["drop_in"], *config["support_files"]):
+                self.files.update(dict.fromkeys(entry["path"], entry.get("content", "")))
+
+    def _replace_node(self, monkeypatch: pytest.MonkeyPatch) -> None:
+        monkeypatch.setattr(validate, "read_text", lambda path: self.files.get(path, ""))
+        monkeypatch.setattr(validate, "find_differing", self._find_differing)
+        monkeypatch.setattr(validate, "run_config_test", lambda *_arguments: [])
+        monkeypatch.setattr(validate, "find_daemon", lambda _path: self.states[self.host]["pid"])
+        monkeypatch.setattr(
+            validate, "read_options", lambda *_arguments: Options(self.current["conf"]["path"], self.host)
+        )
+        monkeypatch.setattr(
+            systemd, "read_revision", lambda _pid: systemd.parse_revision(self.current["drop_in"]["content"])
+        )
+
+    def _find_differing(self, entries: Sequence[Any]) -> list[str]:
+        return [path for entry in entries for path in entry["path"] if self.files.get(path) != entry.get("content", "")]
+
+    def change(self, **changes: Any) -> None:
+        """Change variables of all hosts."""
+        self.members = changes.get("members", self.members)
+        by_host = {
+            host: {
+                name: f"{self.directory}/{host}{value[1:]}" if str(value).startswith("./") else value
+                for name, value in {**self.running_variables, **changes}.items()
+            }
+            for host in self.members
+        }
+        self.inventory = (
+            {"n2": {"addresses": {"web": "192.0.2.12"}, "group_names": ["keepalived"]}}
+            if "absent_members" in changes
+            else {}
+        )
+        self.set_variables(by_host=by_host, absent_members=changes.get("absent_members", []))
+
+    def stop(self, host: str, manual_stop: str = "") -> None:
+        """Stop the daemon of a node."""
+        self.states[host] = {**make_idle(host), "manual_stop": manual_stop}
+
+    def _validate(self, host: str, config: Any) -> Any:
+        self.host, self.current = host, self.installed[host]
+
+        def run(command: Sequence[str]) -> tuple[int, str, str]:
+            is_stopped = "other.service" in command or (
+                "keepalived.service" in command and not self.states[host]["pid"]
+            )
+            unit = "ActiveState=inactive" if is_stopped else "ActiveState=active\nMainPID=7"
+            units = "\n\n".join(f"Id={name}\n{unit}\nUnitFileState=enabled" for name in command[2:-2])
+            return 0, "[]" if command[0] == "ip" else units, ""
+
+        with pytest.MonkeyPatch.context() as monkeypatch:
+            self._replace_node(monkeypatch)
+            return validate.validate_node(run, config, is_check_mode=False)
+
+    def plan(self) -> Plan:
+        """Return what the next run would do. Raises ValidationError."""
+        cluster = self.make_run().render()
+        validations = {host: self._validate(host, config) for host, config in cluster.configs.items()}
+        cluster = replace(cluster, validations=validations)
+        findings = KEEPALIVED.check_configs(cluster)
+        raise_errors([*findings.errors, *(error for entry in validations.values() for error in entry["errors"])])
+        self.warnings = list(findings.warnings)
+        return KEEPALIVED.plan_change(cluster)
+
+    def describe_plan(self) -> str:
+        """Return each step with what clients will notice, or the refusal."""
+        try:
+            plan = self.plan()
+        except ValidationError as error:
+            return f"refused: {error}"
+        return "; ".join(f"{step.node} {step.action}: {step.clients}" for step in (*plan.install_steps, *plan.steps))
+
+
+@pytest.fixture(scope="module")
+def unchanged_group() -> ServingGroup:
+    return ServingGroup()
+
+
+@pytest.fixture
+def group(unchanged_group: ServingGroup) -> ServingGroup:
+    return copy.deepcopy(unchanged_group)
+
+
+def test_every_variable_has_a_case() -> None:
+    specs = yaml.safe_load((ROOT / "roles/keepalived/meta/argument_specs.yml").read_text(encoding="utf-8"))
+    options = specs["argument_specs"]["main"]["options"]
+    assert sorted([*EFFECTS, *OTHERS]) == sorted(name.removeprefix("keepalived_") for name in options)
+    assert sorted(INSTANCE_EFFECTS) == sorted(options["keepalived_instances"]["options"])
+
+
+@pytest.mark.parametrize(
+    ("variable", "case"), [pytest.param(name, case, id=name) for name, cases in EFFECTS.items() for case in cases]
+)
+def test_a_change(variable: str, case: tuple[Any, ...], group: ServingGroup) -> None:
+    group.change(**{variable: case[0]}, **dict(*case[2:]))
+    assert re.search(case[1], group.describe_plan(), re.DOTALL), group.describe_plan()
+
+
+def test_another_multicast_group_is_refused() -> None:
+    group = ServingGroup(instances=[{**INSTANCE, "mode": "multicast"}])
+    group.change(global_options={"vrrp_mcast_group4": "224.0.0.81"})
+    assert re.search(DEAF, group.describe_plan())
+
+
+def test_a_node_that_starts_and_preempts_is_named() -> None:
+    group = ServingGroup(instances=[{**INSTANCE, "preferred": "n2"}])
+    group.stop("n2")
+    assert group.describe_plan() == "n2 start: web moves"
+
+
+def test_a_node_that_was_stopped_by_hand_gets_only_its_files(group: ServingGroup) -> None:
+    group.stop("n2", STOP)
+    verdict = health.check_health(group.states)
+    assert (group.describe_plan(), group.plan().warnings, verdict.problems) == ("", [f"n2: {STOP}"], [])
+    assert {f"n2: {STOP}", "no node can take over if n1 fails"} <= set(verdict.not_checked)
+    group.change(priority_step=5)
+    assert group.describe_plan() == "n1 reload: nothing; n2 write: nothing"
+    assert group.plan().turns[-1].tasks == ["apply", "load"]
+    group.change(unit_extra="Nice=1")
+    assert "no other node is ready to take over" in group.describe_plan()
+    group.stop("n1", STOP)
+    assert "no node runs, so no client is served" in health.check_health(group.states).problems
+
+
+@pytest.mark.parametrize(
+    ("at_master", "at_backup", "is_ready"),
+    [
+        ("0.0.0.0", "0.0.0.0", True),
+        ("0.0.0.0", "127.0.0.1", False),
+        ("*", "192.0.2.12", False),
+        (VIP, "192.0.2.12", True),
+    ],
+)
+def test_a_backup_has_to_listen_like_the_master(at_master: str, at_backup: str, is_ready: bool) -> None:
+    states = Group(2).start().states
+    for host, key, address in (("n1", "offers", at_master), ("n2", "standby_offers", at_backup)):
+        socket: Any = {"protocol": "tcp", "address": address, "port": 80, "owners": ["nginx"]}
+        states[host][key] = [build_offer("web", [VIP], ["nginx"], [socket])]
+    assert ("n2" in health.list_ready_nodes(states), not health.check_health(states).problems) == (is_ready, is_ready)
+
+
+def test_direct_routing_gets_a_warning_about_arp(group: ServingGroup) -> None:
+    for method, count in (("NAT", 0), ("DR", 1)):
+        group.change(virtual_servers=[{**SERVER, "method": method}])
+        group.plan()
+        assert sum("arp_ignore=1" in warning for warning in group.warnings) == count

@@ -1,0 +1,63 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A node on which an operator has stopped the cluster software stays stopped, and is not fenced by a run."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+import pytest
+from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.plan import Plan
+from module_utils.systems.pacemaker.system import PACEMAKER
+from pacemaker_simulator import NOTHING_PENDING, Simulator
+
+STOP = "corosync.service was stopped by hand"
+UNCLEAN = {"online": False, "unclean": True, "standby": False, "maintenance": False, "pending": False}
+
+
+def stop_nodes(count: int, stopped: int = 1, **changes: Any) -> Simulator:
+    """Return a cluster whose last nodes were stopped by hand."""
+    cluster = Simulator(count)
+    for machine in cluster.machines[-stopped:]:
+        machine.loaded, machine.manual_stop = {}, STOP
+    cluster.variables.update(changes)
+    return cluster
+
+
+def plan_with(cluster: Simulator, **validation: Any) -> Plan:
+    checked = cluster.check()
+    validations = {host: {**NOTHING_PENDING, **validation} for host in checked.params}
+    return PACEMAKER.plan_change(replace(checked, validations=validations))
+
+
+def test_it_is_a_warning_unless_it_is_unclean() -> None:
+    cluster = stop_nodes(3)
+    plan, states = cluster.plan(), cluster.check().states
+    assert (plan.steps, plan.expected["db1"]) == ([], {"expected_nodes": ["db1", "db2"]})
+    assert f"db3: {STOP}" in set(plan.warnings) & set(PACEMAKER.check_health(states).not_checked)
+    assert "db3" not in "".join(PACEMAKER.check_health(states).problems)
+    assert "db3 is unclean" in "".join(PACEMAKER.check_health(cluster.check({"nodes/db3": UNCLEAN}).states).problems)
+
+
+def test_it_gets_its_files_and_no_start() -> None:
+    cluster = stop_nodes(3, totem={"token": 5000})
+    assert [step.action for step in cluster.run().steps if step.node == "db3"] == ["write corosync.conf"]
+    assert (cluster.machines[2].conf, cluster.machines[2].loaded) == (cluster.machines[0].conf, {})
+    assert cluster.check().configs["db3"]["change"]["services"] == []
+    assert [turn.name for turn in plan_with(cluster, upgrades=["pacemaker"]).turns] == ["db2", "db1"]
+
+
+@pytest.mark.parametrize(
+    ("count", "changes", "validation"), [(3, {"cluster_name": "other"}, {}), (2, {}, {"restart_reasons": ["why"]})]
+)
+def test_a_cluster_that_would_fence_it_does_not_start(count: int, changes: Any, validation: Any) -> None:
+    with pytest.raises(ValidationError, match=f"would fence db{count} or wait for it"):
+        plan_with(stop_nodes(count, **changes), **validation)
+
+
+def test_a_cluster_that_was_stopped_as_a_whole_serves_no_client() -> None:
+    cluster = stop_nodes(2, stopped=2)
+    assert plan_with(cluster, cib_changes=["adds resource web"]).tasks == []
+    assert "no node runs, so no client is served" in PACEMAKER.check_health(cluster.check().states).problems
