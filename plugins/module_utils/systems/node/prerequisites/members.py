@@ -91,11 +91,14 @@ def plan_firewall(wanted: FirewallWanted, state: State, is_last: bool = False) -
     names = [opening["name"] for opening in merged]
     closed = [opening["name"] for opening in earlier.get("openings", ()) if opening["name"] not in names]
     restricted = openings.find_newly_restricted(merged, earlier)
+    effects = [f"only listed sources reach {shorten_reasons(restricted)}"] if restricted else []
+    if removed := openings.find_removed_sources(own, earlier):
+        effects.append(f"new connections from {shorten_reasons(removed)} are dropped")
     content = {"hosts": {**(earlier["hosts"] if others else {}), **addresses}, "openings": merged}
     return Change(
         "close the firewall for former members, at the end" if is_last else "set the firewall openings",
         [f"{name} is no longer asked for" for name in closed] + find_firewall_drift(state),
-        clients=f"only listed sources reach {shorten_reasons(restricted)}" if restricted else "nothing",
+        clients="; ".join(effects) or "nothing",
         packages=list_packages(state, "nft", "nftables"),
         files={**wanted["files"], OPENINGS: json.dumps(content, indent=4, sort_keys=True) + "\n"},
         commands=[DAEMON_RELOAD, ["systemctl", "enable", FIREWALL_UNIT], ["systemctl", "restart", FIREWALL_UNIT]],

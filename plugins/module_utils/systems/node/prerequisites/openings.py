@@ -113,6 +113,18 @@ def find_newly_restricted(openings: Sequence[ResolvedOpening], earlier: Openings
     return sorted(_list_restricted(openings) - _list_restricted(earlier.get("openings", ())))
 
 
+def find_removed_sources(openings: Sequence[ResolvedOpening], earlier: OpeningsFile) -> list[str]:
+    """Return the addresses and networks that an opening has admitted, and that none of its sources covers now."""
+    networks = {opening["name"]: list(map(ipaddress.ip_network, opening["sources"])) for opening in openings}
+    removed = set()
+    for opening in (opening for opening in earlier.get("openings", ()) if opening["name"] in networks):
+        for source in opening["sources"]:
+            former = ipaddress.ip_network(source)
+            if not any(former[0] in network and former[-1] in network for network in networks[opening["name"]]):
+                removed.add(source)
+    return _sort_sources(removed)
+
+
 def _list_restricted(openings: Iterable[ResolvedOpening]) -> set[str]:
     restricting = (opening for opening in openings if "0.0.0.0/0" not in opening["sources"])
     return {f"{opening['protocol']}/{port}" for opening in restricting for port in opening["ports"]}
