@@ -46,6 +46,22 @@
     watch_text: CONFIG SET on one machine after the other
     watch_budgets: "{{ scenario_planned }}"
 
+- name: Add a user by hand, and note the masters
+  hosts: redis_cluster
+  gather_facts: false
+  tasks:
+    - name: Add a user, and set a directive that the role does not write
+      ansible.builtin.shell: >-
+        printf 'acl setuser night off\nconfig set slowlog-max-len 77\n' | {{ scenario_local_cli }}
+      changed_when: true
+
+    - name: Read the user, the directive and the role
+      ansible.builtin.shell: &read_by_hand
+        cmd: >-
+          printf 'acl users\nconfig get slowlog-max-len\ninfo replication\n' | {{ scenario_local_cli }} | grep -E '^(night|77|role:)'
+      register: scenario_by_hand
+      changed_when: false
+
 - name: Watch a rolling restart
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: restart}
@@ -63,6 +79,16 @@
     watch_title: A rolling restart
     watch_text: Replicas restarted, then each master after a replica took over
     watch_budgets: "{{ scenario_planned }}"
+
+- name: Check that the restart has kept them
+  hosts: redis_cluster
+  gather_facts: false
+  tasks:
+    - name: Read them again
+      ansible.builtin.shell: *read_by_hand
+      register: scenario_after_restart
+      changed_when: false
+      failed_when: scenario_after_restart.stdout != scenario_by_hand.stdout or scenario_by_hand.stdout_lines | length != 3
 
 - name: Watch the cluster grow and shrink
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
@@ -112,6 +138,9 @@
 - name: Put the settings back
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
 
+- name: Leave an instance stopped that was stopped by hand
+  ansible.builtin.import_playbook: by_hand.yml
+
 - name: Put an empty machine in the place of a lost one
   ansible.builtin.import_playbook: replace.yml
 
@@ -127,6 +156,9 @@
 - name: Change to Valkey, and back
   ansible.builtin.import_playbook: valkey.yml
   when: lab_release == 'bookworm'
+
+- name: Remove the AOF of a master that systemd starts again
+  ansible.builtin.import_playbook: emptied.yml
 
 - name: Damage the AOF of a master
   ansible.builtin.import_playbook: damaged.yml

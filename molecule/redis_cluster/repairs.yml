@@ -25,16 +25,17 @@
         - title: all machines come back with other addresses
           command: "{{ scenario_stop }}; ip address add $OTHER/32 dev eth0"
           is_moved: true
+          allow: [start_stopped]
         - title: the addresses go away under running instances
           command: ip address del $OTHER/32 dev eth0
         - title: every nodes.conf is lost
           command: "{{ scenario_stop }}; truncate --size=0 /var/lib/steadfast-redis/700[01]/nodes.conf"
-          allow: [merge_keys]
+          allow: [start_stopped, merge_keys]
         - title: a replica has a copy of the folder of another instance
           command: >-
             cd /var/lib/steadfast-redis; grep -q myself,slave 7001/nodes.conf || exit 0;
             systemctl stop steadfast-redis@7001; rm -r 7001; cp -a 7000 7001
-          allow: [reset_copy]
+          allow: [start_stopped, reset_copy]
       loop_control:
         loop_var: fault
         label: "{{ fault.title }}"
@@ -61,6 +62,7 @@
 
 - name: Bring the machine back
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_fix
+  vars: {redis_cluster_allowed_repairs: [start_stopped]}
 
 - name: Spread the masters again
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_spread

@@ -59,6 +59,7 @@
         name: steadfast.ha.redis_cluster
       vars:
         redis_cluster_data_dir: "{{ scenario_snapshots.stdout_lines | last }}"
+        redis_cluster_allowed_repairs: [start_stopped]
 
     - name: Stop them once more
       ansible.builtin.shell: *stop # noqa: command-instead-of-module - a pattern
@@ -72,6 +73,7 @@
 
 - name: Start Redis there
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
+  vars: {redis_cluster_allowed_repairs: [start_stopped]}
 
 - name: Find it in Redis
   ansible.builtin.import_playbook: keys.yml

@@ -39,7 +39,7 @@ options:
     choices: [present, balanced, spread, failover, declared]
     default: present
   targets:
-    description: Names of instances, for O(state=failover).
+    description: Names of instances, for O(state=failover). With O(state=spread), the only replicas to promote.
     type: list
     elements: str
     default: []

@@ -100,6 +100,18 @@ problems:
   elements: str
   returned: always
   sample: ["steadfast-redis@7000.service does not run. The playbook redis_cluster starts it"]
+problems_of_reachable:
+  description: Without O(nodes), the problems that remain if the members that do not answer count as down.
+  type: list
+  elements: str
+  returned: always
+  sample: []
+locked_users:
+  description: With O(write_test), the users that an operator has locked out of the instances of this node.
+  type: list
+  elements: str
+  returned: always
+  sample: []
 memory:
   description: The bytes that the processes of this node may use, and the file that has this limit.
   type: dict
@@ -214,7 +226,12 @@ def main() -> None:
     params = module.params
     params["write_test"] = params["write_test"] and not module.check_mode
     try:
-        state = poll(lambda: read_state(params), lambda state: not state["problems"], params["wait"], POLL_SECONDS)
+        state = poll(
+            lambda: read_state(module.run_command, params),
+            lambda state: not state["problems"],
+            params["wait"],
+            POLL_SECONDS,
+        )
     except PermissionError as error:
         module.fail_json(msg=f"{error}. {NEEDS_ROOT}")
     except (ValidationError, ValueError) as error:

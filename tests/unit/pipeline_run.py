@@ -129,6 +129,11 @@ class PipelineRun:
         )
         return to_builtin(self.system.parse_params(host_input))
 
+    def resolve_variable(self, host: str, name: str) -> Any:
+        """Return the value of one variable, as a template sees it."""
+        self.parse_params(host)
+        return to_builtin(self._variables[host][name])
+
     def compute_values(self) -> AnyCluster:
         """Return the cluster with params, states and values."""
         params = self._for_each_host(self.parse_params)

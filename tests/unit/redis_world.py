@@ -28,6 +28,8 @@ def make_state(**changes: Any) -> dict[str, Any]:
         "instances": {port: create_stopped_instance() for port in PORTS},
         "other_instances": {},
         "cluster": None,
+        "problems_of_reachable": [],
+        "locked_users": [],
         "memory": {"bytes": 2**31, "source": "test"},
         "os_family": "Debian",
         **changes,

@@ -108,8 +108,11 @@ argument_specs:
           - takeover
           - reset_copy
           - merge_keys
+          - start_stopped
         description:
-          - Repairs that can lose data, and that this run may make. V(remove) drains and removes members that are not in the inventory.
+          - Repairs that can lose data or undo an operator's step, and that this run may make.
+            V(start_stopped) starts the instances that were stopped by hand, after it has compared their keys.
+            V(remove) drains and removes members that are not in the inventory.
             V(lose_data) gives up the keys that a refusal has named, and keeps a copy of those that it can reach. V(takeover) promotes a replica
             without a vote, when most masters are down or when it has more keys than its master.
             V(reset_copy) empties an instance that has a copy of the C(nodes.conf) of another one. V(merge_keys) copies keys into the

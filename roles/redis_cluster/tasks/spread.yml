@@ -2,9 +2,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Spread the masters over the machines
+- name: Give the new instances their share of masters
   module_defaults:
     group/steadfast.ha.redis_cluster: "{{ __redis_cluster_config.connection }}"
   steadfast.ha.redis_cluster:
     state: spread
+    targets: "{{ __redis_cluster_plan.details.new }}"
   when: __redis_cluster_config.is_coordinator

@@ -8,6 +8,7 @@ import contextlib
 import getpass
 import os
 import re
+import shutil
 import signal
 import socket
 import subprocess
@@ -19,12 +20,14 @@ from typing import Any, Optional
 
 import pytest
 from module_utils.pipeline.errors import ValidationError, raise_errors
+from module_utils.systems.redis_cluster.instance import guard
 from module_utils.systems.redis_cluster.instance.data import (
     keep_files,
     prepare_files,
     read_running_data,
     read_stopped_data,
 )
+from module_utils.systems.redis_cluster.instance.snapshot import LoadError, serve_files
 from module_utils.systems.redis_cluster.parser import Config, parse_config
 from module_utils.systems.redis_cluster.resp import Client, CommandError, Credentials, Unreachable
 from module_utils.systems.redis_cluster.starts import Holder, plan_starts
@@ -70,6 +73,8 @@ class Servers:
         self.credentials = Credentials(password=PASSWORD, timeout=10)
         self.is_durable = False
         self.keep_dir = directory / "kept"
+        #: the steps of all runs, also of those that ended with a refusal
+        self.history: list[list[str]] = []
         self.binary = directory / "bin" / "redis-server"
         self.binary.parent.mkdir()
         self.binary.symlink_to(PROGRAM)
@@ -103,6 +108,25 @@ class Servers:
             )
         for address in addresses:
             self.wait(address)
+
+    def run_guard(self, event: str, address: str) -> bool:
+        """Run the start guard as the unit does. Tell whether it has passed."""
+        config = self.directory / "guarded.conf"
+        config.write_text(
+            f"cluster-announce-ip {address.partition(':')[0]}\nappendonly {'yes' if self.is_durable else 'no'}"
+        )
+        self.folder(address).mkdir(exist_ok=True)
+        return guard.main([event, str(self.folder(address)), str(config)]) == 0
+
+    def boot(self, *addresses: str) -> None:
+        """Start instances as systemd does. Those that the guard refuses, or that cannot load their files, stay down."""
+        for address in addresses:
+            if self.run_guard("start", address):
+                try:
+                    self.start(address)
+                    self.ask(address, "DBSIZE")
+                except (AssertionError, CommandError, Unreachable):
+                    self.kill(address)
 
     def wait(self, address: str) -> None:
         deadline = time.monotonic() + 60
@@ -187,9 +211,11 @@ class Servers:
             process.wait()
 
     def executor(self, desired: DesiredTopology, max_slots: int = 0, timeout: float = 30) -> Executor:
-        return Executor(
+        executor = Executor(
             desired.instances, self.credentials, timeout, Pace(max_slots=max_slots), Progress(), str(self.keep_dir)
         )
+        self.history.append(executor.done)
+        return executor
 
     def operate(
         self,
@@ -227,17 +253,19 @@ class Servers:
             holders.append(Holder(name, address, data, lacks_aof=lacks_aof))
         starts = plan_starts(holders, desired.allowed_repairs)
         raise_errors(starts.errors)
+        self.history.append([f"{step.node}: {step.action}" for step in starts.steps])
         for name in starts.kept:
             keep_files(self.read_config(addresses[name]), f"{self.keep_dir}/{name}-{time.monotonic_ns()}")
         for is_held in (False, True):
             names = [name for name in stopped if (name in starts.held) == is_held]
             for name in names:
                 prepare_files(self.read_config(addresses[name]), starts.preparations.get(name, ()))
+                assert self.run_guard("start", addresses[name])
             self.start(*(addresses[name] for name in names))
             for name in () if is_held else starts.promoted:
                 with self.client(addresses[name]) as client:
                     take_over(client)
-        return [f"{step.node}: {step.action}" for step in starts.steps]
+        return self.history[-1]
 
     def run_role(self, desired: DesiredTopology, *allowed: str, absent: Sequence[str] = ()) -> list[str]:
         """Do what the playbook redis_cluster_fix does, and return its steps. ``absent`` has names of instances."""
@@ -245,10 +273,13 @@ class Servers:
         desired = replace(desired, instances=instances, allowed_repairs=desired.allowed_repairs | set(allowed))
         return self.start_as_role(desired) + self.operate(desired, timeout=40).done
 
-    def follow_advice(self, desired: DesiredTopology, absent: Sequence[str] = ()) -> list[str]:
+    def follow_advice(
+        self, desired: DesiredTopology, absent: Sequence[str] = (), *, gives_up: bool = False
+    ) -> list[str]:
         """Run, and allow the first repair that each refusal offers. Return the steps of the last run.
 
-        Raises ValidationError if that repair is lose_data, or if there is none.
+        Raises ValidationError if that repair is lose_data, or if there is none. With ``gives_up``, the operator
+        chooses lose_data wherever it is offered.
         """
         allowed: set[str] = set()
         while True:
@@ -256,17 +287,40 @@ class Servers:
                 return self.run_role(desired, *allowed, absent=absent)
             except ValidationError as error:
                 print("  refused:", error.messages)
-                offers = [re.findall(r"allow (merge_keys)|allowed_repairs: \[(\w+)\]", text) for text in error.messages]
+                if gives_up and "[lose_data]" in str(error) and "lose_data" not in allowed:
+                    allowed.add("lose_data")
+                    continue
+                offers = [
+                    re.findall(r"start_stopped and (merge_keys)|allowed_repairs: \[(\w+)\]", text)
+                    for text in error.messages
+                ]
                 words = {"".join(offer[0]) for offer in offers if offer} - {"lose_data"}
-                # "Stop it, delete its nodes.conf, and allow merge_keys"
-                names = set(re.findall(r"To keep (?:all keys|them), stop (\w+)", str(error)))
+                names = set(
+                    re.findall(r"do this with (\w+)[\w ]*: send SAVE, stop the unit, and delete nodes.conf", str(error))
+                )
                 for instance in (instance for instance in desired.instances if instance.name in names):
+                    self.ask(instance.address, "SAVE")
                     self.kill(instance.address)
-                    if f"stop {instance.name} and run again" not in str(error):
-                        (self.folder(instance.address) / "nodes.conf").unlink()
+                    (self.folder(instance.address) / "nodes.conf").unlink()
                 if words <= allowed and not names:
                     raise
                 allowed |= words
+
+    def read_saved_keys(self, directory: Path) -> set[str]:
+        """Return the keys that a server loads from a data directory, or from a snapshot file. None if it cannot."""
+
+        def copy_files(target: str) -> None:
+            if directory.is_file():
+                shutil.copyfile(directory, f"{target}/dump.rdb")
+            else:
+                shutil.copytree(directory, target, dirs_exist_ok=True)
+
+        config = f"appendonly {'no' if directory.is_file() else 'yes'}"
+        try:
+            with serve_files(str(self.binary), getpass.getuser(), copy_files, config) as client:
+                return set(client.call("KEYS", "*"))
+        except LoadError:
+            return set()
 
     def damage_aof(self, address: str, fraction: float = 0.4) -> None:
         """Overwrite a part of the largest data file of a stopped instance with zeros, as a power failure can."""

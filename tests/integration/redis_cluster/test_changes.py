@@ -17,24 +17,28 @@ import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
 import role_docs
 from module_utils.host.files import write_atomically
 from module_utils.host.process import HostError, poll
 from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.redis_cluster.acl import hash_password
 from module_utils.systems.redis_cluster.apply import apply_action
 from module_utils.systems.redis_cluster.effects import describe_effects
 from module_utils.systems.redis_cluster.instance.change import retire_instance, save_snapshot
 from module_utils.systems.redis_cluster.instance.local import LocalInstance
 from module_utils.systems.redis_cluster.instance.tls import switch_tls
 from module_utils.systems.redis_cluster.resp import Client, Credentials
+from module_utils.systems.redis_cluster.state import read_state
 from module_utils.systems.redis_cluster.types import Layout
 from module_utils.systems.redis_cluster.unit import parse_service
 from module_utils.systems.redis_cluster.validate import validate_node
 
 sys.path.insert(0, str(Path(__file__).parents[2] / "unit"))
 
+from redis_variables import FIREWALL, INSTALLATION, KERNEL, SUPPORT_FILES, TOPOLOGY, WITHOUT_EFFECT
 from redis_world import PASSWORD, TEMPLATES, make_run
 
 pytestmark = pytest.mark.needs_root
@@ -53,6 +57,7 @@ class Machine:
     def __init__(self, root: Path, runtime_dir: str, port: int) -> None:
         self.root, self.port = root, port
         self.effects: list[str] = []
+        self.warnings: list[str] = []
         self.process: subprocess.Popen[bytes] | None = None
         self.layout = Layout(service_name="steadfast-redis", unit_dir=str(root), runtime_dir=runtime_dir)
         self.variables: dict[str, Any] = {
@@ -115,7 +120,7 @@ class Machine:
         instance = validation["instances"][str(self.port)]
         if errors := [*validation["errors"], *validation["unmet"], *instance["unsafe"]]:
             return f"refused: {errors}"
-        self.effects = describe_effects(instance["reasons"])
+        self.effects, self.warnings = describe_effects(instance["reasons"]), validation["warnings"]
         if instance["action"] == "start":
             apply_action(self.run, config, self.port, "start")
         elif instance["action"] != "none":
@@ -136,7 +141,8 @@ class Machine:
 
 
 @pytest.fixture
-def machine(servers: Any) -> Iterator[Machine]:
+def machine(servers: Any, monkeypatch: pytest.MonkeyPatch) -> Iterator[Machine]:
+    monkeypatch.setattr("module_utils.host.systemd.STOP_MARK", f"{servers.directory}/stopped-")
     # not tmp_path: other users have to get in
     with tempfile.TemporaryDirectory() as directory, tempfile.TemporaryDirectory(dir="/run") as runtime_dir:
         root = Path(directory)
@@ -163,12 +169,20 @@ VARIABLES = [
     ("mode", "standalone", "refused.*redis_cluster_mode"),
     ("data_dir", "/elsewhere", "refused.*redis_cluster_data_dir"),
     ("config_dir", "/elsewhere", "refused.*redis_cluster_config_dir"),
+    ("service_name", "other", "refused.*runs with another redis_cluster_service_name"),
+    ("unit_dir", "{root}/etc", "refused.*runs with another .*redis_cluster_unit_dir"),
+    ("runtime_dir", "/run/elsewhere", "refused.*runs with another .*redis_cluster_runtime_dir"),
     ("password", PASSWORD + "!", "refused.*former_passwords"),
     ("maxmemory", "1kb", "refused.*less than the instance uses"),
     ("bind", ["127.0.0.1", "192.0.2.77"], "refused.*has no address"),
     ("config", {"maxmemory-polcy": "x"}, "refused.*did you mean maxmemory-policy"),
     ("config", {"appenddirname": "x"}, "refused.*appenddirname"),
     ("config", {"rename-command": "INFO x"}, "refused.*INFO needs one name"),
+    ("limit_nofile", 32, "refused.*too low for the . clients"),
+    ("config_template", "{root}/redis.conf.j2", "reload"),
+    ("acl_template", "{root}/users.acl.j2", "reload"),
+    ("unit_template", "{root}/steadfast-redis@.service.j2", "restart"),
+    ("flavour", "valkey", "restart"),
     ("bind", ["127.0.0.1", "127.0.0.2"], "restart"),
     ("address", "127.0.0.2", "reload"),
     ("service_user", "daemon", "restart"),
@@ -213,7 +227,7 @@ EFFECTS = {
     "maxmemory": "evicted",
     "maxmemory_policy": "evicted",
     "memory_percent": "evicted",
-    "memory_max": "evicted|^$",
+    "memory_max": "the kernel kills",
     "require_full_coverage": "while a shard is down",
     "tls_enabled": "port that is closed",
     "tls_port_offset": "port that is closed",
@@ -222,20 +236,27 @@ EFFECTS = {
     "config": "under its former name",
     "former_passwords": "removed password",
     "users": "removed password",
+    "enabled": "after a reboot",
+    "limit_nofile": "connections are refused",
+    "unit_extra": "^not known for Nice$",
+    "config_template": "closed at the new limit",
+    "acl_template": "removed password",
+    "unit_template": "^not known for IPAddressDeny$",
 }
-#: about the cluster (the tests beside this file), the program (test_plan.py), the machine, or the run itself
-ELSEWHERE = """group members absent_members instances leaving failed_nodes replicas masters anti_affinity machine
-    allowed_repairs allow_data_move service_name unit_dir runtime_dir tmpfiles_path flavour
-    config_template acl_template unit_template tmpfiles_template
-    packages version source source_prefix client_sources sysctl transparent_hugepages manage_selinux firewall_openings
-    cluster_network_enabled move_batch move_pause allow_unsafe_change settle_timeout"""
+#: template of the role -> the line that the user's copy has in addition
+ADDED_LINES = {
+    "redis.conf.j2": "timeout 9000",
+    "users.acl.j2": "user other off",
+    "steadfast-redis@.service.j2": "[Service]\nIPAddressDeny=192.0.2.0/24",
+}
 
 
 def test_every_variable_is_changed_without_a_loss_or_refused(machine: Machine) -> None:
     options = role_docs.entry_points(role_docs.ROOT / "roles" / "redis_cluster")["main"]["options"]
-    assert {name.removeprefix("redis_cluster_") for name in options} - set(ELSEWHERE.split()) == {
-        row[0] for row in VARIABLES
-    }
+    tested = {row[0] for row in (*VARIABLES, *TOPOLOGY, *INSTALLATION, *SUPPORT_FILES, *FIREWALL, *KERNEL)}
+    assert {name.removeprefix("redis_cluster_") for name in options} == tested | set(WITHOUT_EFFECT)
+    for name, line in ADDED_LINES.items():
+        (machine.root / name).write_text(f"{(TEMPLATES / name).read_text()}{line}\n")
     for name, value, expected in VARIABLES:
         machine.call("CONFIG", "REWRITE")
         result = machine.change(**{name: value.format(root=machine.root) if isinstance(value, str) else value})
@@ -243,7 +264,7 @@ def test_every_variable_is_changed_without_a_loss_or_refused(machine: Machine) -
         if not result.startswith("refused"):
             effects = "; ".join(machine.effects)
             assert re.search(EFFECTS.get(name, "^$"), effects), (name, effects)
-            assert "not known" not in effects, (name, effects)
+            assert ("not known" in effects) == name.startswith("unit_"), (name, effects)
 
 
 @pytest.mark.slow
@@ -295,13 +316,87 @@ def test_a_template_of_the_user_with_an_include(machine: Machine) -> None:
     assert machine.change() == "restart"
 
 
-def test_a_restart_keeps_a_failover_that_was_switched_off_by_hand(machine: Machine) -> None:
-    machine.call("CONFIG", "SET", "cluster-replica-no-failover", "yes")
+@pytest.mark.parametrize(("name", "value"), [("cluster-replica-no-failover", "yes"), ("slowlog-max-len", "77")])
+def test_a_restart_keeps_a_directive_that_was_set_by_hand(machine: Machine, name: str, value: str) -> None:
+    machine.call("CONFIG", "SET", name, value)
     apply_action(machine.run, machine.render(), machine.port, "restarted")
-    assert machine.call("CONFIG", "GET", "cluster-replica-no-failover")[1] == "yes"
+    assert machine.call("CONFIG", "GET", name)[1] == value
+
+
+def test_users_that_were_changed_by_hand_stay_so(machine: Machine) -> None:
+    def declare_users(password: str, *names: str) -> list[dict[str, Any]]:
+        return [
+            {"name": name, "passwords": [password if name == "off" else PASSWORD], "rules": "~* +@all"}
+            for name in names
+        ]
+
+    def read_users() -> dict[str, list[str]]:
+        return {line.split()[1]: line.split()[2:] for line in machine.call("ACL", "LIST")}
+
+    assert machine.change(users=declare_users(PASSWORD, "off", "deleted", "limited", "removed")) == "reload"
+    for words in ("SETUSER off off", "DELUSER deleted", "SETUSER limited -set", "SETUSER added on >x (~a +get)"):
+        machine.call("ACL", *words.split())
+    assert machine.change() == "none"
+    assert "users added, deleted, limited, off stays so" in machine.warnings[0]
+    assert machine.change(users=declare_users(f"{PASSWORD}!", "off", "deleted", "limited", "new")) == "reload"
+    after_reload = read_users()
+    apply_action(machine.run, machine.render(), machine.port, "restarted")
+    for users in (after_reload, read_users()):
+        assert sorted(users) == ["added", "default", "limited", "new", "off"]
+        assert {"off", f"#{hash_password(f'{PASSWORD}!')}"} <= set(users["off"])
+        assert ("-set" in users["limited"], "(~a" in users["added"]) == (True, True)
+
+
+def test_verify_names_users_that_cannot_log_in(machine: Machine) -> None:
+    machine.change(users=[{"name": name, "passwords": [PASSWORD]} for name in ("off", "other")])
+    machine.call("ACL", "SETUSER", "off", "off")
+    machine.call("ACL", "SETUSER", "other", "resetpass", ">x")
+    arguments: Any = {
+        **machine.layout,
+        "ports": [machine.port],
+        "nodes": [],
+        "absent": [],
+        "write_test": True,
+        "check_majority": False,
+    }
+    state = read_state(machine.run, arguments)
+    assert "cannot log in as other with a declared password" in state["problems"][0]
+    assert "cannot log in as off: it was switched off by hand" in state["locked_users"][0]
+
+
+def test_a_unit_that_was_disabled_by_hand_stays_so(machine: Machine) -> None:
+    machine.run(["systemctl", "disable"])
+    assert machine.change(node_timeout=3000) == "reload"
+    assert "was disabled by hand and stays so" in machine.warnings[0]
+    assert not machine.local.is_enabled
+    assert [machine.change(enabled=value) for value in (False, True)] == ["reload", "reload"]
+    assert machine.local.is_enabled
 
 
 def test_an_instance_with_slots_is_not_retired(machine: Machine) -> None:
     with pytest.raises(HostError, match="still a member"):
         retire_instance(machine.run, machine.local)
     assert machine.call("GET", "key") == "value"
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "refusal"),
+    [("guard.py", "other.py", "no ExecStartPre runs guard.py"), ("/usr/bin/python3", "/no/python", "need /no/python")],
+)
+def test_a_unit_whose_start_guard_cannot_run_is_refused(machine: Machine, old: str, new: str, refusal: str) -> None:
+    template = machine.root / "my.service.j2"
+    template.write_text((TEMPLATES / "steadfast-redis@.service.j2").read_text().replace(old, new))
+    assert refusal in machine.change(unit_template=str(template))
+
+
+def test_an_instance_that_was_stopped_by_hand_gets_its_files_and_stays_stopped(machine: Machine) -> None:
+    machine.run(["systemctl", "stop"])
+    config = {**machine.render(node_timeout=3000), "left_stopped": [machine.port]}
+    for action in ("reload", "none"):
+        assert validate_node(machine.run, config)["instances"][str(machine.port)]["action"] == action
+        apply_action(machine.run, config, machine.port, "reload")
+    assert (machine.process, machine.local.written.config.get("cluster-node-timeout")) == (None, "3000")
+    arguments: Any = {**machine.layout, "nodes": [], "write_test": False}
+    with mock.patch.object(LocalInstance, "is_stopped_by_hand", return_value=True):
+        assert read_state(machine.run, {**arguments, "ports": [machine.port]})["problems"] == []
+        assert "stopped by hand" in read_state(machine.run, {**arguments, "ports": None})["problems"][0]

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Random journeys on real servers: change the cluster, interrupt the run anywhere, break something, run again.
 
-Each leg has to end healthy, with every acknowledged write and every function. ``lose_data`` is never allowed.
+Each leg has to end healthy, with every acknowledged write and every function. Where the operator allows
+``lose_data``, a key may be missing only if a step has counted it and a copy has it.
 Replication is asynchronous, so a fault waits until the replicas have the writes, as a client would with WAIT.
 Other seeds: REDIS_JOURNEYS=100-150. Another server: REDIS_SERVER=/path/to/valkey-server.
 """
@@ -13,6 +14,7 @@ import contextlib
 import functools
 import os
 import random
+import re
 import shutil
 import signal
 from collections.abc import Callable, Sequence
@@ -251,10 +253,11 @@ class Journey:
         print("  fault:", getattr(fault, "__name__", ""))
         fault()
 
-    def outage(self) -> None:
+    def outage(self, *, gives_up: bool = False) -> None:
         """Instances stop, and meet with faults. Some boot, some come late, and the run starts the rest.
 
         The operator follows the first advice of each refusal, but waits for the late ones instead of lose_data.
+        With ``gives_up``, faults may hit all disks of a shard, and the operator chooses lose_data if it is offered.
         """
         chance, servers, now = self.chance, self.servers, self.now()
         self.write(chance.sample(range(16384), 20), must_succeed=True)
@@ -265,8 +268,10 @@ class Journey:
             servers.send(address, signal.SIGSTOP)
         for address in addresses.values():
             servers.kill(address)
+            servers.run_guard("stop", address)
         # One disk of each shard stays whole.
         victims = [chance.choice(now.shard(master)).name for master in now.serving_masters() if chance.random() < 0.5]
+        victims += [name for name in addresses if gives_up and chance.random() < 0.3]
         faults = {
             name: chance.choice(["damage", "cut", "erase", "nodes.conf"]) for name in victims if name in addresses
         }
@@ -286,23 +291,41 @@ class Journey:
                 second["host"], first["host"], second["port"], first["port"],
             )  # fmt: skip
         late = [row["name"] for row in chance.sample(rows, chance.choice([0, 1, 2]))]
-        # What Redis does at boot is no step of a run. So only instances boot that cannot destroy the last whole copy.
-        can_boot = not (faults and swapped)
-        booting = [row for row in rows if can_boot and row["name"] not in (*late, *faults) and chance.random() < 0.5]
+        booting = [row for row in rows if row["name"] not in late and chance.random() < 0.5]
+        folders = [servers.folder("{host}:{port}".format(**row)) for row in self.rows if gives_up]
+        on_disks = {key for folder in folders for key in servers.read_saved_keys(folder)}
+        servers.history.clear()
+        shutil.rmtree(servers.keep_dir, ignore_errors=True)
         print("outage:", sorted(addresses), faults, "swapped:", [row["name"] for row in swapped], "late:", late)
         print("  masters:", [[member.name for member in now.shard(master)] for master in now.serving_masters()])
         print("  booting:", [row["name"] for row in booting])
-        servers.start(*("{host}:{port}".format(**row) for row in booting))
+        servers.boot(*("{host}:{port}".format(**row) for row in booting))
         desired = build_desired_topology(self.rows, threshold=0, allow_data_move=True)
         if late:
             try:
-                print("  done:", servers.follow_advice(desired, absent=late))
+                print("  done:", servers.follow_advice(desired, absent=late, gives_up=gives_up))
                 self.write(chance.sample(range(16384), 10))
                 servers.replicated(desired)
             except ValidationError:
                 print("  waits for", late)
-        print("  done:", servers.follow_advice(desired))
+        print("  done:", servers.follow_advice(desired, gives_up=gives_up))
+        if gives_up:
+            self.check_losses(on_disks)
         self.check()
+
+    def check_losses(self, on_disks: set[str]) -> None:
+        """Each key that a disk had and the cluster lacks was counted by a step, and is in a copy."""
+        values = {key: self.read("GET", key) for key in self.values}
+        lost = {key for key in on_disks if self.values[key] is not None and values[key] is None}
+        steps = [step for run in self.servers.history for step in run]
+        counted = sum(int(number) for step in steps for number in re.findall(r"discard (\d+) keys", step))
+        copies = {key for copy in self.servers.keep_dir.glob("*") for key in self.servers.read_saved_keys(copy)}
+        print(f"  lost {len(lost)} keys, counted {counted}:", steps)
+        assert len(lost) <= counted
+        assert lost <= copies
+        self.values = values
+        for master in self.now().serving_masters():
+            self.servers.ask(master.address, "FUNCTION", "LOAD", "REPLACE", LIBRARY)
 
     def leg(self) -> None:
         chance, gentle = self.chance, (self.fail_over, self.crash, self.restart)
@@ -354,3 +377,11 @@ def test_a_random_journey_through_outages(servers: Any, seed: int) -> None:
     journey = Journey(servers, seed)
     for _leg in range(3):
         journey.outage()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", sorted(parse_ranges(os.environ.get("REDIS_JOURNEYS", "1-8"))))
+def test_a_random_journey_with_consent_to_lose_data(servers: Any, seed: int) -> None:
+    journey = Journey(servers, seed)
+    for _leg in range(3):
+        journey.outage(gives_up=True)

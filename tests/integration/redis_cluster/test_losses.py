@@ -256,7 +256,7 @@ def test_a_full_disk_is_named_beside_other_problems_and_in_a_failover(servers: A
         "service_name": "none", "unit_dir": "/nonexistent", "runtime_dir": "/nonexistent",
     }  # fmt: skip
     pattern = f"holds 2 of 3 masters.*{master.name} does not take a write: MISCONF"
-    servers.until(lambda: re.search(pattern, str(state.read_state(arguments)["problems"])))
+    servers.until(lambda: re.search(pattern, str(state.read_state(mock.Mock(), arguments)["problems"])))
 
     # As a replica it ends at the first write that it cannot save.
     call = Client.call
@@ -313,3 +313,18 @@ def test_a_replica_that_an_operator_holds_back_is_not_promoted(servers: Any, clu
     assert servers.ask(master.address, "ROLE")[0] == "slave"
     with pytest.raises(ValidationError, match="cluster-replica-no-failover is on"):
         plan_failover(cluster.desired, servers.topology(cluster.desired), [replica.name], to_master=False)
+
+
+@slow
+def test_a_former_master_that_boots_late_leaves_a_copy_of_its_keys(servers: Any, cluster: Cluster) -> None:
+    """Its replica missed a write and took over. No run is there to compare them, so the server deletes that key."""
+    master, replica = cluster.masters[0], cluster.replicas[0]
+    servers.kill(replica.address)
+    cluster.send("SET", key := find_key_in(master.slots, "late"), "x")
+    servers.kill(master.address)
+    servers.run_role(cluster.desired, "takeover", absent=[master.name])
+    servers.boot(master.address)
+    servers.until(lambda: not list(servers.folder(master.address).glob("appendonlydir/*.1.incr.aof")))
+    assert cluster.send("GET", key) is None
+    (copy,) = servers.folder(master.address).glob("before-start/*")
+    assert key in servers.read_saved_keys(copy)

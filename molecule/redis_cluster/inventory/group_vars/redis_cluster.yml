@@ -31,3 +31,4 @@ scenario_nodes:
   - {name: "{{ inventory_hostname }}:7000", host: "{{ lab_addresses.service }}", port: 7000, machine: "{{ inventory_hostname }}"}
   - {name: "{{ inventory_hostname }}:7001", host: "{{ lab_addresses.service }}", port: 7001, machine: "{{ inventory_hostname }}"}
 scenario_cli: "/usr/bin/{{ redis_cluster_flavour }}-cli"
+scenario_local_cli: REDISCLI_AUTH=$(cat /etc/steadfast-redis/password) {{ scenario_cli }} -s /run/steadfast-redis/7000/socket

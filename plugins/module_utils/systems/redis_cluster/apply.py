@@ -31,10 +31,11 @@ def apply_action(
         change.take_over()
     elif action == "reset":
         change.reset()
-    elif action == "restarted":
-        change.restart()
+    elif port in node["left_stopped"]:
+        change.write_files()
     else:
-        change.reload(run_test_server(node["server"]["binary"], node["server"]["user"], load_wanted_files(instance)))
+        tested = run_test_server(node["server"]["binary"], node["server"]["user"], load_wanted_files(instance))
+        (change.restart if action == "restarted" else change.reload)(tested)
 
 
 def keep_data(run: Run, node: NodeConfig, port: int, directory: str) -> None:

@@ -4,16 +4,20 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 from ...host.files import FileEntry
 from ...host.packages import OsFamily
 from ...host.systemd import add_revision
 from ...pipeline.templates import NoValues, Render, Template
 from ...pipeline.types import Host
 from . import memory
+from .instance import guard
 from .params import get_client_port
 from .parser import parse_config
 from .topology.desired import BUS_OFFSET
 from .types import InstanceConfig, InstanceValues, NodeConfig, Params, Server, State, Values
+from .unit import BOOT_MARKS
 
 ROLE = "redis_cluster"
 CONFIG = Template(ROLE, "redis.conf.j2", InstanceValues, "redis_cluster_config_template")
@@ -37,6 +41,7 @@ def render_config(host: RedisHost, render: Render) -> NodeConfig:
         support_files=[
             FileEntry(path=[params["config_dir"], params["data_dir"]], state="directory"),
             FileEntry(path=[tmpfiles["path"]], content=tmpfiles["content"]),
+            FileEntry(path=[f"{params['config_dir']}/guard.py"], content=Path(guard.__file__).read_text("utf-8")),
         ],
         password_file=f"{params['config_dir']}/password",
         passwords=[values["password"], *params["former_passwords"]],
@@ -47,6 +52,7 @@ def render_config(host: RedisHost, render: Render) -> NodeConfig:
         connection={**values["connection"], "renamed": renamed},
         goal=values["goal"],
         stopped=values["stopped"],
+        left_stopped=values["left_stopped"],
         counts_keys=values["counts_keys"],
     )
 
@@ -62,7 +68,7 @@ def _render_instance(host: RedisHost, render: Render, port: int) -> InstanceConf
     computed = InstanceValues(port=port, password=host.values["password"], maxmemory=_compute_maxmemory(host))
     # Each instance has its own unit file, so that it can change in its own turn.
     unit = render(UNIT, computed, f"{layout['unit_dir']}/{layout['service_name']}@{port}.service")
-    unit["content"] = add_revision(unit["content"])
+    unit["content"] = add_revision(unit["content"]) + BOOT_MARKS[params["enabled"]]
     return InstanceConfig(
         port=port,
         config=render(CONFIG, computed, f"{params['config_dir']}/{port}.conf"),

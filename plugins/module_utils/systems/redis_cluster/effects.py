@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 
 #: Directives and other things that change -> what clients notice, apart from a restart.
 _EFFECTS = {
@@ -20,25 +20,35 @@ _EFFECTS = {
     "cluster-require-full-coverage cluster-allow-reads-when-down": "other answers while a shard is down",
     "appendonly appendfsync save": "writes take another time, and a crash loses more or fewer of them",
     "min-replicas-to-write min-replicas-max-lag": "writes fail while too few replicas are in sync",
-    "maxclients timeout": "connections are refused or closed at the new limit",
+    "MemoryMax": "the kernel kills an instance that grows above the new limit",
+    "maxclients timeout LimitNOFILE": "connections are refused or closed at the new limit",
     "rename-command": "a command stops working under its former name",
+    "ExecStart ExecStartPre ExecStopPost User Group": "",
+    "RestartSec": "a crashed instance is back after another time",
     # protected-mode has no effect, because every user has a password.
     "protected-mode masterauth tls-cluster tls-replication loglevel logfile": "",
 }
 _EFFECT_BY_NAME = {name: text for names, text in _EFFECTS.items() for name in names.split()}
+_BOOT_EFFECT = "after a reboot, an instance comes back only if it is enabled"
 #: the start of a step of the topology -> what clients notice
 _STEP_EFFECTS = {
     "move ": "redirects",
     "complete the move": "redirects",
     "let ": "they reconnect",
     "discard ": "keys that no master has are gone",
+    "give ": "these slots are served from then on",
+    "make ": "reads from it fail until it has copied its master",
+    "reset ": "it stops serving reads",
+    "empty ": "it stops serving reads",
+    "copy the keys": "keys appear that were missing or deleted",
 }
 
 
-def describe_effects(reasons: Iterable[str]) -> list[str]:
+def describe_effects(reasons: Sequence[str]) -> list[str]:
     """Return what clients notice of changes with these reasons, such as "maxmemory changes" or "users change"."""
     names = [words[0] for words in map(str.split, reasons) if words[1:] in (["changes"], ["change"])]
     effects = [_EFFECT_BY_NAME.get(name, f"not known for {name}") for name in names if name != "TLS"]
+    effects += [_BOOT_EFFECT] if "start at boot changes" in reasons else []
     return [effect for effect in dict.fromkeys(effects) if effect]
 
 

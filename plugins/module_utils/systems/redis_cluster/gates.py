@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from ...pipeline.errors import group_by_message
 from ...pipeline.plan import shorten_reasons
 from ...pipeline.types import Action
-from .health import get_cluster_problems
+from .health import describe_stopped_by_hand, list_cluster_problems
 from .instance.data import describe_member
 from .instance.formats import can_read_format, get_server_format
 from .params import get_client_port
@@ -64,6 +64,11 @@ def has_failover(params: Params) -> bool:
     return params["mode"] == "cluster" and params["replicas"] > 0
 
 
+def has_members_down(cluster: RedisCluster) -> bool:
+    """Tell whether the run goes on without an absent member, or an instance that was stopped by hand."""
+    return any(node["is_down"] for node in cluster.values[cluster.shared_params["host"]]["connection"]["nodes"])
+
+
 def find_copies(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> dict[str, str]:
     """Return each instance that would start with the id of another one -> that one.
 
@@ -110,7 +115,7 @@ def check_change(
     params, copies = cluster.shared_params, find_copies(cluster, instances)
     by_instance = {}
     for instance in instances:
-        unsafe = [] if params["allow_unsafe_change"] else list(_find_unsafe(params, instance))
+        unsafe = [] if params["allow_unsafe_change"] else list(_find_unsafe(cluster, instance))
         by_instance[instance.name] = list(_find_impossible(params, instance, copies.get(instance.name, ""))) or [
             f"{message}. To accept this, set redis_cluster_allow_unsafe_change=true" for message in unsafe
         ]
@@ -126,9 +131,14 @@ def check_change(
         if instance.action == "start" and (instance.name in copies or not instance.validation["has_aof"])
     ]
     states = cluster.states.values()
+    is_running = any(state["running"] for state in states)
+    stopped = [f"{host}:{port}" for host, values in cluster.values.items() for port in values["left_stopped"]]
     if any(instance.validation["tls_switch"] for instance in instances):
         errors += _check_all_switch(cluster, instances)
-    elif any(state["running"] for state in states) and not any(get_cluster_problems(state) for state in states):
+    elif stopped and preview["errors"] and all(instance.action != "start" for instance in instances):
+        errors += [describe_stopped_by_hand(name) for name in stopped]
+        errors += preview["errors"] if is_running else ["No instance runs, so clients are not served"]
+    elif is_running and not list_cluster_problems(cluster.states):
         # In an outage the cluster may look different after the starts, so the repair decides then.
         errors += preview["errors"]
     return errors
@@ -152,8 +162,8 @@ def _find_impossible(params: Params, instance: PlannedInstance, original: str) -
         yield f"the variables ask for a restart ({instance.reason}). Run the playbook redis_cluster instead"
 
 
-def _find_unsafe(params: Params, instance: PlannedInstance) -> Iterator[str]:
-    state, switch = instance.state, instance.validation["tls_switch"]
+def _find_unsafe(cluster: RedisCluster, instance: PlannedInstance) -> Iterator[str]:
+    params, state, switch = cluster.shared_params, instance.state, instance.validation["tls_switch"]
     yield from instance.validation["unsafe"]
     if switch and switch["locked_out"]:
         yield (
@@ -164,8 +174,8 @@ def _find_unsafe(params: Params, instance: PlannedInstance) -> Iterator[str]:
         fails_over = instance.action == "restart" and has_failover(params)
         if not fails_over and instance.validation["is_volatile"]:
             yield "it has to restart without a failover, and loses its keys: it has no AOF and saves no snapshot"
-        elif fails_over and state["slots"] and not state["replicas"] and params["absent_members"]:
-            yield "it has to restart, but no replica can take over. Bring the absent members back first"
+        elif fails_over and state["slots"] and not state["replicas"] and has_members_down(cluster):
+            yield "it has to restart, but no replica can take over. Bring the absent or stopped instances back first"
 
 
 def _check_tls_ports(cluster: RedisCluster) -> list[str]:

@@ -12,22 +12,50 @@ from .types import State
 
 def check_health(states: Mapping[str, State]) -> Health:
     """Return the verdict. A problem of the cluster that several nodes see is listed once."""
-    cluster_problems = [problem for state in states.values() for problem in get_cluster_problems(state)]
+    shared = {problem for state in states.values() if state["cluster"] for problem in state["cluster"]["problems"]}
     node_problems = [
-        f"{node}: {problem}"
-        for node, state in states.items()
-        for problem in state["problems"]
-        if problem not in cluster_problems
+        f"{node}: {problem}" for node, state in states.items() for problem in state["problems"] if problem not in shared
     ]
     warnings = [warning for state in states.values() if state["cluster"] for warning in state["cluster"]["warnings"]]
     # The pipeline warns of absent members itself.
     warnings = [warning for warning in warnings if not warning.endswith("is declared as down")]
-    return Health([*node_problems, *dict.fromkeys(cluster_problems)], _summarise(states), list(dict.fromkeys(warnings)))
+    warnings += [f"{node}: {warning}" for node, state in states.items() for warning in state["locked_users"]]
+    problems = [*node_problems, *list_cluster_problems(states)]
+    stopped = [describe_stopped_by_hand(name) for name in _find_stopped_members(states)]
+    if problems or not any(state["cluster"] for state in states.values()):
+        problems = [*stopped, *problems]
+    else:
+        warnings += stopped
+    return Health(problems, _summarise(states), list(dict.fromkeys(warnings)))
 
 
-def get_cluster_problems(state: State) -> list[str]:
-    """Return what is wrong with the cluster, as one node sees it."""
-    return state["cluster"]["problems"] if state["cluster"] else []
+def list_cluster_problems(states: Mapping[str, State]) -> list[str]:
+    """Return what the nodes find wrong with the cluster, apart from the members that were stopped by hand."""
+    stopped, problems = set(_find_stopped_members(states).values()), []
+    for state in states.values():
+        if report := state["cluster"]:
+            silent = {node.get("id") for node in report["nodes"].values() if not node["reachable"]}
+            problems += state["problems_of_reachable"] if silent and silent <= stopped else report["problems"]
+    return list(dict.fromkeys(problems))
+
+
+def describe_stopped_by_hand(name: str, *, is_member: bool = True) -> str:
+    """Return the warning for an instance. A member of a cluster should be compared with its shard before a start."""
+    playbook = "redis_cluster_fix" if is_member else "redis_cluster"
+    return (
+        f"{name} was stopped by hand and stays stopped. To start it, run the playbook {playbook} with "
+        "redis_cluster_allowed_repairs: [start_stopped]"
+    )
+
+
+def _find_stopped_members(states: Mapping[str, State]) -> dict[str, str]:
+    """Return name -> id. A standalone instance has no replica, so its node reports it as a problem."""
+    return {
+        f"{node}:{port}": instance["id"]
+        for node, state in states.items()
+        for port, instance in state["instances"].items()
+        if instance["is_stopped_by_hand"] and not any(f"@{port}.service" in problem for problem in state["problems"])
+    }
 
 
 def list_served(state: State) -> list[str]:
@@ -40,6 +68,7 @@ def _summarise(states: Mapping[str, State]) -> str:
         f"{node}:{port}": instance["slots"]
         for node, state in states.items()
         for port, instance in state["instances"].items()
+        if instance["running"]
     }
     masters = [name for name, count in slots.items() if count]
     if not masters:

@@ -16,8 +16,16 @@ from ...pipeline.errors import ValidationError, raise_errors
 from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
 from ...pipeline.types import Arguments
 from .effects import describe_effects, describe_step_effect
-from .gates import PlannedInstance, check_change, check_starts, find_copies, has_failover, list_instances
-from .health import check_health
+from .gates import (
+    PlannedInstance,
+    check_change,
+    check_starts,
+    find_copies,
+    has_failover,
+    has_members_down,
+    list_instances,
+)
+from .health import check_health, describe_stopped_by_hand
 from .instance.formats import get_server_format
 from .risks import find_standing_consent
 from .starts import Starts
@@ -50,6 +58,8 @@ class Details(TypedDict, total=False):
     snapshots: dict[str, list[int]]
     #: host -> the ports to stop for good
     retired: dict[str, list[int]]
+    #: HOST:PORT of the instances that start without data
+    new: list[str]
     #: how to undo the change
     rollback: str
     tls_switches: dict[str, TlsSwitch]
@@ -108,8 +118,11 @@ def plan_change(cluster: RedisCluster) -> Plan:
         if change.steps or restarts or retired or preview["errors"] or not is_healthy:
             change.tasks.append("change_topology")
     change.add("rolling", [_describe_restart(cluster, instance) for instance in restarts])
-    change.add("retire", [Step(name, "stop", "it leaves") for name in retired])
-    change.add("spread", _plan_spread(cluster, instances))
+    change.add("retire", [Step(name, "stop", "it leaves", "its connections end") for name in retired])
+    details["new"] = [
+        instance.name for instance in instances if instance.action == "start" and not instance.starts_with_data
+    ]
+    change.add("spread", _plan_spread(cluster, instances, details["new"]))
     return Plan(
         install_steps=install.steps,
         install_tasks=install.tasks,
@@ -187,8 +200,9 @@ def _plan_snapshots(
         earlier = " If an earlier run started this change, use its directory." if len(upgraded) < len(running) else ""
         details["rollback"] = (
             f"To roll back, run \"systemctl stop '{params['layout']['service_name']}@*'\" on all members. Then run "
-            f"this playbook with the former variables and redis_cluster_data_dir={directory}. "
-            f"Later writes are lost.{earlier}"
+            f"this playbook with the former variables, redis_cluster_data_dir={directory} and "
+            "redis_cluster_allowed_repairs: [start_stopped]. "
+            f"Clients then see the data of the snapshots. Later writes stay only in {params['data_dir']}/PORT.{earlier}"
         )
     elif any(instance.validation["tls_switch"] for instance in running):
         reason = "TLS changes in all instances at once"
@@ -272,11 +286,13 @@ def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Step:
     params = cluster.shared_params
     if not instance.state["is_master"]:
         return Step(instance.name, "restart", instance.reason, _describe_effects(instance))
-    if not has_failover(params) or (params["absent_members"] and not instance.state["replicas"]):
+    if not has_failover(params) or (has_members_down(cluster) and not instance.state["replicas"]):
         return Step(
             instance.name, "restart", instance.reason, _describe_effects(instance, "no answers until it is back")
         )
-    return Step(instance.name, "fail over, restart", instance.reason, _describe_effects(instance, "they reconnect"))
+    return Step(
+        instance.name, "fail over, restart, fail back", instance.reason, _describe_effects(instance, "they reconnect")
+    )
 
 
 def _plan_turn(cluster: RedisCluster, instance: PlannedInstance) -> Turn:
@@ -287,6 +303,7 @@ def _plan_turn(cluster: RedisCluster, instance: PlannedInstance) -> Turn:
     # Also a replica fails over: it may have become a master since the plan.
     tasks = ["fail_over"] if has_failover(params) else []
     tasks += ["restart", "wait_unchecked" if params["allow_unsafe_change"] else "wait_healthy"]
+    tasks += ["fail_back"] if has_failover(params) else []
     arguments = {"name": instance.name, "port": instance.port, "nodes": nodes, "expected": expected}
     return Turn(instance.name, {instance.host: arguments}, tasks)
 
@@ -314,19 +331,23 @@ def _find_retired(cluster: RedisCluster) -> dict[str, list[int]]:
     return retired
 
 
-def _plan_spread(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> list[Step]:
-    """Restarts and the loss of a machine leave its masters with other machines."""
-    has_masters = any(instance.state["slots"] for instance in instances)
-    has_new = any(instance.action == "start" and not instance.starts_with_data for instance in instances)
-    has_restarts = any(instance.action == "restart" for instance in instances)
-    if not has_failover(cluster.shared_params) or not (has_restarts or (has_masters and has_new)):
+def _plan_spread(cluster: RedisCluster, instances: Sequence[PlannedInstance], new: Sequence[str]) -> list[Step]:
+    """A replaced machine gets its share of masters. No other replica is promoted: an operator may have chosen so."""
+    if not (has_failover(cluster.shared_params) and new and any(instance.state["slots"] for instance in instances)):
         return []
-    return [Step("cluster", "spread the masters", "if a machine has more than its share then", "they reconnect")]
+    return [Step("cluster", "promote new instances", "if a machine has more than its share then", "they reconnect")]
 
 
 def _list_warnings(cluster: RedisCluster, preview: Preview, *, is_healthy: bool) -> list[str]:
     shared = cluster.shared_params
     warnings = [*shared["warnings"], *preview["unfinished"], *preview["warnings"]]
+    # Absent members and instances that were stopped by hand have their own warnings.
+    warnings = [warning for warning in warnings if not warning.endswith("is declared as down")]
+    warnings += [
+        describe_stopped_by_hand(f"{host}:{port}", is_member=shared["mode"] == "cluster")
+        for host, values in cluster.values.items()
+        for port in values["left_stopped"]
+    ]
     warnings += [f"The run stops if this is still so after the starts: {error}" for error in preview["errors"]]
     if is_healthy and not preview["steps"] and not any(entry["is_pending"] for entry in cluster.validations.values()):
         warnings += find_standing_consent(shared)

@@ -36,6 +36,15 @@ def check_boot_delay(config: Config, service: Service) -> Iterator[FileError]:
         )
 
 
+def check_start_guard(config: Config, service: Service) -> Iterator[FileError]:
+    """Yield an error if systemd would start a member whose data is gone. Its replica would copy that."""
+    for name, event in (("ExecStartPre", "start"), ("ExecStopPost", "stop")):
+        is_guarded = any(f"/guard.py {event} " in setting.value for setting in service.find_all(name))
+        if config.get("cluster-enabled") == "yes" and not is_guarded:
+            message = f"no {name} runs guard.py, so a start at boot can lose keys. Copy it from the role's template"
+            yield FileError(service.path, 0, message)
+
+
 def find_missing_persistence(config: Config) -> Iterator[FileError]:
     """Yield a warning if an instance keeps no data over a restart."""
     if config.get("appendonly") != "yes" and not config.has_save_points:

@@ -111,6 +111,7 @@ def check_instance(
         *check_service(service, node, instance),
         *check_restart_delay(config, service),
         *(risks.check_boot_delay(config, service) if node["enabled"] else ()),
+        *risks.check_start_guard(config, service),
         *check_logfile(config, service),
         *check_memory_limit(config, service),
     ]

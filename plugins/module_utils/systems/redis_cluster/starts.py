@@ -3,20 +3,20 @@
 """Decides how instances can be started, so that none copies another one and loses keys by that. Pure.
 
 A replica replaces its data with that of whatever answers at its master's address. A master whose slots have gone to
-another one deletes its keys. So the keys of both sides are compared first, by their number in each slot.
+another one deletes its keys. So the keys of both sides are compared first.
 """
 
 from __future__ import annotations
 
 import functools
 from collections import Counter
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Optional
 
 from ...pipeline.plan import Step
-from .instance.data import parse_counts
-from .topology.losses import ask_consent
+from .keys import SlotKeys, count_unique, parse_keys
+from .topology.losses import advise_merge, ask_consent
 from .topology.slots import parse_ranges
 from .types import InstanceData, Preparation
 
@@ -40,14 +40,14 @@ class Holder:
         return self.data["is_stopped"]
 
     @functools.cached_property
-    def counts(self) -> dict[int, int]:
-        """Slot -> number of keys."""
-        return parse_counts(self.data["key_counts"])
+    def keys_by_slot(self) -> dict[int, SlotKeys]:
+        """The slots in which it has keys."""
+        return parse_keys(self.data["keys"])
 
     @property
     def keys(self) -> int:
         """The number of its keys."""
-        return sum(self.counts.values())
+        return sum(keys.count for keys in self.keys_by_slot.values())
 
 
 @dataclass
@@ -73,10 +73,10 @@ class Starts:
         if preparation != "remove_master_address":
             self.kept.add(holder.name)
 
-    def discard(self, holder: Holder, keys: int, reason: str) -> None:
+    def discard(self, holder: Holder, amount: str, reason: str) -> None:
         """Announce the loss of keys, and keep a copy."""
         self.kept.add(holder.name)
-        self.steps.append(Step(holder.name, f"discard {keys} keys, keep a copy", reason, "these keys are gone"))
+        self.steps.append(Step(holder.name, f"discard {amount} keys, keep a copy", reason, "these keys are gone"))
 
 
 def plan_starts(holders: Sequence[Holder], allowed: Collection[str]) -> Starts:
@@ -137,20 +137,37 @@ def _compare(holders: Sequence[Holder], holder: Holder) -> tuple[Optional[Holder
         source, masters, taken = occupant, {occupant.name: occupant}.values(), dict.fromkeys(slots, occupant.name)
     else:
         return None, 0
-    # Any master may have a key: it may be in the middle of a move.
-    elsewhere = sum((Counter(master.counts) for master in masters), Counter[int]())
     if not (holder.is_stopped or holder.is_changed or source.is_stopped):
         return None, 0
-    return source, sum(max(0, count - elsewhere[slot]) for slot, count in holder.counts.items() if slot in taken)
+    # Any master may have a key: it may be in the middle of a move.
+    return source, _count_unique(holder, masters, taken)
 
 
-def _is_continued(holder: Holder, source: Holder, unique: int) -> bool:
+def _count_unique(holder: Holder, others: Iterable[Holder], slots: Collection[int]) -> int:
+    """Return the number of keys in ``slots`` that only ``holder`` has."""
+    by_slot = [other.keys_by_slot for other in others]
+    return sum(
+        count_unique(keys, [other[slot] for other in by_slot if slot in other])
+        for slot, keys in holder.keys_by_slot.items()
+        if slot in slots
+    )
+
+
+def _format_amount(unique: int, *holders: Holder) -> str:
+    """The number is an upper limit if a slot has too many keys to compare them one by one."""
+    is_exact = all(keys.is_listed for holder in holders for keys in holder.keys_by_slot.values())
+    return str(unique) if is_exact else f"up to {unique}"
+
+
+def _is_continued(holder: Holder, source: Holder) -> bool:
     """Tell whether ``source`` has run in this shard since before the last write of ``holder``.
 
-    Then it has seen the keys of ``holder``, and what it lacks was deleted since.
+    Then all keys of a replica came from it, and what it lacks was deleted since. A former master may also have keys
+    that never reached it.
     """
     is_older = source.data["uptime"] > holder.data["age"] >= 0
-    return is_older and source.data["id"] in holder.data["shard_ids"] and unique < holder.keys
+    has_data = bool(holder.data["error"] or holder.keys_by_slot.keys() & source.keys_by_slot.keys())
+    return is_older and has_data and source.data["id"] in holder.data["shard_ids"]
 
 
 def _consider_takeover(
@@ -158,14 +175,15 @@ def _consider_takeover(
 ) -> list[Holder]:
     """Offer to promote a replica that has better data than what it would copy. Return the holders after that."""
     source, unique = _compare(holders, replica) if replica.data["master_id"] else (None, 0)
-    if source is None or (replica.is_stopped and not source.is_stopped) or _is_continued(replica, source, unique):
+    if source is None or (replica.is_stopped and not source.is_stopped) or _is_continued(replica, source):
         return holders
     is_master = source.data["id"] == replica.data["master_id"]
     if not is_master and source is not _find_occupant(holders, replica):
         return holders
-    slots, counts = parse_ranges(replica.data["ranges"]), replica.counts
-    missing = sum(max(0, count - counts.get(slot, 0)) for slot, count in source.counts.items() if slot in slots)
-    is_outdated = is_master and source.lacks_aof and not replica.is_stopped and bool(slots & counts.keys())
+    slots, amount = parse_ranges(replica.data["ranges"]), _format_amount(unique, replica, source)
+    missing = _count_unique(source, [replica], slots)
+    is_behind = (source.lacks_aof and not replica.is_stopped) or source.data["has_lost_writes"]
+    is_outdated = is_master and is_behind and bool(slots & replica.keys_by_slot.keys())
     if not is_outdated and (not unique or unique < missing):
         return holders
 
@@ -173,20 +191,23 @@ def _consider_takeover(
         problem = f"{source.name} cannot load its data ({source.data['error']}). Do not repair or start it by hand"
     else:
         problem = f"{source.name} {'would start with' if source.is_stopped else 'has'} {source.keys} keys"
-        problem += " from a snapshot or none" * source.lacks_aof + " at the address of another master" * (not is_master)
-    problem += f": the replica {replica.name} would copy it, and lose {unique} of its {replica.keys} keys"
+        if source.lacks_aof or source.data["has_lost_writes"]:
+            problem += " from a snapshot or none" if source.lacks_aof else " from an AOF that has lost writes"
+        problem += "" if is_master else " at the address of another master"
+    problem += f": the replica {replica.name} would copy it, and lose {amount} of its {replica.keys} keys"
+    problem += ", and its newer values" if is_outdated else ""
     effect = f"makes {replica.name} the master first, and its values win"
     effect += "" if is_master else ". Make sure first that its own master is off"
     repairs = {"takeover": effect, "lose_data": "deletes these keys, and keeps a copy"}
     starts.errors += ask_consent(allowed, problem, repairs)
     if "takeover" not in allowed:
         if is_outdated and not unique and "lose_data" in allowed:
-            starts.discard(replica, replica.keys, f"{source.name} has older values")
+            starts.discard(replica, f"the values of {replica.keys}", f"{source.name} has older values")
         return holders
 
     starts.promoted.append(replica.name)
     starts.steps.append(
-        Step(replica.name, "take over without a vote", f"it has {unique} keys that {source.name} lacks")
+        Step(replica.name, "take over without a vote", f"it has {amount} keys that {source.name} lacks")
     )
     starts.held |= {holder.name for holder in (source, _find_occupant(holders, replica)) if holder}
     starts.held |= set() if replica.is_stopped else {replica.name}
@@ -200,29 +221,56 @@ def _consider_takeover(
 def _check_holder(starts: Starts, holders: Sequence[Holder], holder: Holder, allowed: Collection[str]) -> None:
     source, unique = _compare(holders, holder)
     if holder.data["has_damaged_nodes_conf"]:
-        starts.prepare(holder, "remove_nodes_conf", "set nodes.conf aside", "it is damaged")
+        reason = "it is damaged" + (f". Its {holder.keys} keys need merge_keys or lose_data" if holder.keys else "")
+        starts.prepare(holder, "remove_nodes_conf", "set nodes.conf aside", reason)
     if holder.is_stopped and (occupant := _find_occupant(holders, holder)):
         reason = f"{occupant.name} has it now, and must not be copied"
         starts.prepare(holder, "remove_master_address", "forget the address of its master", reason)
     if holder.data["is_damaged"]:
         _check_damaged(starts, holder, source, allowed)
-    elif holder.data["error"] and source:
-        starts.kept.add(holder.name)
-        starts.steps.append(Step(holder.name, "keep a copy", f"its keys were not counted: {holder.data['error']}"))
-    elif source and unique and not _is_continued(holder, source, unique):
-        problem = f"{holder.name} has {unique} keys that {source.name} lacks, and would lose them when they connect"
-        repairs = {"lose_data": "deletes them, and keeps a copy"}
-        if holder.is_stopped:
-            repairs = {"merge_keys": f"copies them into the cluster; the values of {source.name} win", **repairs}
-        else:
-            problem += f". To keep them, stop {holder.name} and run again"
-        starts.errors += ask_consent(allowed, problem, repairs)
-        if holder.is_stopped and "merge_keys" in allowed:
-            starts.prepare(holder, "remove_nodes_conf", "start outside the cluster", f"to merge {unique} keys")
-        else:
-            starts.discard(holder, unique, f"{source.name} lacks them")
-    elif source and unique and not holder.data["master_id"]:
-        starts.discard(holder, unique, f"they were deleted since {source.name} took over, or never reached it")
+    elif source is None:
+        _check_shortened(starts, holders, holder, allowed)
+    elif holder.data["master_id"] and _is_continued(holder, source):
+        return
+    elif holder.data["error"]:
+        problem = f"{holder.name} would copy {source.name}, and its own keys cannot be read ({holder.data['error']})"
+        starts.errors += ask_consent(allowed, problem, {"lose_data": "starts it all the same, and keeps a copy"})
+        starts.discard(holder, "an unknown number of", f"{source.name} may lack them")
+    elif unique:
+        _check_unique_keys(starts, holder, source, _format_amount(unique, holder, source), allowed)
+
+
+def _check_unique_keys(starts: Starts, holder: Holder, source: Holder, amount: str, allowed: Collection[str]) -> None:
+    problem = f"{holder.name} has {amount} keys that {source.name} lacks, and would lose them when they connect"
+    if _is_continued(holder, source):
+        problem += f". They never reached {source.name}, or were deleted since it took over"
+    repairs = {"lose_data": "deletes them, and keeps a copy"}
+    if holder.is_stopped:
+        repairs = {"merge_keys": f"copies them into the cluster; the values of {source.name} win", **repairs}
+    else:
+        problem += f". {advise_merge(holder.name)}"
+    starts.errors += ask_consent(allowed, problem, repairs)
+    if holder.is_stopped and "merge_keys" in allowed:
+        starts.prepare(holder, "remove_nodes_conf", "start outside the cluster", f"to merge {amount} keys")
+    else:
+        starts.discard(holder, amount, f"{source.name} lacks them")
+
+
+def _check_shortened(starts: Starts, holders: Sequence[Holder], holder: Holder, allowed: Collection[str]) -> None:
+    """A master that has lost writes must not start while a replica that may have them is absent."""
+    absent = set(holder.data["shard_ids"]) - {other.data["id"] for other in holders}
+    # A replica that has lost its nodes.conf has another id. The repair of the topology offers to merge its keys.
+    slots = parse_ranges(holder.data["ranges"])
+    has_copy = any(other.keys_by_slot.keys() & slots for other in holders if not other.data["ranges"])
+    if holder.data["has_lost_writes"] and not holder.data["master_id"] and absent and not has_copy:
+        problem = (
+            f"the AOF of {holder.name} is gone or has lost writes, and it would start with {holder.keys} keys. Its "
+            "replica is not in this run, and would copy that when it is back. Bring the replica back first"
+        )
+        starts.errors += ask_consent(allowed, problem, {"lose_data": f"starts {holder.name} all the same"})
+        starts.steps.append(
+            Step(holder.name, f"go on with {holder.keys} keys", "its AOF has lost writes", "keys are gone")
+        )
 
 
 def _check_damaged(starts: Starts, holder: Holder, source: Optional[Holder], allowed: Collection[str]) -> None:

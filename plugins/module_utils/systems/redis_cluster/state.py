@@ -11,24 +11,30 @@ from typing import Optional
 from ...host.files import read_text
 from ...host.memory import read_memory_limit
 from ...host.packages import detect_os_family
-from ...pipeline.types import select_keys
+from ...host.process import Run
+from ...pipeline.types import Findings, select_keys
 from .arguments import build_credentials, parse_desired_topology
+from .health import describe_stopped_by_hand
+from .instance import guard
 from .instance.local import LocalInstance, list_ports, read_saved_nodes
 from .replies import NodeLine, parse_fields, parse_nodes
-from .resp import CommandError, Credentials, Unreachable
+from .resp import Client, CommandError, Credentials, Unreachable
 from .topology.desired import DesiredTopology, Instance
-from .topology.report import build_report, check_writes
+from .topology.discovery import read_views
+from .topology.report import check_writes, describe_cluster, list_problems_of_reachable
 from .topology.slots import format_ranges
 from .types import ClusterReport, InfoArguments, InstanceState, Layout, MemoryState, State
+from .users import check_logins
 
 
-def read_state(arguments: InfoArguments) -> State:
+def read_state(run: Run, arguments: InfoArguments) -> State:
     """Return what the module redis_cluster_info returns. Raises ValidationError, and PermissionError without root."""
     layout = select_keys(Layout, arguments)
     ports = arguments["ports"]
     if ports is None:
         ports = [] if arguments["nodes"] else list_ports(layout)
-    problems = []
+    problems: list[str] = []
+    warnings: list[str] = []
     if arguments["ports"] is None and not ports and not arguments["nodes"]:
         problems.append("this node has no instance. The playbook redis_cluster creates them")
 
@@ -36,16 +42,20 @@ def read_state(arguments: InfoArguments) -> State:
     member = None
     for port in ports:
         local = LocalInstance(layout, port)
-        instance, problem = _read_instance(local, write_test=arguments["write_test"])
+        instance, findings = _read_instance(run, local, write_test=arguments["write_test"])
         instances[str(port)] = instance
-        problems += [problem] if problem else []
+        problems += findings.errors
+        # A drill names no ports. It must not begin without the instance.
+        if arguments["ports"] is None and instance["is_stopped_by_hand"] and not findings.errors:
+            problems.append(describe_stopped_by_hand(local.unit))
+        warnings += findings.warnings
         if member is None and instance["running"] and instance["id"]:
             member = local
     other_ports = [port for port in list_ports(layout) if port not in ports] if arguments["ports"] is not None else []
 
-    cluster = None
+    cluster, problems_of_reachable = None, list[str]()
     try:
-        cluster = _read_cluster(arguments, member)
+        cluster, problems_of_reachable = _read_cluster(arguments, member)
     except (CommandError, OSError) as error:
         problems.append(f"cannot read the cluster: {error}")
     memory = read_memory_limit(read_text)
@@ -54,8 +64,10 @@ def read_state(arguments: InfoArguments) -> State:
         or (not ports and cluster is not None and any(node["reachable"] for node in cluster["nodes"].values())),
         problems=problems + (cluster["problems"] if cluster else []),
         instances=instances,
-        other_instances={str(port): _read_instance(LocalInstance(layout, port))[0] for port in other_ports},
+        other_instances={str(port): _read_instance(run, LocalInstance(layout, port))[0] for port in other_ports},
         cluster=cluster,
+        problems_of_reachable=problems_of_reachable,
+        locked_users=warnings,
         memory=MemoryState(bytes=memory.bytes, source=memory.source),
         os_family=detect_os_family(),
     )
@@ -66,6 +78,7 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
     return InstanceState(
         running=False,
         stopped=True,
+        is_stopped_by_hand=False,
         server="",
         tls_port=0,
         id=node_id,
@@ -80,8 +93,9 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
     )
 
 
-def _read_instance(local: LocalInstance, *, write_test: bool = False) -> tuple[InstanceState, str]:
-    """Return the state of an instance, and its problem or ''."""
+def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) -> tuple[InstanceState, Findings]:
+    """Return the state of an instance, and what is wrong with it."""
+    logins = Findings()
     saved = read_saved_nodes(local.written.config.get("dir"))
     state = create_stopped_instance(next((line.id for line in saved if line.is_myself), ""))
     try:
@@ -94,12 +108,38 @@ def _read_instance(local: LocalInstance, *, write_test: bool = False) -> tuple[I
                 # A server that was built without TLS returns nothing.
                 state["tls_port"] = int([0, *client.call("CONFIG", "GET", "tls-port")][-1])
             if write_test and not is_member and state["is_master"]:
-                client.call("SET", f"steadfast:verify:{os.getpid()}", "", "PX", 1)
+                _write_as_client(local, client.credentials, state["tls_port"])
+            if write_test and client.credentials.renamed.get("ACL") != "":
+                logins = check_logins(local.started.acl_text, client.call("ACL", "LIST"))
     except (CommandError, Unreachable) as error:
-        if isinstance(error, Unreachable) and error.is_refused:
-            return state, f"{local.unit} does not run. The playbook redis_cluster starts it"
-        return {**state, "stopped": False}, f"port {local.port}: {error}"
-    return state, ""
+        if isinstance(error, Unreachable) and error.is_refused and not state["running"]:
+            state["is_stopped_by_hand"] = local.is_stopped_by_hand(run)
+            return state, Findings(_explain_stopped(local, is_by_hand=state["is_stopped_by_hand"]))
+        return {**state, "stopped": False}, Findings([f"port {local.port}: {error}"])
+    return state, Findings(
+        *([f"port {local.port}: {text}" for text in texts] for texts in (logins.errors, logins.warnings))
+    )
+
+
+def _write_as_client(local: LocalInstance, credentials: Credentials, tls_port: int) -> None:
+    """Write to a standalone instance by the network. Raises CommandError, Unreachable."""
+    config = local.started.config
+    host = next((address for address in config.bind_addresses if address not in ("0.0.0.0", "::")), "127.0.0.1")
+    if tls_port:
+        credentials = replace(local.read_peer_credentials(), uses_tls=True)
+    with Client(host, tls_port or int(config.get("port")), credentials) as client:
+        client.call("SET", f"steadfast:verify:{os.getpid()}", "", "PX", 1)
+
+
+def _explain_stopped(local: LocalInstance, *, is_by_hand: bool) -> list[str]:
+    """Whether a cluster can do without a member that was stopped by hand, its other members tell."""
+    config = local.written.config
+    if is_by_hand:
+        is_standalone = bool(local.written.config_text) and config.get("cluster-enabled") != "yes"
+        return [describe_stopped_by_hand(local.unit, is_member=False)] if is_standalone else []
+    if refusal := config.get("dir") and guard.find_refusal(config.get("dir")):
+        return [f"{local.unit} refuses to start: {refusal}. {guard.ADVICE}"]
+    return [f"{local.unit} does not run. The playbook redis_cluster starts it"]
 
 
 def _describe_running(info: dict[str, str], lines: tuple[NodeLine, ...], tls_port: int) -> InstanceState:
@@ -108,6 +148,7 @@ def _describe_running(info: dict[str, str], lines: tuple[NodeLine, ...], tls_por
     return InstanceState(
         running=True,
         stopped=False,
+        is_stopped_by_hand=False,
         server=f"{info.get('server_name', 'redis')} {info.get('valkey_version') or info['redis_version']}",
         tls_port=tls_port,
         id=myself.id if myself else "",
@@ -122,8 +163,13 @@ def _describe_running(info: dict[str, str], lines: tuple[NodeLine, ...], tls_por
     )
 
 
-def _read_cluster(arguments: InfoArguments, member: Optional[LocalInstance]) -> Optional[ClusterReport]:
-    """Compare the cluster with the option ``nodes``. Without it, with the members that a local instance knows."""
+def _read_cluster(
+    arguments: InfoArguments, member: Optional[LocalInstance]
+) -> tuple[Optional[ClusterReport], list[str]]:
+    """Compare the cluster with the option ``nodes``. Without it, with the members that a local instance knows.
+
+    Return the report, and ``problems_of_reachable``.
+    """
     if arguments["nodes"]:
         desired, credentials = parse_desired_topology(arguments), build_credentials(arguments)
         if member and not credentials.renamed:
@@ -132,12 +178,16 @@ def _read_cluster(arguments: InfoArguments, member: Optional[LocalInstance]) -> 
         credentials = member.read_peer_credentials()
         desired = _infer_topology(member, credentials, allows_failed=bool(arguments["absent"]))
     else:
-        return None
+        return None, []
     check_majority = arguments["check_majority"] and bool(arguments["nodes"])
-    report, topology = build_report(desired, credentials, check_majority=check_majority)
-    if arguments["write_test"]:
-        report["problems"] += check_writes(topology, credentials)
-    return report
+    views = read_views(desired.instances, credentials, deep=True)
+    report, topology = describe_cluster(desired, views, check_majority=check_majority)
+    refused_writes = check_writes(topology, credentials) if arguments["write_test"] else []
+    report["problems"] += refused_writes
+    if arguments["nodes"]:
+        # The option says which instances are down.
+        return report, report["problems"]
+    return report, list_problems_of_reachable(desired, views) + refused_writes
 
 
 def _infer_topology(member: LocalInstance, credentials: Credentials, *, allows_failed: bool) -> DesiredTopology:

@@ -212,6 +212,7 @@ class InstanceState(TypedDict):
     running: bool
     #: Nothing listens on its socket. An instance that hangs or rejects the password is neither running nor stopped.
     stopped: bool
+    is_stopped_by_hand: bool
     #: such as 'redis 7.0.15'; empty unless it runs
     server: str
     tls_port: int
@@ -245,6 +246,10 @@ class State(CommonState):
     #: the other instances that have a unit on this node, by port
     other_instances: dict[str, InstanceState]
     cluster: Optional[ClusterReport]
+    #: the problems of the cluster that remain if the members that do not answer count as down
+    problems_of_reachable: list[str]
+    #: a warning for each user that an operator has switched off or deleted
+    locked_users: list[str]
     memory: MemoryState
     os_family: OsFamily
 
@@ -259,6 +264,8 @@ class Values(TypedDict):
     coordinator: str
     #: HOST:PORT of the instances that are known to be stopped, or do not exist yet
     stopped: list[str]
+    #: the ports of this host that were stopped by hand, and that the run leaves stopped
+    left_stopped: list[int]
     #: whether an instance is stopped or has no link to its master, so that the keys of all have to be counted
     counts_keys: bool
     #: whether the run compares and changes the files of the instances
@@ -320,6 +327,7 @@ class NodeConfig(TypedDict):
     connection: Connection
     goal: Goal
     stopped: list[str]
+    left_stopped: list[int]
     counts_keys: bool
 
 
@@ -349,8 +357,8 @@ class InstanceData(TypedDict):
     #: the slots of its shard, such as "0-5460", and its configuration epoch
     ranges: str
     epoch: int
-    #: "SLOT:KEYS SLOT:KEYS ..."
-    key_counts: str
+    #: checksums of its keys; see keys.py
+    keys: str
     is_stopped: bool
     #: seconds since its process started; 0 if it is stopped
     uptime: int
@@ -361,6 +369,8 @@ class InstanceData(TypedDict):
     #: The server cannot load its data, or its nodes.conf.
     is_damaged: bool
     has_damaged_nodes_conf: bool
+    #: Its AOF is gone or shorter than the start guard has seen it.
+    has_lost_writes: bool
 
 
 class InstanceValidation(TypedDict):

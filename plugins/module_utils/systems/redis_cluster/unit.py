@@ -9,6 +9,9 @@ import shlex
 from dataclasses import dataclass
 from typing import Optional
 
+#: redis_cluster_enabled -> the last line of the unit. If systemd differs from it, an operator has switched that.
+BOOT_MARKS = {True: "# The role has enabled this unit.\n", False: "# The role has disabled this unit.\n"}
+
 _MILLISECONDS = {"ms": 1, "msec": 1, "": 1000, "s": 1000, "sec": 1000, "m": 60_000, "min": 60_000}
 _TIME_PART = re.compile(r"\s*(\d+(?:\.\d+)?)\s*([a-z]*)")
 

@@ -109,6 +109,13 @@ def _validate_node_files(run: Run, config: NodeConfig, validation: Validation) -
         diff for diff in (*diff_entries(config["support_files"]), *diff_instance_files(config)) if diff
     ]
 
+    units = "".join(instance["unit"]["text"] for instance in config["instances"])
+    validation["errors"] += [
+        f"the units need {python} for their start guard. Install the package python3"
+        for python in sorted(set(re.findall(r"(?m)^ExecStartPre=(/\S+) .*/guard\.py ", units)))
+        if not os.access(python, os.X_OK)
+    ]
+
     is_enabled, is_new = is_unit_enabled(config["layout"], server["package_unit"]), not list_ports(config["layout"])
     is_active = (is_enabled or is_new) and run(["systemctl", "is-active", server["package_unit"]])[0] == 0
     validation["disables_package_unit"] = is_enabled and not is_active
@@ -124,6 +131,7 @@ def _validate_instances(config: NodeConfig, validation: Validation) -> None:
         result = validate_instance(config, instance, is_installed=validation["is_installed"])
         validation["instances"][str(instance["port"])] = result.validation
         validation["errors"] += result.errors
+        validation["warnings"] += result.warnings
         validation["unmet"] += [
             Unmet(
                 prerequisites=["network"],

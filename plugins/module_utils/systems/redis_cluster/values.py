@@ -10,6 +10,7 @@ import time
 from ...pipeline.errors import ValidationError, raise_errors
 from .arguments import parse_desired_topology
 from .params import get_client_port
+from .topology.desired import REPAIRS
 from .types import Connection, Goal, NodeArgument, Params, RedisCluster, TlsArgument, Values
 
 
@@ -33,7 +34,8 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     }
     # The playbooks for a running cluster leave the instances alone, unless a repair needs them.
     operation = cluster.shared_params["state"]
-    has_unlinked = not all(instance["is_linked"] for instance in instances.values())
+    left_stopped = [f"{host}:{port}" for host in cluster.params for port in _list_left_stopped(cluster, host)]
+    has_unlinked = not all(instance["is_linked"] or name in left_stopped for name, instance in instances.items())
     needs_repair = operation == "present" and has_unlinked
     return {
         host: Values(
@@ -42,12 +44,19 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
             goal=goal,
             coordinator=_choose_coordinator(cluster),
             stopped=[name for name, instance in instances.items() if instance["stopped"]],
+            left_stopped=_list_left_stopped(cluster, host),
             counts_keys=has_unlinked,
             manages_instances=not operation or needs_repair,
             rollback_dir=f"{params['data_dir']}/before-{date}",
         )
         for host, params in cluster.params.items()
     }
+
+
+def _list_left_stopped(cluster: RedisCluster, host: str) -> list[int]:
+    if "start_stopped" in cluster.shared_params["allowed_repairs"]:
+        return []
+    return [int(port) for port, instance in cluster.states[host]["instances"].items() if instance["is_stopped_by_hand"]]
 
 
 def _check_shared_variables(cluster: RedisCluster) -> list[str]:
@@ -110,7 +119,7 @@ def _list_nodes(cluster: RedisCluster, member: str) -> list[NodeArgument]:
             machine=str(instance.get("machine") or machine or member),
             weight=float(instance.get("weight", 1)),
             role=instance.get("role", "any"),
-            is_down=member not in cluster.params,
+            is_down=member not in cluster.params or int(instance["port"]) in _list_left_stopped(cluster, member),
         )
         for instance in instances
     ]
@@ -127,7 +136,7 @@ def _build_goal(cluster: RedisCluster) -> Goal:
         state=shared["state"] or "present",
         targets=shared["targets"],
         target_role=shared["target_role"],
-        allowed_repairs=shared["allowed_repairs"],
+        allowed_repairs=[word for word in shared["allowed_repairs"] if word in REPAIRS],
         allow_data_move=shared["allow_data_move"],
         leaving=[*leaving, *shared["failed_nodes"]],
     )

@@ -128,4 +128,4 @@ def test_platforms(variables: dict[str, Any], packages: list[str], unit: str) ->
 
 
 def test_the_role_can_allow_every_repair() -> None:
-    assert sorted(OPTIONS["redis_cluster_allowed_repairs"]["choices"]) == sorted(REPAIRS)
+    assert sorted(OPTIONS["redis_cluster_allowed_repairs"]["choices"]) == sorted([*REPAIRS, "start_stopped"])

@@ -7,12 +7,14 @@ from __future__ import annotations
 import dataclasses
 import functools
 from typing import Any
+from unittest import mock
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.systems.redis_cluster.health import check_health
 from module_utils.systems.redis_cluster.instance.data import describe_member
+from module_utils.systems.redis_cluster.keys import format_keys
 from module_utils.systems.redis_cluster.plan import plan_change
 from module_utils.systems.redis_cluster.state import create_stopped_instance
 from module_utils.systems.redis_cluster.topology.reconcile import create_empty_preview
@@ -80,9 +82,9 @@ def test_no_gate_stands_before_starts_and_repairs_in_an_outage() -> None:
 
 def test_a_restart_has_one_turn_for_each_instance_and_replicas_come_first() -> None:
     result = plan(RESTART)
-    assert result.tasks == ["apply", "change_topology", "rolling", "spread"]
+    assert result.tasks == ["apply", "change_topology", "rolling"]
     assert [turn.name for turn in result.turns] == [f"{host}:{port}" for port in ("7001", "7000") for host in HOSTS]
-    assert {tuple(turn.tasks) for turn in result.turns} == {("fail_over", "restart", "wait_healthy")}
+    assert {tuple(turn.tasks) for turn in result.turns} == {("fail_over", "restart", "wait_healthy", "fail_back")}
 
 
 def test_another_flavour_starts_with_snapshots() -> None:
@@ -143,7 +145,6 @@ def test_a_server_that_cannot_read_the_data_is_refused(server: str, target: str)
         ({"tls_switch": {"locked_out": ["192.0.2.9"], "closed_ports": ["7000"]}}, {}, UNSAFE),
         ({"tls_port": 8000}, {}, UNSAFE),
         ({**RESTART, "is_volatile": True}, {"replicas": 0}, UNSAFE),
-        ({**RESTART, "replicas": 0}, {"absent_members": ["n4"]}, UNSAFE),
         ({"action": "start", "id": "same"}, {}, {"allowed_repairs": ["reset_copy"]}),
     ],
 )
@@ -164,10 +165,10 @@ def test_no_master_starts_empty_while_its_replica_waits_for_it(empty: Any) -> No
 
 
 def test_a_replica_with_better_data_takes_over_before_its_master_starts() -> None:
-    shard = {**describe_member(()), "ranges": "0-9", "epoch": 1}
+    shard = {**describe_member(()), "ranges": "0-16383", "epoch": 1}
     data = {
         "n1:7000": {**shard, "id": "m", "error": "Bad file format", "is_damaged": True},
-        "n2:7001": {**shard, "id": "r", "master_id": "m", "key_counts": "3:305"},
+        "n2:7001": {**shard, "id": "r", "master_id": "m", "keys": format_keys(map(str, range(305)))},
     }
     each = {"action": "start", "has_aof": True}
     with pytest.raises(ValidationError, match=r"n1:7000 cannot load its data.*lose 305 of its 305 keys.*\[takeover\]"):
@@ -202,7 +203,49 @@ def test_consent_that_is_not_needed_gets_a_warning() -> None:
 
 
 def test_a_problem_of_the_cluster_is_listed_once() -> None:
-    report = {"problems": ["shared"], "warnings": ["no replicas"]}
+    report = {"problems": ["shared"], "warnings": ["no replicas"], "nodes": {}}
     states: Any = {host: make_state(problems=["own", "shared"], cluster=report) for host in HOSTS}
     assert check_health(states).not_checked == ["no replicas"]
     assert check_health(states).problems == ["n1: own", "n2: own", "n3: own", "shared"]
+
+
+def stop_by_hand(**variables: Any) -> Any:
+    """Return the cluster in which n2:7001 was stopped by hand."""
+    run = make_run(**variables)
+    run.states["n2"]["instances"]["7001"].update(is_stopped_by_hand=True, id="stopped")
+    return run.check()
+
+
+def test_an_instance_that_was_stopped_by_hand_counts_as_down_until_the_operator_starts_it() -> None:
+    for allowed, ports in (([], [7001]), (["start_stopped"], [])):
+        cluster = stop_by_hand(allowed_repairs=allowed)
+        down = [node["port"] for node in cluster.values["n1"]["connection"]["nodes"] if node["is_down"]]
+        assert (cluster.configs["n2"]["left_stopped"], down) == (ports, ports)
+        assert cluster.values["n1"]["goal"]["allowed_repairs"] == []
+
+
+def test_a_master_is_not_restarted_while_its_replica_is_stopped_by_hand() -> None:
+    with mock.patch.dict(globals(), render_cluster=stop_by_hand):
+        assert "n2:7001 was stopped by hand and stays stopped" in plan().warnings[0]
+        with pytest.raises(ValidationError, match=r"no replica can take over.*allow_unsafe_change"):
+            plan({**RESTART, "replicas": 0})
+        with pytest.raises(ValidationError, match=r"(?s)n2:7001 was stopped by hand.*no copy"):
+            plan(preview={"errors": ["no copy"]}, problems=["down"])
+
+
+@pytest.mark.parametrize(
+    ("silent_id", "remaining", "problems"),
+    [("stopped", [], []), ("crashed", [], ["refused"]), ("stopped", ["no master"], ["no master"])],
+)
+def test_a_stop_by_hand_is_a_warning_while_clients_are_served(silent_id: str, remaining: Any, problems: Any) -> None:
+    states = stop_by_hand().states
+    report = {"problems": ["refused"], "warnings": [], "nodes": {"x": {"id": silent_id, "reachable": False}}}
+    states["n1"].update(cluster=report, problems=["refused"], problems_of_reachable=remaining)
+    health = check_health(states)
+    first, *others = health.problems if problems else health.not_checked
+    assert first.startswith("n2:7001 was stopped by hand")
+    assert (others, bool(health.problems)) == (problems, bool(problems))
+
+
+def test_a_cluster_that_was_stopped_by_hand_is_not_healthy() -> None:
+    assert "was stopped by hand" in check_health(stop_by_hand().states).problems[0]

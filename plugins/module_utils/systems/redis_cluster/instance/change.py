@@ -18,19 +18,21 @@ from typing import Optional
 
 from ....host.files import read_text, write_atomically
 from ....host.process import HostError, Run, poll
-from ....host.systemd import read_journal, systemctl
+from ....host.systemd import mark_stop, read_journal, systemctl
 from ..parser import parse_config
 from ..replies import parse_fields, parse_nodes
-from ..resp import Client
+from ..resp import Client, CommandError
 from ..topology.takeover import take_over
+from ..topology.transfer import call_all
 from ..types import InstanceConfig, NodeConfig, Preparation
+from ..unit import BOOT_MARKS
 from .compare import ServerSettings, compare_instance
 from .data import keep_files, prepare_files
+from .guard import remove_record
 from .local import LocalInstance, load_wanted_files
 
 #: How long a snapshot or the rewrite of an AOF may take.
 SAVE_SECONDS = 3600
-_NO_FAILOVER = "cluster-replica-no-failover"
 _BACKGROUND_JOBS = ("loading", "rdb_bgsave_in_progress", "aof_rewrite_in_progress", "aof_rewrite_scheduled")
 
 
@@ -45,9 +47,10 @@ class InstanceChange:
     def start(self, preparations: Collection[Preparation] = ()) -> None:
         """Stop it if it runs, write its files, give its data to the user of the server, and start it."""
         if self._local.written.unit_text:
+            mark_stop(self._local.unit)
             systemctl(self._run, "stop", self._local.unit)
         prepare_files(self._wanted.config, preparations)
-        self._write_files()
+        self.write_files()
         try:
             systemctl(self._run, "start", self._local.unit)
         except HostError as error:
@@ -62,6 +65,7 @@ class InstanceChange:
         if running and running.settings.info["loading"] == "0":
             save_snapshot(self._local, directory)
         else:
+            mark_stop(self._local.unit)
             self._run(["systemctl", "stop", self._local.unit])
             keep_files(self._wanted.config, f"{directory}/{self._local.port}")
 
@@ -70,8 +74,8 @@ class InstanceChange:
         with self._local.connect() as client:
             take_over(client)
 
-    def restart(self) -> None:
-        """Restart an instance that answers."""
+    def restart(self, tested: Optional[ServerSettings]) -> None:
+        """Restart an instance that answers. What an operator has changed in it is set again."""
         with self._local.connect() as client:
             # An AOF that has a command under its former name cannot be loaded.
             renamed = client.credentials.renamed
@@ -79,12 +83,13 @@ class InstanceChange:
             if _wait_until_idle(client)["aof_enabled"] == "1" and needs_rewrite:
                 client.call("BGREWRITEAOF")
                 _wait_until_idle(client)
-            is_held_back = client.pipeline([["CONFIG", "GET", _NO_FAILOVER]])[0] == [_NO_FAILOVER, "yes"]
+            difference = compare_instance(self._wanted, tested, self._local.read_running(client))
         self.start()
-        # What an operator has switched by hand stays so.
-        if is_held_back and not any(files.config.find(_NO_FAILOVER) for files in (self._local.started, self._wanted)):
-            with LocalInstance(self._node["layout"], self._local.port, self._node["passwords"]).connect() as client:
-                client.pipeline([["CONFIG", "SET", _NO_FAILOVER, "yes"]])
+        settings = [["CONFIG", "SET", *pair] for pair in difference.settings_by_hand.items()]
+        with LocalInstance(self._node["layout"], self._local.port, self._node["passwords"]).connect() as client:
+            # The new files may have disabled these commands.
+            commands = [*difference.users_by_hand.values(), *settings]
+            call_all(client, [command for command in commands if client.credentials.renamed.get(command[0]) != ""])
 
     def reload(self, tested: Optional[ServerSettings]) -> None:
         """Change what needs no restart. Files come last: with ``appendonly yes`` and no AOF it would start empty."""
@@ -101,15 +106,22 @@ class InstanceChange:
                 client.call("CONFIG", "SET", *(word for pair in difference.settings.items() for word in pair))
             if "tls-cert-file" in difference.settings:
                 write_atomically(f"{local.runtime_dir}/certificate", b"", 0o600)
+            if difference.settings.keys() & {"appendonly", "cluster-announce-ip"}:
+                remove_record(self._instance["required"]["dir"])
             if "appendonly" in difference.settings:
                 _wait_until_idle(client)
             if difference.loads_users:
-                client.call("ACL", "LOAD")
+                # One transaction, so that a user that was switched off by hand is never on.
+                replies = call_all(client, [["MULTI"], ["ACL", "LOAD"], *difference.users_by_hand.values(), ["EXEC"]])
+                for error in (reply for reply in replies[-1] if isinstance(reply, CommandError)):
+                    raise error
+                write_atomically(f"{local.runtime_dir}/known.acl", self._wanted.acl_text.encode(), 0o600)
         if not difference.replaces_server:
-            self._write_files()
+            self.write_files()
 
     def reset(self) -> None:
         """Rename its data directory, and start it empty and with a new identity."""
+        mark_stop(self._local.unit)
         self._run(["systemctl", "stop", self._local.unit])
         data_dir = self._instance["required"]["dir"]
         os.rename(data_dir, f"{data_dir}.copy-{time.strftime('%Y%m%dT%H%M%S')}")
@@ -118,7 +130,8 @@ class InstanceChange:
     def _write_acl(self, group: str) -> None:
         write_atomically(self._instance["acl"]["path"], self._wanted.acl_text.encode(), 0o640, group=group)
 
-    def _write_files(self) -> None:
+    def write_files(self) -> None:
+        """Write its files, and give its data to the user of the server."""
         account = pwd.getpwnam(self._node["server"]["user"])
         group, data_dir = grp.getgrgid(account.pw_gid).gr_name, self._instance["required"]["dir"]
         os.makedirs(data_dir, mode=0o750, exist_ok=True)
@@ -130,11 +143,13 @@ class InstanceChange:
         write_atomically(own_file, self._remove_managed_lines(own_file).encode(), 0o600, account.pw_name, group)
         self._write_acl(group)
         write_atomically(self._instance["config"]["path"], self._wanted.config_text.encode(), 0o640, group=group)
-        write_atomically(self._instance["unit"]["path"], self._wanted.unit_text.encode())
-        if self._local.is_enabled == self._node["enabled"]:
-            systemctl(self._run, "daemon-reload")
-        else:
-            systemctl(self._run, "enable" if self._node["enabled"] else "disable", self._local.unit)
+        unit_path, is_enabled = self._instance["unit"]["path"], self._node["enabled"]
+        if self._local.needs_boot_change(is_enabled):
+            # Without the mark, so that the next run finishes this if it is interrupted.
+            write_atomically(unit_path, self._wanted.unit_text.removesuffix(BOOT_MARKS[is_enabled]).encode())
+            systemctl(self._run, "enable" if is_enabled else "disable", self._local.unit, "--no-reload")
+        write_atomically(unit_path, self._wanted.unit_text.encode())
+        systemctl(self._run, "daemon-reload")
 
     def _remove_managed_lines(self, own_file: str) -> str:
         """CONFIG REWRITE copies the role's directives into the server's own file. There they would stay for ever."""

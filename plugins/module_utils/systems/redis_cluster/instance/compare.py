@@ -13,18 +13,23 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Optional
 
-from ....host.systemd import parse_revision
+from ....host.systemd import REVISION, parse_revision
 from ..acl import parse_acl
 from ..parser import Config
 from ..rules import SHARED_COMMANDS
 from ..unit import parse_service
+from ..users import find_user_changes, index_users
 
 #: A test start has other values for these. They need a restart: CONFIG SET does not move the cluster bus.
 SANDBOX_DIRECTIVES = (
     "port tls-port cluster-port bind dir aclfile unixsocket replicaof include daemonize supervised pidfile logfile"
 ).split()
+#: CONFIG_MIN_RESERVED_FDS in src/server.h
+_RESERVED_FILES = 32
 #: Directive -> its value without TLS. All instances of a cluster have to change these at the same moment.
 TRANSPORT = {"port": "0", "tls-port": "0", "tls-cluster": "no", "tls-replication": "no"}
+#: Directive -> its default in all versions. Operators switch these while an instance runs.
+_SWITCHES = {"cluster-replica-no-failover": "no", "cluster-allow-reads-when-down": "no", "min-replicas-to-write": "0"}
 #: Directive -> its default, and its name for the user. With another value, an instance loses its data or its identity.
 STORAGE = {
     "dir": ("", "redis_cluster_data_dir"),
@@ -82,6 +87,9 @@ class Difference:
     #: It gets another program or user, so its files must stay as they are until it is stopped.
     replaces_server: bool = False
     switches_tls: bool = False
+    #: What an operator has changed: user -> the command that repeats it, and directive -> value.
+    users_by_hand: dict[str, list[str]] = field(default_factory=dict)
+    settings_by_hand: dict[str, str] = field(default_factory=dict)
 
 
 def compare_instance(wanted: InstanceFiles, tested: Optional[ServerSettings], running: RunningInstance) -> Difference:
@@ -96,8 +104,8 @@ def compare_instance(wanted: InstanceFiles, tested: Optional[ServerSettings], ru
     if not is_same_build or _get_program(wanted) != _get_program(started):
         difference.replaces_server = True
         difference.restart_reasons.append("another server program")
-    elif parse_revision(wanted.unit_text) != parse_revision(started.unit_text):
-        difference.restart_reasons.append("the unit changes")
+    if parse_revision(wanted.unit_text) != parse_revision(started.unit_text):
+        difference.restart_reasons += _describe_unit_change(wanted, started)
     if running.has_new_include:
         difference.restart_reasons.append("an included file changes")
 
@@ -111,10 +119,62 @@ def compare_instance(wanted: InstanceFiles, tested: Optional[ServerSettings], ru
     if difference.switches_tls and not difference.restart_reasons:
         difference.restart_reasons.append("TLS changes")
     if current.users:
-        difference.loads_users = sorted(current.users) != sorted(tested.users if tested else ())
+        _compare_users(wanted, tested, running, difference)
     elif wanted.acl_text != started.acl_text:
         difference.restart_reasons.append("users change")
+    is_comparable = not (difference.replaces_server or running.has_new_include)
+    difference.settings_by_hand = _find_settings_by_hand(wanted.config, tested if is_comparable else None, running)
     return difference
+
+
+def _describe_unit_change(wanted: InstanceFiles, started: InstanceFiles) -> list[str]:
+    """Name the settings of the unit that change, so that the plan can tell their effect."""
+    after, before = (
+        {(setting.name, setting.value) for setting in parse_service(files.unit_text, port=0).settings}
+        for files in (wanted, started)
+    )
+    names = {name for name, value in after ^ before if not value.startswith(f"{REVISION}=")} if before else set()
+    return [f"{name} changes" for name in sorted(names)] or ["the unit changes"]
+
+
+def _is_same_version(tested: ServerSettings, current: ServerSettings) -> bool:
+    """Other versions spell the rights of users differently."""
+    first, second = (
+        (settings.info.get("valkey_version") or settings.info["redis_version"]).split(".")[:2]
+        for settings in (tested, current)
+    )
+    return first == second
+
+
+def _compare_users(
+    wanted: InstanceFiles, tested: Optional[ServerSettings], running: RunningInstance, difference: Difference
+) -> None:
+    current, loaded_text = running.settings, running.started.acl_text
+    expected = tested.users if tested and _is_same_version(tested, current) else ()
+    difference.users_by_hand = find_user_changes(loaded_text, wanted.acl_text, current.users, expected)
+    has_other_default = index_users(current.users)["default"] != index_users(expected or current.users)["default"]
+    difference.loads_users = loaded_text != wanted.acl_text or has_other_default
+
+
+def _find_settings_by_hand(
+    wanted: Config, tested: Optional[ServerSettings], running: RunningInstance
+) -> dict[str, str]:
+    """Return the directives that the role does not write, and that have another value than a start would give."""
+    current = running.settings.values
+    managed = {*wanted.names, *running.started.config.names, *running.set_since_start, *SANDBOX_DIRECTIVES}
+    if tested is None or not tested.values:
+        return {
+            name: current[name]
+            for name, off in _SWITCHES.items()
+            if name not in managed and current.get(name, off) != off
+        }
+    return {
+        name: value
+        for name, value in current.items()
+        if value != tested.values.get(name, value) and name not in managed and name not in tested.immutable
+        # The server lowers maxclients by itself, to fit LimitNOFILE.
+        if not name.startswith(("tls-", "maxclients", "requirepass"))
+    }
 
 
 def find_storage_changes(wanted: Config, before: Config, *, can_enable_aof: bool) -> list[str]:
@@ -139,7 +199,8 @@ def find_obstacles(wanted: InstanceFiles, running: RunningInstance, difference: 
     for label in find_storage_changes(wanted.config, started.config, can_enable_aof=can_enable_aof):
         yield (
             f"{label} cannot change while the instance runs: it would not find its files. "
-            "Stop the instances of one machine, move the files, and run again with the new value for that machine"
+            "Stop the instances of one machine, move the files, and run again with the new value for that machine "
+            "and redis_cluster_allowed_repairs: [start_stopped]"
         )
     used = [int(key[2:]) for key in current.info if re.fullmatch(r"db\d+", key)]
     databases = wanted.config.get("databases", "16")
@@ -149,7 +210,10 @@ def find_obstacles(wanted: InstanceFiles, running: RunningInstance, difference: 
         return
     for command in SHARED_COMMANDS:
         if before.get(command) != after.get(command):
-            yield f"{command} needs one name on all instances. To rename it, stop all instances and run again"
+            yield (
+                f"{command} needs one name on all instances. To rename it, stop all instances, and run again with "
+                "redis_cluster_allowed_repairs: [start_stopped]"
+            )
     if difference.switches_tls and not current.values:
         yield "a change of TLS needs CONFIG, which is disabled. Give it a name with rename-command in a run before"
     if difference.switches_tls and difference.replaces_server:
@@ -161,8 +225,17 @@ def find_obstacles(wanted: InstanceFiles, running: RunningInstance, difference: 
         )
 
 
-def find_exceeded_limits(tested: Optional[ServerSettings], current: ServerSettings) -> Iterator[str]:
+def find_exceeded_limits(
+    wanted: InstanceFiles, tested: Optional[ServerSettings], running: RunningInstance
+) -> Iterator[str]:
     """Yield a message for each new limit that is below what the instance uses."""
+    current = running.settings
+    files, files_before = (
+        parse_service(unit.unit_text, 0).find("LimitNOFILE").value for unit in (wanted, running.started)
+    )
+    clients = int(current.info["connected_clients"])
+    if files.isdigit() and files != files_before and int(files) < clients + _RESERVED_FILES:
+        yield f"LimitNOFILE {files} is too low for the {clients} clients that the instance has now"
     for name, usage in (("maxmemory", "used_memory"), ("maxclients", "connected_clients")):
         limit = int(tested.values.get(name, 0)) if tested else 0
         current_limit = int(current.info.get(name, 0))

@@ -10,17 +10,18 @@ import os
 import re
 import shutil
 import time
-from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 
 from ....host.files import read_text
+from ..keys import format_keys
 from ..parser import Config, quote_word
 from ..replies import NodeLine, parse_fields, parse_nodes
 from ..resp import Client, CommandError
-from ..topology.slots import compute_slot, format_ranges
-from ..topology.transfer import TransferError, count_keys_by_slot, scan_keys
+from ..topology.slots import format_ranges
+from ..topology.transfer import TransferError, scan_keys
 from ..types import InstanceData, Preparation
 from .compare import STORAGE
+from .guard import has_lost_writes, remove_record
 from .local import read_saved_nodes
 from .snapshot import LoadError, serve_files
 
@@ -43,7 +44,7 @@ def read_running_data(client: Client) -> InstanceData:
     if "master_host" in info:
         data["master_address"] = f"{info['master_host']}:{info['master_port']}"
     if "db0" in info and info.get("master_link_status") != "up":
-        data["key_counts"] = _format_counts(_scan_slots(client) if data["master_id"] else count_keys_by_slot(client))
+        data["keys"] = _read_keys(client)
     return data
 
 
@@ -53,6 +54,7 @@ def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
     data = describe_member(read_saved_nodes(data_dir))
     if is_nodes_conf_damaged(read_text(f"{data_dir}/nodes.conf")):
         data = {**describe_member(()), "has_damaged_nodes_conf": True}
+    data["has_lost_writes"] = has_lost_writes(data_dir)
     paths = _list_data_files(config)
     if not paths:
         return data
@@ -63,7 +65,7 @@ def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
     try:
         data["age"] = max(0, int(time.time() - max(map(os.path.getmtime, paths))))
         with serve_files(binary, user, lambda directory: _copy_files(data_dir, paths, directory), text) as client:
-            data["key_counts"] = _format_counts(_scan_slots(client))
+            data["keys"] = _read_keys(client)
     except (TransferError, CommandError, OSError) as error:
         # The server's own advice is left out: redis-check-aof --fix cuts the AOF off at the damage.
         damage = _DAMAGE.search(error.log) if isinstance(error, LoadError) else None
@@ -89,6 +91,8 @@ def keep_files(config: Config, directory: str) -> None:
 
 def prepare_files(config: Config, preparations: Collection[Preparation]) -> None:
     """Change the files of a stopped instance. ``keep_files`` comes first if any is removed. Raises OSError."""
+    # The run has compared its keys.
+    remove_record(config.get("dir"))
     nodes_conf = f"{config.get('dir')}/nodes.conf"
     if "remove_data" in preparations:
         for path in _list_data_files(config):
@@ -104,17 +108,8 @@ def prepare_files(config: Config, preparations: Collection[Preparation]) -> None
             file.write(text)
 
 
-def parse_counts(text: str) -> dict[int, int]:
-    """Return slot -> number of keys from ``key_counts``."""
-    return {int(slot): int(count) for slot, count in (pair.split(":") for pair in text.split())}
-
-
-def _format_counts(counts: Mapping[int, int]) -> str:
-    return " ".join(f"{slot}:{count}" for slot, count in counts.items())
-
-
-def _scan_slots(client: Client) -> Mapping[int, int]:
-    return Counter(compute_slot(key) for keys in scan_keys(client) for key in keys)
+def _read_keys(client: Client) -> str:
+    return format_keys(key for keys in scan_keys(client) for key in keys)
 
 
 def describe_member(lines: Sequence[NodeLine]) -> InstanceData:
@@ -128,13 +123,14 @@ def describe_member(lines: Sequence[NodeLine]) -> InstanceData:
         shard_ids=[line.id for line in lines if head and head.id in (line.id, line.master) and not line.is_myself],
         ranges=format_ranges(head.slots) if head else "",
         epoch=head.epoch if head else 0,
-        key_counts="",
+        keys="",
         is_stopped=True,
         uptime=0,
         age=-1,
         error="",
         is_damaged=False,
         has_damaged_nodes_conf=False,
+        has_lost_writes=False,
     )
 
 

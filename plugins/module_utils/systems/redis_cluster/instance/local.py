@@ -12,10 +12,12 @@ from dataclasses import replace
 from typing import Optional
 
 from ....host.files import read_text
+from ....host.process import Run
+from ....host.systemd import describe_manual_stop
 from ..replies import NodeLine, parse_fields, parse_nodes
 from ..resp import Client, CommandError, Credentials, Unreachable
 from ..types import InstanceConfig, Layout
-from ..unit import parse_service
+from ..unit import BOOT_MARKS, parse_service
 from .compare import InstanceFiles, RunningInstance, ServerSettings
 from .includes import parse_with_includes
 
@@ -90,6 +92,14 @@ class LocalInstance:
     def is_enabled(self) -> bool:
         """Whether it starts at boot."""
         return is_unit_enabled(self.layout, self.unit)
+
+    def is_stopped_by_hand(self, run: Run) -> bool:
+        """Tell whether the role has set its unit up, and an operator has stopped or masked it."""
+        return os.path.lexists(self.unit_path) and bool(describe_manual_stop(run, self.unit))
+
+    def needs_boot_change(self, is_wanted: bool) -> bool:
+        """Tell whether the run enables or disables its unit. It does so once for each change of the variable."""
+        return self.is_enabled != is_wanted and not self.written.unit_text.endswith(BOOT_MARKS[is_wanted])
 
     def connect(self) -> Client:
         """Log in with the first password that is accepted. Raises CommandError, Unreachable."""

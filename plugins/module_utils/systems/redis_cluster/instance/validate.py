@@ -27,6 +27,10 @@ from .local import LocalInstance, load_wanted_files, read_saved_nodes
 from .sandbox import Rejected, run_test_server
 
 _PORT_DIRECTIVES = ("port", "tls-port", "cluster-port")
+_LAYOUT_ERROR = (
+    "it runs with another redis_cluster_service_name, redis_cluster_unit_dir or redis_cluster_runtime_dir. Set the "
+    "former value. To change it, stop and disable the instances of one machine, remove their units, and run again"
+)
 
 
 @dataclass
@@ -35,6 +39,7 @@ class InstanceResult:
 
     validation: InstanceValidation
     errors: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
     #: addresses in ``bind`` that the node does not have
     missing_addresses: list[str] = field(default_factory=list)
 
@@ -56,6 +61,18 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
         return result
 
     local = LocalInstance(node["layout"], instance["port"], node["passwords"])
+    if local.is_enabled != node["enabled"] and not local.needs_boot_change(node["enabled"]):
+        was, verb = ("enabled", "disable") if local.is_enabled else ("disabled", "enable")
+        result.warnings.append(
+            f"{local.unit} was {was} by hand and stays so. To undo it: systemctl {verb} {local.unit}"
+        )
+    if local.port in node["left_stopped"]:
+        _inspect_stopped(local, wanted.config, result.validation)
+        # The unit of a masked instance is a link to /dev/null, and stays one.
+        is_written = local.written == wanted or not local.written.unit_text
+        result.validation["action"] = "none" if is_written else "reload"
+        result.validation["reasons"] = [] if is_written else ["its files differ; it stays stopped"]
+        return result
     try:
         running = local.read_if_running()
         is_loading = running is not None and running.settings.info["loading"] == "1"
@@ -76,6 +93,12 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
         result.validation["unsafe"] = [f"{error}. It would be restarted without a failover"]
         return result
     if running is None:
+        if (
+            os.path.exists(former := local.written.config.get("unixsocket"))
+            and os.path.dirname(former) != local.runtime_dir
+        ):
+            result.errors = [f"instance {local.port}: {_LAYOUT_ERROR}"]
+            return result
         _inspect_stopped(local, wanted.config, result.validation)
         # Without the server, files cannot be read. The run plans again after it has installed it.
         if is_installed or not result.validation["data_format"]:
@@ -177,15 +200,22 @@ def _compare_running(
 ) -> None:
     difference, validation = compare.compare_instance(wanted, tested, running), result.validation
     reasons = [*difference.restart_reasons, *(f"{name} changes" for name in difference.settings)]
-    if difference.loads_users and not difference.replaces_server:
+    if difference.loads_users:
         reasons.append("users change")
-    if local.is_enabled != node["enabled"]:
+    if local.needs_boot_change(node["enabled"]):
         reasons.append("start at boot changes")
     if not reasons and local.written != wanted:
         reasons.append("its files differ")
     validation["action"] = "restart" if difference.restart_reasons else "reload" if reasons else "none"
     validation["reasons"] = reasons
-    validation["unsafe"] = list(compare.find_exceeded_limits(tested, running.settings))
+    validation["unsafe"] = list(compare.find_exceeded_limits(wanted, tested, running))
+    if difference.users_by_hand:
+        result.warnings.append(
+            f"instance {local.port}: what was changed by hand in the users {', '.join(difference.users_by_hand)} stays "
+            "so. A crash or a reboot undoes it. To keep it, put it into redis_cluster_users"
+        )
+    if not local.written.unit_text:
+        result.errors.append(_LAYOUT_ERROR)
     result.errors += compare.find_obstacles(wanted, running, difference)
     if difference.restart_reasons and running.settings.info["cluster_enabled"] == "1":
         _inspect_member_restart(node["address"], local, wanted.config, running, result)

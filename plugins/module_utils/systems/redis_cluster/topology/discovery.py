@@ -42,6 +42,7 @@ def read_view(
     ``deep`` also finds out in which slots keys are, which takes a command per slot, and why a replica has no link.
     """
     view = View(address, name, instance)
+    label = name if name == address else f"{name} ({address})"
     try:
         with connect(address, credentials) as client:
             info, cluster, nodes, keys = call_all(
@@ -55,10 +56,10 @@ def read_view(
                 )
         return view
     except Unreachable as error:
-        return View(address, name, instance, f"{name} ({address}): {str(error).split(': ', 1)[-1]}", error.is_refused)
+        return View(address, name, instance, f"{label}: {str(error).split(': ', 1)[-1]}", error.is_refused)
     except (CommandError, ValueError) as error:
         meaning = next((meaning for mark, meaning in ERROR_MEANINGS if mark in str(error)), error)
-        return View(address, name, instance, f"{name} ({address}): {meaning}")
+        return View(address, name, instance, f"{label}: {meaning}")
 
 
 def _find_misplaced_slots(client: Client, view: View) -> frozenset[int]:

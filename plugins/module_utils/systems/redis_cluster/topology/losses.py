@@ -23,6 +23,14 @@ def ask_consent(allowed: Collection[str], problem: str, repairs: Mapping[str, st
     return [". ".join([problem, *offers])]
 
 
+def advise_merge(names: str) -> str:
+    """Return how to keep the keys of running instances. SAVE comes first: without an AOF, a stop may not save them."""
+    return (
+        f"To keep all keys, do this with {names}: send SAVE, stop the unit, and delete nodes.conf. "
+        "Then allow start_stopped and merge_keys"
+    )
+
+
 def require_repair(builder: Builder, problem: str, **repairs: str) -> list[str]:
     """Call ``ask_consent`` with the repairs that this run may make."""
     return ask_consent(builder.desired.allowed_repairs, problem, repairs)
@@ -48,10 +56,8 @@ def check_rivals(builder: Builder) -> list[str]:
         is_forgotten = all(line.id != member.id for line in other.view.nodes)
         if slots and loser.view.keys and (is_forgotten or (loser is member and loser.view.unique_keys)):
             count = loser.view.unique_keys or loser.view.keys
-            problem = (
-                f"{member.name} claims {describe_slots(slots)} of {other.name}. "
-                f"To keep all keys, stop {member.name} and its replicas, delete their nodes.conf, and allow merge_keys"
-            )
+            advice = advise_merge(f"{member.name} and its replicas")
+            problem = f"{member.name} claims {describe_slots(slots)} of {other.name}. {advice}"
             effect = f"deletes the keys of {loser.name} in these slots ({count}), and keeps a copy"
             errors += require_repair(builder, problem, lose_data=effect)
             builder.keep(loser.id, count)
@@ -69,7 +75,7 @@ def check_cut_off_replicas(builder: Builder) -> list[str]:
             is_newer = bool(master.slots) and has_copy(current, replica) and unique >= missing
             problem = (
                 f"{replica.name} has {unique} keys that its master {master.name} lacks, and lacks {missing} of the "
-                f"master's. To keep all keys, stop {replica.name}, delete its nodes.conf, and allow merge_keys"
+                f"master's. {advise_merge(replica.name)}"
             )
             repairs = {"lose_data": f"deletes the {unique} keys, and keeps a copy"}
             if is_newer and (not missing or "lose_data" in allowed):
@@ -116,7 +122,7 @@ def check_reassigned_replicas(builder: Builder) -> list[str]:
         if member and member.master and member.view.unique_keys and not builder.is_kept(member.id):
             problem = (
                 f"{member.name} has to give up its data, but has {member.view.unique_keys} keys that no master has. "
-                f"To keep them, stop {member.name}, delete its nodes.conf, and allow merge_keys"
+                f"{advise_merge(member.name)}"
             )
             errors += require_repair(builder, problem, lose_data="deletes them, and keeps a copy")
             builder.steps.insert(0, Keep(member.id, member.view.unique_keys))

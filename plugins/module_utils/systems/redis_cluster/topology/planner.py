@@ -25,7 +25,7 @@ def plan_goal(desired: DesiredTopology, topology: Topology, goal: Goal) -> Plan:
     if goal["state"] == "failover":
         return plan_failover(desired, topology, goal["targets"], to_master=goal["target_role"] == "master")
     if goal["state"] == "spread":
-        return plan_spread(desired, topology)
+        return plan_spread(desired, topology, goal["targets"])
     return plan_present(desired, topology, is_exact=goal["state"] == "balanced")
 
 
@@ -54,8 +54,15 @@ def plan_present(desired: DesiredTopology, topology: Topology, *, is_exact: bool
     return builder.plan()
 
 
-def plan_spread(desired: DesiredTopology, topology: Topology) -> Plan:
-    """Return the failovers after which no machine has more masters than its share. Raises ValidationError."""
+def plan_spread(desired: DesiredTopology, topology: Topology, targets: Sequence[str] = ()) -> Plan:
+    """Return the failovers after which no machine has more masters than its share. Raises ValidationError.
+
+    With ``targets``, only these replicas are promoted.
+    """
+
+    def is_candidate(member: Member) -> bool:
+        return not member.master or (_can_take_over(member) and (not targets or member.name in targets))
+
     builder = Builder(desired, topology)
     masters = builder.topology.serving_masters()
     reasons = [f"{master.name} does not answer. {RUN_FIX}" for master in masters if not master.is_alive]
@@ -63,7 +70,7 @@ def plan_spread(desired: DesiredTopology, topology: Topology) -> Plan:
         raise ValidationError(*(reasons or ["there is no cluster yet. Run the playbook redis_cluster"]))
     shards = [
         [
-            Place(member.id, member.machine, member.may_be_master and (not member.master or _can_take_over(member)))
+            Place(member.id, member.machine, member.may_be_master and is_candidate(member))
             for member in builder.topology.shard(master)
         ]
         for master in masters

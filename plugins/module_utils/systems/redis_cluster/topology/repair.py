@@ -11,7 +11,7 @@ from ....pipeline.errors import ValidationError
 from .builder import Builder
 from .checks import describe_copy, knows_address
 from .desired import BUS_OFFSET
-from .losses import check_cut_off_replicas, check_rivals, check_stale_masters, has_copy, require_repair
+from .losses import advise_merge, check_cut_off_replicas, check_rivals, check_stale_masters, has_copy, require_repair
 from .model import Member
 from .slots import describe_slots, divide_slots
 from .steps import Announce, Close, Keep, Merge, Reset
@@ -202,7 +202,7 @@ def _serve_all_keys(builder: Builder) -> list[str]:
             if not member.master:
                 merged.append(member)
             elif member.master not in {other.id for other in outside}:
-                problem += ", and is a replica. Send it CLUSTER FAILOVER TAKEOVER, so that its keys can be read"
+                problem += f", and is a replica. {advise_merge(member.name)}"
                 errors += require_repair(builder, problem, lose_data="deletes them, and keeps a copy")
     if merged or current.open_slots:
         # Keys can be written only while all slots are served.

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 
 from ..resp import CommandError, Credentials, Unreachable
 from ..types import ClusterReport, NodeReport
@@ -27,7 +28,25 @@ def build_report(
     Without ``check_majority``, a machine with the majority of masters is only a warning. During a rolling restart, that
     comes and goes.
     """
-    views = read_views(desired.instances, credentials, deep=True)
+    return describe_cluster(
+        desired, read_views(desired.instances, credentials, deep=True), check_majority=check_majority
+    )
+
+
+def list_problems_of_reachable(desired: DesiredTopology, views: Sequence[View]) -> list[str]:
+    """Return the problems that remain if the instances that do not answer count as down. Pure."""
+    changed = [
+        replace(view, instance=replace(view.instance, is_down=True)) if view.error and view.instance else view
+        for view in views
+    ]
+    desired = replace(desired, instances=tuple(view.instance for view in changed if view.instance))
+    return checks.find_problems(desired, build_topology(changed), changed)
+
+
+def describe_cluster(
+    desired: DesiredTopology, views: Sequence[View], *, check_majority: bool
+) -> tuple[ClusterReport, Topology]:
+    """Do what ``build_report`` does, with answers that were read before. Pure."""
     topology = build_topology(views)
     states = {view.cluster.get("cluster_state") for view in views if not view.error}
     majority_risk = checks.find_majority_risk(desired, topology)

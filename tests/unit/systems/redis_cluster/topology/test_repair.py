@@ -240,6 +240,9 @@ def test_spread_restores_what_a_lost_machine_has_skewed(world: World, desired: D
     assert plan_present(wanted, world.topology(wanted)).steps == ()
     plan = plan_spread(wanted, world.topology(wanted))
     assert [type(step) for step in plan.steps] == [Promote]
+    # A run promotes only new instances, and so does not undo a failover by hand.
+    assert plan_spread(wanted, world.topology(wanted), ["a0", "a1"]).steps == plan.steps
+    assert plan_spread(wanted, world.topology(wanted), ["new"]).steps == ()
     world.run(plan)
     assert max(world.topology(wanted).masters_by_machine().values()) == 1
 

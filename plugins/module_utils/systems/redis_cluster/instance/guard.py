@@ -1,0 +1,179 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The start guard: the unit of a cluster member runs this file before each start, and after each stop.
+
+    guard.py start|stop DATA_DIR CONFIG_FILE
+
+A replica replaces its data with that of whatever answers at its master's address. A run compares both sides before
+a start; systemd cannot. So the guard refuses the starts that are known to do harm, and keeps a copy before all others.
+The role copies this file to the nodes. So it imports only the standard library.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import json
+import os
+import re
+import shutil
+import socket
+import sys
+import time
+from collections.abc import Sequence
+from dataclasses import asdict, dataclass, field
+from pathlib import Path
+
+RECORD = "guard.json"
+COPIES = "before-start"
+MAX_COPIES = 2
+#: A copy is made only if this multiple of its size is free: one for the copy, two for the next snapshot and AOF.
+FREE_SPACE_FACTOR = 3
+ADVICE = "Run the playbook redis_cluster_fix, which compares its keys with its shard first"
+
+
+@dataclass
+class Record:
+    """What the guard saw at the last start or stop."""
+
+    #: the name of the data directory, which is the port
+    directory: str = ""
+    #: the address that the instance announces, if the node had it
+    address: str = ""
+    #: name -> bytes, for the files of the AOF
+    aof_sizes: dict[str, int] = field(default_factory=dict)
+
+
+def find_refusal(data_dir: str) -> str:
+    """Return why an instance must not start without a comparison of keys, or ''."""
+    record, directory = _read_record(Path(data_dir)), Path(data_dir).name
+    if record.directory not in ("", directory):
+        return f"its data is that of the instance {record.directory}, and a replica would copy the wrong keys"
+    if record.address and not _has_address(record.address):
+        return f"this node no longer has the address {record.address}, and a replica may copy the wrong keys"
+    if has_lost_writes(data_dir) and _may_have_replicas(Path(data_dir)):
+        return "its AOF is gone or has become shorter, and its replica would copy that"
+    return ""
+
+
+def has_lost_writes(data_dir: str) -> bool:
+    """Tell whether the AOF is gone, cut off, or older than at the last start or stop. A rewrite raises its number."""
+    before, now = _read_record(Path(data_dir)).aof_sizes, _read_aof_sizes(Path(data_dir))
+    is_cut = any(now[name] < size for name, size in before.items() if name in now)
+    return is_cut or _find_last_number(list(now)) < _find_last_number(list(before))
+
+
+def remove_record(data_dir: str) -> None:
+    """Let the next start pass. Raises OSError."""
+    Path(data_dir, RECORD).unlink(missing_ok=True)
+
+
+def write_record(data_dir: Path, config_file: Path) -> None:
+    """Write down what the next start is compared with. Raises OSError."""
+    config = config_file.read_text(encoding="utf-8", errors="replace")
+    address, appendonly = (
+        ["", *re.findall(rf"(?im)^\s*{name}\s+[\"']?([^\s\"']+)", config)][-1]
+        for name in ("cluster-announce-ip", "appendonly")
+    )
+    record = Record(
+        directory=data_dir.name,
+        address=address if address and _has_address(address) else "",
+        aof_sizes=_read_aof_sizes(data_dir) if appendonly.lower() == "yes" else {},
+    )
+    # The server creates its first AOF after the guard has run.
+    if appendonly.lower() == "yes" and not record.aof_sizes:
+        record.aof_sizes = {"expected.1.incr.aof": 0}
+    temporary = data_dir / f"{RECORD}.new"
+    with temporary.open("w", encoding="utf-8") as file:
+        json.dump(asdict(record), file)
+        file.flush()
+        os.fsync(file.fileno())
+    temporary.replace(data_dir / RECORD)
+
+
+def link_data_files(data_dir: Path) -> None:
+    """Keep the data files as hard links. The server appends to a file or replaces it, so that is a copy.
+
+    Raises OSError.
+    """
+    manifests = list(data_dir.glob("*/*.manifest"))
+    files = [*data_dir.glob("*.rdb"), *(path for manifest in manifests for path in manifest.parent.iterdir())]
+    files = [path for path in files if not path.name.startswith("temp-")]
+    copies = sorted((data_dir / COPIES).glob("*"))
+    # A unit that keeps failing must not push the older copy out.
+    if not files or (copies and all(_is_same_file(path, copies[-1] / path.relative_to(data_dir)) for path in files)):
+        return
+    for old_copy in copies[: 1 - MAX_COPIES]:
+        shutil.rmtree(old_copy)
+    if shutil.disk_usage(data_dir).free < FREE_SPACE_FACTOR * sum(path.stat().st_size for path in files):
+        raise OSError(errno.ENOSPC, "too little free space for a copy of the data")
+    # The number orders the copies. The clock may be wrong at boot.
+    number = int(copies[-1].name.partition("-")[0]) + 1 if copies else 1
+    copy = data_dir / COPIES / f"{number:06}-{time.strftime('%Y%m%dT%H%M%S')}"
+    for path in files:
+        link = copy / path.relative_to(data_dir)
+        link.parent.mkdir(parents=True, exist_ok=True)
+        os.link(path, link)
+
+
+def main(arguments: Sequence[str]) -> int:
+    """Return the exit code. A full disk is logged, and does not keep the server from starting."""
+    event, data_dir, config_file = arguments
+    if refusal := find_refusal(data_dir):
+        if event == "start":
+            sys.stderr.write(f"The start is refused: {refusal}. {ADVICE}.\n")
+        return int(event == "start")
+    try:
+        write_record(Path(data_dir), Path(config_file))
+        if event == "start":
+            link_data_files(Path(data_dir))
+    except (OSError, ValueError) as error:
+        sys.stderr.write(f"The data in {data_dir} is not guarded: {error}\n")
+    return 0
+
+
+def _read_record(data_dir: Path) -> Record:
+    try:
+        return Record(**json.loads((data_dir / RECORD).read_bytes()))
+    except (OSError, ValueError, TypeError):
+        return Record()
+
+
+def _read_aof_sizes(data_dir: Path) -> dict[str, int]:
+    sizes = {}
+    for manifest in data_dir.glob("*/*.manifest"):
+        for path in manifest.parent.glob("*.incr.aof"):
+            with contextlib.suppress(FileNotFoundError):
+                sizes[path.name] = path.stat().st_size
+    return sizes
+
+
+def _find_last_number(names: Sequence[str]) -> int:
+    return max((int(number) for name in names for number in re.findall(r"\.(\d+)\.incr\.aof$", name)), default=0)
+
+
+def _may_have_replicas(data_dir: Path) -> bool:
+    """Without a nodes.conf, the role of the instance is not known."""
+    try:
+        nodes = (data_dir / "nodes.conf").read_text(encoding="utf-8", errors="replace")
+    except OSError:
+        return True
+    myself = re.search(r"(?m)^(\w+) \S+ myself,", nodes)
+    return myself is None or re.search(rf"slave\S* {myself[1]} ", nodes) is not None
+
+
+def _has_address(address: str) -> bool:
+    try:
+        with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET) as probe:
+            probe.bind((address, 0))
+    except OSError:
+        return False
+    return True
+
+
+def _is_same_file(first: Path, second: Path) -> bool:
+    return second.exists() and first.samefile(second)
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))

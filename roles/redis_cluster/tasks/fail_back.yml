@@ -1,0 +1,16 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# An operator may have chosen this master.
+- name: Give the slots back to {{ cluster_turn.name }}
+  module_defaults:
+    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_config.connection }}"
+  steadfast.ha.redis_cluster:
+    state: failover
+    targets: ["{{ cluster_turn.name }}"]
+    target_role: master
+    nodes: "{{ cluster_turn.nodes }}"
+  register: __redis_cluster_failback
+  when: __redis_cluster_failover is changed
+  failed_when: __redis_cluster_failback is failed and not redis_cluster_allow_unsafe_change | bool

@@ -1,0 +1,69 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which starts need consent: keys are compared by name, and nothing is discarded without a word."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+import pytest
+from module_utils.systems.redis_cluster.instance.data import describe_member
+from module_utils.systems.redis_cluster.keys import MAX_LISTED_KEYS, format_keys
+from module_utils.systems.redis_cluster.starts import Holder, plan_starts
+
+RUNS_LONG = {"is_stopped": False, "uptime": 900}
+
+
+def make_holder(name: str, numbers: Iterable[int], **changes: Any) -> Holder:
+    """Return a stopped member of the shard of m and r. All its keys are in one slot."""
+    data: Any = {
+        **describe_member(()), "id": name, "ranges": "0-16383", "epoch": 1, "age": 60,
+        "master_id": "m" if name == "r" else "", "shard_ids": ["m" if name == "r" else "r"],
+        "keys": format_keys(f"{{tag}}{number}" for number in numbers), **changes,
+    }  # fmt: skip
+    return Holder(name, f"{name}:7000", data)
+
+
+def test_the_same_number_of_keys_is_not_the_same_keys() -> None:
+    holders = [make_holder("m", [1, 2, 5, 6]), make_holder("r", [1, 2, 3])]
+    assert "r has 1 keys that m lacks" in plan_starts(holders, []).errors[0]
+    starts = plan_starts(holders, ["lose_data"])
+    assert ([step.action for step in starts.steps], starts.kept) == (["discard 1 keys, keep a copy"], {"r"})
+    assert plan_starts([holders[0], make_holder("r", [1, 2, 5])], []).errors == []
+
+
+def test_a_slot_with_too_many_keys_is_compared_as_a_whole() -> None:
+    numbers = range(MAX_LISTED_KEYS + 2)
+    assert len(format_keys(f"{{tag}}{number}" for number in numbers)) < 30
+    assert plan_starts([make_holder("m", numbers), make_holder("r", reversed(numbers))], []).errors == []
+    (error,) = plan_starts([make_holder("m", [*numbers[1:], -1, -2]), make_holder("r", numbers)], []).errors
+    assert f"r has up to {len(numbers)} keys that m lacks" in error
+    assert plan_starts([make_holder("m", numbers[1:], **RUNS_LONG), make_holder("r", numbers)], []).errors == []
+
+
+def test_a_former_master_gives_up_keys_only_with_consent() -> None:
+    holders = [make_holder("m", [1, 2]), make_holder("r", [1], master_id="", epoch=2, **RUNS_LONG)]
+    assert "m has 1 keys that r lacks" in plan_starts(holders, []).errors[0]
+    assert plan_starts(holders, ["lose_data"]).kept == {"m"}
+
+
+def test_keys_that_cannot_be_read_need_consent() -> None:
+    unread = make_holder("r", [], error="No space left on device")
+    assert "its own keys cannot be read" in plan_starts([make_holder("m", [1]), unread], []).errors[0]
+    assert plan_starts([make_holder("m", [1], **RUNS_LONG), unread], []).errors == []
+
+
+@pytest.mark.parametrize(
+    ("replicas", "refusal"),
+    [([make_holder("r", [1])], "and its newer values"), ([], "Bring the replica back first")],
+)
+def test_a_master_that_has_lost_writes_does_not_start_before_its_replica(replicas: list[Holder], refusal: str) -> None:
+    assert refusal in plan_starts([make_holder("m", [1], has_lost_writes=True), *replicas], []).errors[0]
+    assert plan_starts([make_holder("m", [1]), *replicas], []).errors == []
+
+
+def test_a_replica_without_its_nodes_conf_is_not_taken_for_absent() -> None:
+    outside = make_holder("r", [1], id="", master_id="", shard_ids=[], ranges="", has_damaged_nodes_conf=True)
+    starts = plan_starts([make_holder("m", [], has_lost_writes=True), outside], [])
+    assert (starts.errors, starts.steps[0].reason) == ([], "it is damaged. Its 1 keys need merge_keys or lose_data")
