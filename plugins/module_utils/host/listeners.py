@@ -6,13 +6,15 @@ from __future__ import annotations
 
 import ipaddress
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 from typing import TypedDict
 
 from .files import read_text
 from .process import Run
 
 _PROCESS = re.compile(r'\("([^"]*)",pid=(\d+),')
+#: ss leaves it out for root.
+_UID = re.compile(r" uid:(\d+) ")
 #: The kernel keeps only so many characters of the name of a process.
 _PROCESS_NAME_LENGTH = 15
 _SSH_PORT = 22
@@ -28,6 +30,9 @@ class Listener(TypedDict):
     port: int
     #: the names of the processes that have it, and of their units without ``.service``
     owners: list[str]
+    pids: list[int]
+    #: the user that has opened it
+    uid: int
 
 
 class Offer(TypedDict):
@@ -47,13 +52,13 @@ class Offer(TypedDict):
 
 def read_listeners(run: Run) -> list[Listener]:
     """Return the TCP and UDP sockets of this node that wait for clients. Without root, owners are missing."""
-    output = run(["ss", "--no-header", "--listening", "--numeric", "--tcp", "--udp", "--processes"])[1]
+    output = run(["ss", "--no-header", "--listening", "--numeric", "--tcp", "--udp", "--processes", "--extended"])[1]
     pids = {pid for _name, pid in _PROCESS.findall(output)}
     return parse_listeners(output, {pid: _read_unit_name(pid) for pid in pids})
 
 
 def parse_listeners(output: str, units: dict[str, str]) -> list[Listener]:
-    """Return the sockets in the output of ``ss -Hlntup``. ``units``: process id -> the name of its unit."""
+    """Return the sockets in the output of ``ss -Hlntupe``. ``units``: process id -> the name of its unit."""
     listeners: list[Listener] = []
     for line in output.splitlines():
         fields = line.split()
@@ -61,8 +66,37 @@ def parse_listeners(output: str, units: dict[str, str]) -> list[Listener]:
         if port.isdecimal():
             owners = {owner for name, pid in _PROCESS.findall(line) for owner in (name, units.get(pid, "")) if owner}
             address = _normalize(host.partition("%")[0].strip("[]"))
-            listeners.append({"protocol": fields[0], "address": address, "port": int(port), "owners": sorted(owners)})
+            pids = sorted({int(pid) for _name, pid in _PROCESS.findall(line)})
+            uid = _UID.search(_PROCESS.sub("", line))
+            listeners.append(
+                Listener(
+                    protocol=fields[0],
+                    address=address,
+                    port=int(port),
+                    owners=sorted(owners),
+                    pids=pids,
+                    uid=int(uid[1]) if uid else 0,
+                )
+            )
     return listeners
+
+
+def read_tcp_listeners(run: Run) -> list[Listener]:
+    """Return the TCP sockets of this node that wait for clients."""
+    return [listener for listener in read_listeners(run) if listener["protocol"] == "tcp"]
+
+
+def has_connections(run: Run, ports: Collection[int]) -> bool:
+    """Tell whether a client is connected to one of these TCP ports of this node."""
+    output = run(["ss", "--no-header", "--numeric", "--tcp", "state", "established"])[1]
+    return any(int(line.split()[2].rpartition(":")[2]) in ports for line in output.splitlines())
+
+
+def list_own_addresses(listeners: Iterable[Listener], addresses: Sequence[str]) -> list[str]:
+    """Return those of a node's ``addresses`` at which clients reach the sockets. For a wildcard, only IPv4 counts."""
+    bound = {listener["address"] for listener in listeners}
+    has_wildcard = not bound.isdisjoint(("*", "0.0.0.0"))
+    return [address for address in addresses if address in bound or (has_wildcard and ":" not in address)]
 
 
 def build_offer(name: str, addresses: Collection[str], services: Collection[str], sockets: Iterable[Listener]) -> Offer:

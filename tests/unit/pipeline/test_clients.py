@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import http.server
+import os
 import socket
 import socketserver
 import ssl
@@ -15,7 +16,7 @@ from pathlib import Path
 
 import pytest
 from module_utils.host.client import Answer, ask_services
-from module_utils.host.listeners import Offer, build_offer, parse_listeners, read_listeners
+from module_utils.host.listeners import Offer, build_offer, has_connections, parse_listeners, read_listeners
 from module_utils.pipeline.clients import check_clients, list_endpoints, parse_client_ports
 from module_utils.pipeline.errors import ValidationError
 
@@ -169,6 +170,17 @@ def test_the_sockets_of_this_machine_are_read_with_their_program(live_port: int)
     (listener,) = (entry for entry in read_listeners(run) if (entry["protocol"], entry["port"]) == ("tcp", live_port))
     assert listener["address"] == "127.0.0.1"
     assert Path("/proc/self/comm").read_text().strip() in listener["owners"]
+    assert (listener["pids"], listener["uid"]) == ([os.getpid()], os.getuid())
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        ports = [server.getsockname()[1]]
+        assert not has_connections(run, ports)
+        with socket.create_connection(server.getsockname()):
+            assert has_connections(run, ports)
+
+
+def test_a_program_cannot_pass_for_another_user_by_its_name() -> None:
+    line = 'tcp LISTEN 0 5 *:9200 *:* users:((" uid:104 ",pid=9,fd=3)) uid:1000 ino:7 sk:1 v6only:0 <->'
+    assert parse_listeners(line, {})[0]["uid"] == 1000
 
 
 class StatusPage(http.server.BaseHTTPRequestHandler):

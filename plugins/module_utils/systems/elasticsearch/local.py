@@ -14,6 +14,7 @@ from functools import cached_property
 
 from ...host import systemd
 from ...host.files import read_text
+from ...host.listeners import Listener, read_tcp_listeners
 from ...pipeline.errors import ValidationError
 from .api import Client, Credentials, Unreachable, Untrusted
 from .parser import parse_settings
@@ -143,9 +144,23 @@ class Node:
         return get_http_port(self.settings)
 
     @cached_property
+    def sockets(self) -> list[Listener]:
+        """The TCP sockets of all programs on this machine that wait for clients."""
+        return read_tcp_listeners(self.run)
+
+    def is_own(self, sock: Listener) -> bool:
+        """Tell whether the user of the running node has opened a socket. No other one may get the password."""
+        return str(sock["uid"]) == self.unit.get("UID")
+
+    @property
+    def http_sockets(self) -> list[Listener]:
+        """The sockets on which the node waits for clients."""
+        return [sock for sock in self.sockets if sock["port"] == self.port and self.is_own(sock)]
+
+    @cached_property
     def client(self) -> Client:
         """The client of this node. Raises Unreachable, ApiError."""
-        if self.unit.get("UID") not in read_listeners(self.port):
+        if not self.http_sockets:
             raise Unreachable(f"Elasticsearch does not listen on port {self.port}")
         host = to_list(get_first(self.settings, HTTP_HOSTS, "_local_"))[0]
         host = "localhost" if host.startswith("_") or host in ("0.0.0.0", "::") else host
@@ -178,12 +193,6 @@ def find_cause(log: str) -> str:
     errors = [line for line in lines if _CAUSE.search(line) and not _NOISE.match(line)]
     texts = [re.sub(r"^(Caused by: |([\w$]+\.)+\w+Exception: (?=[^/]))+", "", line)[:400] for line in errors or lines]
     return " | ".join(list(dict.fromkeys(texts))[-3:]) or "(empty)"
-
-
-def read_listeners(port: int) -> set[str]:
-    """Return the ids of the users that listen on a TCP port."""
-    rows = [line.split() for table in ("tcp", "tcp6") for line in read_text(f"/proc/net/{table}").splitlines()]
-    return {row[7] for row in rows if row[3] == "0A" and row[1].endswith(f":{port:04X}")}
 
 
 def read_version(home: str) -> str:

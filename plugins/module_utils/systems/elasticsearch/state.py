@@ -16,7 +16,7 @@ from ...host.packages import detect_os_family
 from ...pipeline.types import Arguments, StateQuery
 from . import allocation, disk, health, shards
 from .api import ApiError, Client, Unreachable
-from .local import LOCAL_NODE, PACKAGE_DATA, ROLE_MARK, Node, read_listeners, read_version
+from .local import LOCAL_NODE, PACKAGE_DATA, ROLE_MARK, Node, read_version
 from .settings import FOR_CLIENTS, SHARED, compute_longest_election_ms
 from .types import NodeView, Params, State, View
 
@@ -85,7 +85,7 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
     return {
         **view,
         "problems": problems,
-        "is_listening": node.unit.get("UID") in read_listeners(node.port),
+        "is_listening": bool(node.http_sockets),
         "version": read_version(node.home),
         "settings": {name: node.settings[name] for name in (*SHARED, *FOR_CLIENTS) if name in node.settings},
         "longest_election_ms": compute_longest_election_ms(node.settings),

@@ -18,7 +18,7 @@ from . import disk, install, keystore, objects
 from .api import ApiError, Unreachable
 from .apply import list_wanted_files
 from .heap import OPTION
-from .local import ROLE_MARK, Node, read_listeners, read_version
+from .local import ROLE_MARK, Node, read_version
 from .schema import check_upgrade_path
 from .types import ApiObject, Config, Identity, Settings, Validation
 
@@ -132,7 +132,7 @@ def _list_finish_steps(node: Node, config: Config) -> list[str]:
 
 
 def _check_machine(node: Node, config: Config) -> list[str]:
-    busy = [port for port in config["ports"] if read_listeners(port) - {node.unit.get("UID")}]
+    busy = sorted({sock["port"] for sock in node.sockets if sock["port"] in config["ports"] and not node.is_own(sock)})
     return [f"port {port} is used by another program. See 'ss -ltnp'" for port in busy] + [
         f"{path} sets the heap, too. Remove '{line}' there, and set elasticsearch_heap"
         for path in sorted(glob.glob(f"{config['config_dir']}/jvm.options.d/*.options"))

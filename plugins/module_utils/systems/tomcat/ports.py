@@ -6,25 +6,14 @@ from __future__ import annotations
 
 import contextlib
 import glob
-import ipaddress
 import os
 import socket
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 
-from ...host.files import read_text
+from ...host import listeners as sockets
+from ...host.process import Run
 from ...pipeline.types import Unmet
-
-LISTEN, ESTABLISHED = "0A", "01"
-
-
-@dataclass(frozen=True)
-class Socket:
-    """The local end of a socket. ``address`` is '' for all addresses."""
-
-    address: str
-    port: int
-    inode: str
 
 
 @dataclass(frozen=True)
@@ -34,32 +23,6 @@ class Listener:
     kind: str
     address: str
     port: int
-
-
-def _parse_address(digits: str) -> str:
-    """The kernel prints an address as words of four bytes, each in little-endian order."""
-    raw = b"".join(bytes.fromhex(digits[start : start + 8])[::-1] for start in range(0, len(digits), 8))
-    address = ipaddress.ip_address(raw)
-    if isinstance(address, ipaddress.IPv6Address) and address.ipv4_mapped is not None:
-        address = address.ipv4_mapped
-    return "" if int(address) == 0 else str(address)
-
-
-def parse_sockets(*tables: str, state: str = LISTEN) -> list[Socket]:
-    """Return the sockets in a state, from the contents of /proc/net/tcp and /proc/net/tcp6."""
-    sockets = []
-    for table in tables:
-        for row in table.splitlines()[1:]:
-            fields = row.split()
-            if len(fields) > 9 and fields[3] == state:
-                digits, _colon, port = fields[1].partition(":")
-                sockets.append(Socket(_parse_address(digits), int(port, 16), fields[9]))
-    return sockets
-
-
-def read_sockets(state: str = LISTEN) -> list[Socket]:
-    """Return the TCP sockets of this node that are in a state."""
-    return parse_sockets(read_text("/proc/net/tcp"), read_text("/proc/net/tcp6"), state=state)
 
 
 def is_wildcard(address: str) -> bool:
@@ -88,12 +51,12 @@ def format_endpoint(address: str, port: int) -> str:
 
 
 def list_open_files(pid: int) -> list[str]:
-    """Return what a process has open: the paths of files, and the inodes of sockets."""
+    """Return the paths of the files that a process has open."""
     targets = []
     for path in glob.glob(f"/proc/{pid}/fd/*"):
         # The process may close the file meanwhile.
         with contextlib.suppress(OSError):
-            targets.append(os.readlink(path).removeprefix("socket:[").removesuffix("]"))
+            targets.append(os.readlink(path))
     return targets
 
 
@@ -104,20 +67,21 @@ def find_free_port(address: str = "127.0.0.1") -> int:
         return int(sock.getsockname()[1])
 
 
-def find_conflicts(listeners: Iterable[Listener], sockets: Iterable[Socket], own_inodes: Sequence[str]) -> list[str]:
-    """Return one error for each port that another program has. The sockets of ``own_inodes`` will be closed."""
-    foreign = [sock for sock in sockets if sock.inode not in own_inodes]
+def find_conflicts(
+    listeners: Iterable[Listener], present: Iterable[sockets.Listener], own_pids: Collection[int]
+) -> list[str]:
+    """Return one error for each port that another program has. The sockets of ``own_pids`` will be closed."""
+    foreign = [sock for sock in present if set(sock["pids"]).isdisjoint(own_pids)]
     return [
         f"the {listener.kind} port {listener.port} is used by another program. Stop it, or choose another port"
         for listener in listeners
-        if any(sock.port == listener.port and overlaps(listener.address, sock.address) for sock in foreign)
+        if any(sock["port"] == listener.port and overlaps(listener.address, sock["address"]) for sock in foreign)
     ]
 
 
-def check_listeners(listeners: Sequence[Listener], own_pids: Iterable[int]) -> list[Unmet]:
+def check_listeners(run: Run, listeners: Sequence[Listener], own_pids: Collection[int]) -> list[Unmet]:
     """Return why this node cannot open these ports after the processes ``own_pids`` have closed theirs."""
-    own_inodes = [inode for pid in own_pids for inode in list_open_files(pid)]
-    conflicts = find_conflicts(listeners, read_sockets(), own_inodes)
+    conflicts = find_conflicts(listeners, sockets.read_tcp_listeners(run), own_pids)
     unmet = [Unmet(prerequisites=["services"], message=message) for message in conflicts]
     for listener in listeners:
         try:

@@ -69,7 +69,9 @@ def read_state(run: Run, query: Query) -> State:
     expected_balancer = expected["balancer"] if expected else None
     if expected is None and format_mark("mod_jk") in read_text(layout["conf_file"]):
         expected_balancer = ExpectedBalancer(layout=layout, workers={}, pages=[])
-    balancer = read_balancer(expected_balancer, query.absent, ["127.0.0.1", *addresses]) if expected_balancer else None
+    balancer = (
+        read_balancer(run, expected_balancer, query.absent, ["127.0.0.1", *addresses]) if expected_balancer else None
+    )
     if balancer and expected and not balancer["running"] and _is_apache_stopped(run, layout):
         is_accepted = format_apache_id(host).lower() in query.absent
         balancer["is_stopped_by_hand"] = True

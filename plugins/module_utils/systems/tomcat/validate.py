@@ -128,7 +128,7 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
         diffs = file_set.build_diffs([server.secret, _read_live_secret(instance) or ""])
         validation["diffs"] += [diff for diff in diffs if diff not in validation["diffs"]]
         listeners = [listener for listener, _line in server.listeners]
-        unmet = ports.check_listeners(listeners, [unit.pid for unit in units.values()]) + _check_agents(instance)
+        unmet = ports.check_listeners(run, listeners, [unit.pid for unit in units.values()]) + _check_agents(instance)
         errors = [
             f"port {listener.port} needs root. Choose one above 1023"
             for listener in listeners

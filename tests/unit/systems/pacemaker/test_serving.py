@@ -144,7 +144,7 @@ def test_an_address_offers_the_services_of_its_group_and_of_its_colocations(new_
     }
     cib = make.merged(variables, new_cib, secrets={}).cib
     sockets = [
-        {"protocol": "tcp", "address": "*", "port": port, "owners": [name]}
+        {"protocol": "tcp", "address": "*", "port": port, "owners": [name], "pids": [1], "uid": 0}
         for port, name in enumerate(("nginx", "near", "far", "free"))
     ]
     (offer,) = local.list_offers(cib, ["web-vip"], sockets)

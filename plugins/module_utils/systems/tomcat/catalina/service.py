@@ -12,9 +12,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Optional
 
+from ....host.listeners import has_connections
 from ....host.process import HostError, Run, poll
 from ....host.systemd import systemctl
-from .. import ports
 from ..file_set import write_path
 from . import membership, state
 from .files import collect_files
@@ -86,11 +86,7 @@ def remove_instances(run: Run, service_name: str, names: Sequence[str], drain_se
     """Stop and disable instances when the balancers have closed their connections. Raises HostError."""
     units = [unit for name, unit in state.find_instances(run, service_name).items() if name in names]
     ajp_ports = [state.read_instance(replace(unit, pid=0), {})["port"] for unit in units]
-
-    def is_drained() -> bool:
-        return not any(sock.port in ajp_ports for sock in ports.read_sockets(ports.ESTABLISHED))
-
-    poll(is_drained, bool, drain_seconds, 0.1)
+    poll(lambda: not has_connections(run, ajp_ports), bool, drain_seconds, 0.1)
     systemctl(run, "disable", "--now", *(state.format_unit(service_name, name) for name in names))
 
 

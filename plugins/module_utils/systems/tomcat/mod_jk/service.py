@@ -14,6 +14,7 @@ from collections.abc import Iterable
 
 from ....host import systemd
 from ....host.files import hash_file, read_text
+from ....host.listeners import read_tcp_listeners
 from ....host.process import HostError, Run, poll
 from ....pipeline.errors import suggest
 from ....pipeline.templates import add_header, format_mark, locate_error, mask_secrets
@@ -151,14 +152,14 @@ class Apache:
         """Return what Apache needs in order to serve with the files, and why."""
         if not pid:
             return "start", ["it does not run"]
-        open_files = ports.list_open_files(pid)
-        for sock in (sock for sock in ports.read_sockets() if sock.inode in open_files):
+        for sock in (sock for sock in read_tcp_listeners(self._run) if pid in sock["pids"]):
             # At a reload, Apache would bind the new address while it still has the old one, and end.
             if any(
-                listener.port == sock.port and ports.is_wildcard(listener.address) != (not sock.address)
+                listener.port == sock["port"]
+                and ports.is_wildcard(listener.address) != ports.is_wildcard(sock["address"])
                 for listener in self._listeners
             ):
-                return "restart", [f"port {sock.port} moves to other addresses"]
+                return "restart", [f"port {sock['port']} moves to other addresses"]
         if differing := self.files.find_differing():
             # The generated file has the checksum, so it differs whenever another file does.
             paths = [path for path in differing if path != self._layout["generated_file"]] or differing
@@ -172,7 +173,7 @@ class Apache:
         """Return why Apache would not serve with the files. It must be installed."""
         if self.errors:
             return self.errors, []
-        unmet = ports.check_listeners(self._listeners, [pid])
+        unmet = ports.check_listeners(self._run, self._listeners, [pid])
         errors = [
             f"Apache would listen twice on port {listener.port}. Change mod_jk_status, or remove a Listen"
             for position, listener in enumerate(self._listeners)

@@ -6,6 +6,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from ....host.listeners import Listener, list_own_addresses, read_tcp_listeners
+from ....host.process import Run
 from .. import ajp, ports
 from ..catalina.instances import is_absent
 from . import drains, sessions, status
@@ -18,7 +20,9 @@ _FORBIDDEN_CAUSES = (
 )
 
 
-def read_balancer(expected: ExpectedBalancer, absent: Sequence[str], addresses: Sequence[str]) -> BalancerState:
+def read_balancer(
+    run: Run, expected: ExpectedBalancer, absent: Sequence[str], addresses: Sequence[str]
+) -> BalancerState:
     """Return the state of a balancer. ``addresses``: those of this node.
 
     ``absent``: hosts and instances that are down on purpose, in lower case.
@@ -68,10 +72,11 @@ def read_balancer(expected: ExpectedBalancer, absent: Sequence[str], addresses: 
     problems += status.check_members([member for member in members if member.name not in unreachable], activations)
     failed = [member.name for member in members if not member.is_healthy or member.activation == "stopped"]
     usable = [name for name in checked if name not in (*unreachable, *failed)]
+    sockets = read_tcp_listeners(run)
     for page in expected["pages"]:
         # An application whose Tomcats are all down or stopped on purpose is not requested.
         if not page["members"] or not set(page["members"]).isdisjoint(checked):
-            problems += _check_page(page, parsed.workers, usable, addresses)
+            problems += _check_page(page, parsed.workers, usable, _list_addresses(page, sockets, addresses))
     workers = {
         name: WorkerState(
             instance=wanted[name]["instance"] if name in wanted else "",
@@ -113,19 +118,20 @@ def _check_page(page: Page, file: WorkersFile, usable: Sequence[str], addresses:
         yield from (f"{page['path']}: {problem}" for problem in _check_replication(page, file, members))
 
 
+def _list_addresses(page: Page, sockets: Sequence[Listener], addresses: Sequence[str]) -> list[str]:
+    """Return those of this node's addresses that have a page. A site on a VIP that another balancer holds has none."""
+    if page["address"] != "*":
+        return [page["address"]] if page["address"] in addresses else []
+    on_port = [sock for sock in sockets if sock["port"] == page["port"]]
+    # If nothing listens, the request has to fail.
+    reachable = list_own_addresses(on_port, addresses) if on_port else addresses
+    return [address for address in reachable if address not in page["excluded_addresses"]]
+
+
 def _list_urls(page: Page, addresses: Sequence[str]) -> list[tuple[str, str]]:
-    """Return each URL of a page with each host name. A site on a VIP that another balancer holds has none."""
-    if page["address"] == "*":
-        listening = [sock.address for sock in ports.read_sockets() if sock.port == page["port"]] or [""]
-        # A listener on all addresses may be one for IPv4 only.
-        reachable = [
-            address for address in addresses if address in listening or ("" in listening and ":" not in address)
-        ]
-        own = [address for address in reachable if address not in page["excluded_addresses"]]
-    else:
-        own = [page["address"]] if page["address"] in addresses else []
+    """Return each URL of a page with each host name."""
     scheme = "https" if page["is_tls"] else "http"
-    urls = [f"{scheme}://{ports.format_endpoint(address, page['port'])}{page['path']}" for address in own]
+    urls = [f"{scheme}://{ports.format_endpoint(address, page['port'])}{page['path']}" for address in addresses]
     return [(url, name) for url in urls for name in page["names"]]
 
 

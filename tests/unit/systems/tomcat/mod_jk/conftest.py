@@ -18,8 +18,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.host.listeners import read_tcp_listeners
 from module_utils.host.process import poll
-from module_utils.systems.tomcat import ajp, ports
+from module_utils.systems.tomcat import ajp
 from module_utils.systems.tomcat.catalina.parser import parse_server
 from module_utils.systems.tomcat.mod_jk import drains, sessions
 from module_utils.systems.tomcat.mod_jk.service import Apache
@@ -98,7 +99,7 @@ class Stage:
             with contextlib.suppress(ProcessLookupError):
                 os.killpg(self.apache.pid, signal.SIGTERM)
             self.apache.wait()
-            poll(lambda: self.address not in [sock.address for sock in ports.read_sockets()], bool, 30, 0.1)
+            poll(lambda: self.address not in [sock["address"] for sock in read_tcp_listeners(self.run)], bool, 30, 0.1)
         if verb != "stop":
             command = ["/usr/sbin/apache2", "-d", self.root, "-f", "apache2.conf", "-D", "FOREGROUND"]
             self.apache = subprocess.Popen(command, start_new_session=True)
@@ -143,7 +144,9 @@ class Stage:
         assert poll(is_done, bool, 30, 0.1), self.problems()
 
     def problems(self) -> list[str]:
-        return read_balancer(self.cluster.configs["lb"]["expected"]["balancer"], [], [self.address])["problems"]
+        return read_balancer(self.run, self.cluster.configs["lb"]["expected"]["balancer"], [], [self.address])[
+            "problems"
+        ]
 
     def get(self, path: str, host: str = "", cookie: str = "", base: str = "") -> str:
         """What Tomcat says, or the status of any other answer."""
