@@ -13,7 +13,7 @@ version_added: 0.2.0
 author: the steadfast.ha authors (@steadfast-ha)
 description:
   - Internal. A rescue of the role C(cluster) records the failure of a host. An unreachable host leaves the play.
-positional: play_hosts, hostvars
+positional: play_hosts, hostvars, system
 options:
   _input:
     description: The hosts that take part.
@@ -29,6 +29,12 @@ options:
     description: The variable C(hostvars).
     type: dict
     required: true
+  system:
+    description:
+      - For a turn, the name of the system. The last task of a turn can register C(__SYSTEM_turn_result) with
+        C(failure) or C(msg), and not fail. Then Ansible prints the reason only once.
+    type: str
+    default: ""
 """
 
 EXAMPLES = r"""
@@ -45,12 +51,20 @@ _value:
 """
 
 
+def _find_reason(host: str, variables: Mapping[str, object], system: str) -> str:
+    result = variables.get(f"__{system}_turn_result")
+    reason = isinstance(result, Mapping) and (result.get("failure") or result.get("msg"))
+    return str(variables["__cluster_failure"]) or (f"on {host}: {reason}" if reason else "")
+
+
 def list_failures(
-    hosts: Iterable[str], play_hosts: Collection[str], hostvars: Mapping[str, Mapping[str, str]]
+    hosts: Iterable[str], play_hosts: Collection[str], hostvars: Mapping[str, Mapping[str, object]], system: str = ""
 ) -> list[str]:
     """Return the reasons, each once."""
     reasons = (
-        hostvars[host]["__cluster_failure"] if host in play_hosts else f"because {host} is unreachable or has failed"
+        _find_reason(host, hostvars[host], system)
+        if host in play_hosts
+        else f"because {host} is unreachable or has failed"
         for host in hosts
     )
     return list(dict.fromkeys(filter(None, reasons)))

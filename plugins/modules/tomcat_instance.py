@@ -95,7 +95,7 @@ def main() -> None:
         module.exit_json(changed=False, failure="")
     if restart:
         failure = service.restart_instances(module.run_command, module.params["config"], restart, timeout)
-        module.exit_json(changed=True, failure=failure and f"{restart['host']}: {failure}")
+        module.exit_json(changed=True, failure=failure)
     members, record = set(remove.get("members", ())), read_record(module.params["record_file"])
     if members and (not record or record["host"] != remove["host"] or members.isdisjoint(record["members"])):
         module.fail_json(msg="the machine at this address does not belong to this cluster any more")

@@ -5,6 +5,7 @@
 - name: Forget the failure of an earlier rolling change
   ansible.builtin.set_fact:
     __cluster_failure: ""
+    "__{{ cluster_system }}_turn_result": {}
 
 # All hosts join every include, so that the linear strategy keeps the turns in order.
 # The loop has numbers, because Ansible prints its items and a turn may carry secrets.

@@ -23,5 +23,5 @@
   steadfast.ha.cluster_stop:
     msg: "STOPPED: the change of {{ __cluster_turn.name }} failed {{ __cluster_failures | join('; ') }} -- {{ __cluster_progress }}"
   vars:
-    __cluster_failures: "{{ __cluster_turn.hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) }}"
+    __cluster_failures: "{{ __cluster_turn.hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars, cluster_system) }}"
   when: __cluster_failures | length > 0

@@ -6,3 +6,6 @@
   steadfast.ha.mod_jk_config:
     config: "{{ __tomcat_config.balancer }}"
     step: "{{ cluster_turn.step }}"
+  # The role cluster stops the run with the reason.
+  register: __tomcat_turn_result
+  failed_when: false

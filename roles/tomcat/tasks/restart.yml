@@ -2,13 +2,13 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# All hosts go through this file together.
+# All hosts go through this file together. After a rollback, the role cluster stops the run with the reason.
 - name: Start Tomcat with its new files, and wait until it is healthy
   steadfast.ha.tomcat_instance:
     config: "{{ __tomcat_config.tomcat }}"
     restart: "{{ cluster_turn.restart }}"
     timeout: "{{ tomcat_settle_timeout }}"
-  register: __tomcat_restart
+  register: __tomcat_turn_result
   when: cluster_turn.restart is defined
 
 # A Tomcat that has failed runs with its former files again, and gets users again too.
@@ -17,8 +17,3 @@
     config: "{{ __tomcat_config.balancer }}"
     step: "{{ cluster_turn.step_on_failure if __tomcat_restart_failure else cluster_turn.step_on_success }}"
   when: cluster_turn.step_on_success is defined
-
-- name: Fail if Tomcat was rolled back
-  steadfast.ha.cluster_stop:
-    msg: "{{ __tomcat_restart_failure }}"
-  when: __tomcat_restart_failure | length > 0

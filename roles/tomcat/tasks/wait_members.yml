@@ -7,3 +7,6 @@
     peers: "{{ cluster_turn.peers }}"
     service_name: "{{ tomcat_service_name }}"
     timeout: "{{ tomcat_settle_timeout }}"
+  # The role cluster stops the run with the reason.
+  register: __tomcat_turn_result
+  failed_when: false

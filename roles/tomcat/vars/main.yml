@@ -6,7 +6,7 @@ __tomcat_config: "{{ __tomcat_render.config }}"
 __tomcat_installation: "{{ __tomcat_config.tomcat.installation }}"
 __tomcat_missing: "{{ __tomcat_validation.validation.missing }}"
 # All hosts need the result of the hosts that have restarted instances in this turn.
-__tomcat_restart_results: "{{ cluster_turn.tomcat_hosts | map('extract', hostvars, '__tomcat_restart') | list }}"
+__tomcat_restart_results: "{{ cluster_turn.tomcat_hosts | map('extract', hostvars, '__tomcat_turn_result') | list }}"
 __tomcat_restart_failure: "{{ __tomcat_restart_results | map(attribute='failure', default='The restart did not finish.') | select | join(' ') }}"
 __tomcat_needs: "{{ __mod_jk_needs }}"
 

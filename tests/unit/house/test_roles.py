@@ -93,6 +93,8 @@ def strangers(role: Path) -> list[str]:
         for path in sorted((role / folder).rglob("*.yml")):
             content = load(path)
             names = list(content or {}) if folder in ("defaults", "vars") else list(set_by(content))
+            # The role cluster runs as a part of the system's role, and may reset a result of that role.
+            names = [name.replace("__{{ cluster_system }}_", "__cluster_") for name in names]
             found += [f"{path.relative_to(role)}: {name}" for name in names if stranger(role.name, name)]
     return found
 

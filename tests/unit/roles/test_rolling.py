@@ -17,6 +17,13 @@ TASKS = {
         {"name": "Break", "fail": {"msg": "on purpose"}, "when": "inventory_hostname == failing"},
         {"name": "Get lost", "ping": {}, "delegate_to": "lost", "when": "inventory_hostname == losing"},
         {"name": "End", "debug": {"msg": "end {{ inventory_hostname }}"}},
+        {
+            "name": "Report",
+            "fail": {"msg": "only once"},
+            "when": "failing == inventory_hostname ~ ' quietly'",
+            "register": "__invented_turn_result",
+            "failed_when": False,
+        },
     ],
 }
 
@@ -63,6 +70,12 @@ def test_a_failure_stops_all_hosts_and_says_how_far_the_change_has_come(tmp_path
     # YAML doubles quotation marks.
     assert output.replace("''", "'").count(reason) == 1
     assert output.count("Origin:") <= 1, "only the task Break may have an excerpt"
+
+
+def test_the_reason_in_the_result_of_a_turn_stops_all_hosts_and_is_printed_once(tmp_path: Path) -> None:
+    code, output, messages = roll(tmp_path, failing="alpha quietly")
+    assert (code != 0, messages) == (True, list_messages("gamma", "alpha")), output
+    assert (output.count("only once"), "the change of alpha failed on alpha: only once" in output) == (1, True), output
 
 
 def test_a_failure_stops_all_hosts_also_if_the_caller_rescues_them(tmp_path: Path) -> None:
