@@ -10,6 +10,9 @@
 - name: Ask for what can't work
   ansible.builtin.import_playbook: refusals.yml
 
+- name: See what verify says when clients are not served
+  ansible.builtin.import_playbook: clients.yml
+
 - name: Drain a worker while users are at work
   ansible.builtin.import_playbook: drain.yml
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_client
-short_description: Ask the services at the VIPs as a client would
+short_description: Ask the services as a client would
 version_added: 0.2.0
 description:
   - Internal. Connects to each port, sends nothing, and waits until the program answers or closes the connection.

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from ansible.errors import AnsibleActionFail
 
 from ..module_utils.host.client import Answer
-from ..module_utils.pipeline import clients
+from ..module_utils.pipeline import clients, node_ports
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.types import CommonState, Findings
 from .results import read_results
@@ -19,13 +19,17 @@ from .variables import to_builtin
 
 def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
     """Return what this host gets as a client. No module runs if it has nothing to ask."""
-    if action.system.list_offers is None:
+    if not (action.system.list_offers or action.system.list_client_ports):
         return []
-    offers = _list_offers(action, to_builtin(read_results(action, state_variable)))
+    states = to_builtin(read_results(action, state_variable))
     try:
-        endpoints = clients.list_endpoints(action.host, offers, _read_client_ports(action))
+        declared = _read_client_ports(action)
     except ValidationError:
         return []  # The step that judges the answers reports it, once.
+    if action.system.list_offers:
+        endpoints = clients.list_endpoints(action.host, _list_offers(action, states), declared)
+    else:
+        endpoints = node_ports.list_endpoints(action.host, _list_ports(action, states), declared)
     if not endpoints:
         return []
     result = action.run_module("steadfast.ha.cluster_client", {"endpoints": endpoints})
@@ -37,9 +41,11 @@ def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
 
 def check_answers(action: StepAction, states: Mapping[str, CommonState], answers_variable: str) -> Findings:
     """Judge the ``answers`` that the hosts have registered. Raises ValidationError if ``ha_client_ports`` is wrong."""
-    if action.system.list_offers is None:
+    if not (action.system.list_offers or action.system.list_client_ports):
         return Findings()
     answers = {host: result["answers"] for host, result in read_results(action, answers_variable).items()}
+    if action.system.list_client_ports:
+        return node_ports.check_ports(_list_ports(action, states), _read_client_ports(action), answers)
     return clients.check_clients(_list_offers(action, states), _read_client_ports(action), answers)
 
 
@@ -51,3 +57,9 @@ def _read_client_ports(action: StepAction) -> clients.Declared:
 def _list_offers(action: StepAction, states: Mapping[str, CommonState]) -> clients.Offers:
     list_offers = action.system.list_offers
     return {host: list_offers(state) for host, state in states.items() if list_offers and state["running"]}
+
+
+def _list_ports(action: StepAction, states: Mapping[str, CommonState]) -> node_ports.Ports:
+    """Sorted, so that all steps agree on which node asks which."""
+    list_ports = action.system.list_client_ports
+    return {host: list_ports(states[host]) for host in sorted(states) if list_ports and states[host]["running"]}

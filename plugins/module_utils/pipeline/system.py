@@ -14,6 +14,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, Literal, Optional
 
+from ..host.client import Endpoint
 from ..host.listeners import Offer
 from .plan import Plan
 from .templates import Render, Template
@@ -66,6 +67,8 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     logs: str
     #: For systems with VIPs: return what this node offers there. Another node then asks it as a client would.
     list_offers: Optional[Callable[[StateT], Sequence[Offer]]] = None
+    #: For systems without VIPs: return where this node waits for clients. Another node then asks it there.
+    list_client_ports: Optional[Callable[[StateT], Sequence[Endpoint]]] = None
     #: other roles whose variables belong to this system; they keep their prefix
     other_roles: Sequence[str] = ()
     #: subsets of facts that the role's defaults use; they are gathered if the play has not done so

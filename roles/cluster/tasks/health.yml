@@ -10,7 +10,7 @@
     expected: "{{ cluster_expected | default(__cluster_plan.expected[inventory_hostname] | default({})) }}"
   register: __cluster_state
 
-- name: Ask the services at the VIPs as a client would
+- name: Ask the services as a client would
   steadfast.ha.cluster_client:
     system: "{{ cluster_system }}"
   register: __cluster_answers

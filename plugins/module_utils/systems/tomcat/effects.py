@@ -71,6 +71,14 @@ def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
     ]
     if ending := list(dict.fromkeys(ending)):
         yield f"no answer for {', '.join(ending[:2])}{' and more' if ending[2:] else ''}"
+    # A record of an earlier version has no rules.
+    rules = {(page["port"], page["path"], *page["names"]): page.get("access_rules") for page in pages}
+    for page in config["expected"]["balancer"]["pages"]:
+        if page["access_rules"] and rules.get((page["port"], page["path"], *page["names"])) not in (
+            None,
+            page["access_rules"],
+        ):
+            yield f"other access rules on port {page['port']}: they may get 401 or 403"
     sticky = {(page["path"], page["cookie"]) for page in pages if page["sticky"]}
     for page in config["expected"]["balancer"]["pages"]:
         was_sticky = any(path == page["path"] for path, _cookie in sticky)

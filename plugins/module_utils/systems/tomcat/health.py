@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping
 
+from ...host.client import Endpoint
 from ...pipeline.types import Health
 from .ajp import round_packet_size
 from .catalina.types import InstanceState
@@ -45,6 +46,11 @@ def list_behind(states: Mapping[str, State]) -> list[str]:
 def list_served(state: State) -> list[str]:
     """Return the addresses of a balancer. Another system moves the VIP among the balancers."""
     return [entry["address"] for entries in state["interfaces"].values() for entry in entries if state["balancer"]]
+
+
+def list_client_ports(state: State) -> list[Endpoint]:
+    """Return where a balancer waits for clients."""
+    return state["balancer"]["endpoints"] if state["balancer"] else []
 
 
 def check_health(states: Mapping[str, State]) -> Health:
@@ -87,7 +93,10 @@ def _check_service(states: Mapping[str, State]) -> list[str]:
 
 def _check_redundancy(states: Mapping[str, State]) -> list[str]:
     """Return warnings about redundancy that the user has given up, or that is weakened."""
-    warnings = [f"{name} was stopped by hand, and cannot take over" for name in list_stopped_by_hand(states)]
+    warnings = [
+        f"{name} was stopped by hand, and cannot take over. Start it with systemctl"
+        for name in list_stopped_by_hand(states)
+    ]
     warnings += [
         f"{name} was out of the cluster for a while, and lacks the session changes of that time. Restart it before any "
         "other Tomcat; a rolling change does so"

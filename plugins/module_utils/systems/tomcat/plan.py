@@ -26,7 +26,6 @@ def plan_change(cluster: TomcatCluster) -> Plan:
     tasks = ["rolling"] if change.turns else []
     if not all(validation["is_recorded"] for validation in cluster.validations.values()):
         tasks.append("record")
-    stopped = list_stopped_by_hand(cluster.states)
     return Plan(
         install_steps=[*package_steps, *other_steps],
         install_tasks=install_tasks,
@@ -37,7 +36,7 @@ def plan_change(cluster: TomcatCluster) -> Plan:
         turns=change.turns,
         warnings=_list_warnings(cluster, change),
         expected={
-            host: {"expected": config["expected"], "absent": [*cluster.values[host]["absent"], *stopped]}
+            host: {"expected": config["expected"], "absent": cluster.values[host]["absent"]}
             for host, config in cluster.configs.items()
         },
     )

@@ -111,10 +111,11 @@ def read_state(run: Run, query: Query) -> State:
 
 
 def _is_apache_stopped(run: Run, layout: Layout) -> bool:
-    """Tell whether an Apache that starts at boot with the role's files was stopped in order."""
+    """Tell whether an Apache that starts at boot with the role's files was stopped in order, or is masked."""
     unit = systemd.read_unit(run, layout["service_name"], "ActiveState", "UnitFileState")
     is_stopped = (unit.get("ActiveState"), unit.get("UnitFileState")) == ("inactive", "enabled")
-    return is_stopped and format_mark("mod_jk") in read_text(layout["conf_file"])
+    is_masked = unit.get("UnitFileState", "").startswith("masked")
+    return (is_stopped or is_masked) and format_mark("mod_jk") in read_text(layout["conf_file"])
 
 
 def check_membership(expected: Expected, instances: Mapping[str, InstanceState], absent: Sequence[str]) -> Findings:

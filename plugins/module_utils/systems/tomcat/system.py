@@ -7,7 +7,7 @@ from __future__ import annotations
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
 from .config import TEMPLATES, list_secrets, render_config
-from .health import check_health, list_served
+from .health import check_health, list_client_ports, list_served
 from .params import parse_params
 from .plan import plan_change
 from .rules import check_configs
@@ -44,5 +44,6 @@ TOMCAT = System[Params, State, Values, Config, Validation](
     list_served=list_served,
     list_secrets=list_secrets,
     logs="'journalctl -u steadfast-tomcat@NAME', mod_jk.log and Apache's error log",
+    list_client_ports=list_client_ports,
     other_roles=("mod_jk",),
 )

@@ -118,7 +118,7 @@ class Values(TypedDict):
     known_tomcats: dict[str, KnownTomcat]
     #: the instances that replicate sessions
     peers: list[Peer]
-    #: hosts that are down on purpose
+    #: hosts that are down on purpose, and what an operator has stopped
     absent: list[str]
     #: the instances of this run in the order in which they restart, if they have to
     order: list[str]

@@ -13,7 +13,7 @@ from .catalina.instances import check_distinct, list_instances
 from .catalina.params import parse_settings
 from .catalina.types import HostSettings, Peer, TomcatInstance
 from .catalina.war import to_context_path
-from .health import collect_instances
+from .health import collect_instances, list_stopped_by_hand
 from .mod_jk.schema import parse_text
 from .mod_jk.types import Backend, Workers
 from .mod_jk.workers import declare_workers, list_members
@@ -64,6 +64,8 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
     ]
     request_attributes = _list_request_attributes(cluster)
     order = order_restarts(cluster, instances, backends, declared)
+    absent = [member for member in cluster.members if member not in cluster.params]
+    absent += list_stopped_by_hand(cluster.states)
     values = {}
     for host, params in cluster.params.items():
         steps, schedule = (
@@ -76,7 +78,7 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
             instances=instances,
             known_tomcats=known,
             peers=peers,
-            absent=[member for member in cluster.members if member not in cluster.params],
+            absent=absent,
             order=[name for group in order for name in group],
             steps=steps,
             schedule=schedule,

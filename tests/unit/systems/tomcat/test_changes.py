@@ -123,6 +123,8 @@ CHANGES: list[tuple[str, Any, str]] = [
     ("mod_jk_sites", [{**SITE, "mounts": ["/cart/*"]}], r"no answer for \*:80/shop"),
     ("mod_jk_sites", [{**SITE, "server_name": "a.example", "verify": False}], NOTHING),
     ("mod_jk_sites", [{**SITE, "extra": "JkEnvVar eppn"}], NOTHING),
+    ("mod_jk_sites", [{**SITE, "extra": "<Location />\nRequire local\n</Location>"}], "they may get 401 or 403"),
+    ("mod_jk_sites", [{**SITE, "extra": "<Location />\nRequire all granted\n</Location>"}], NOTHING),
     ("mod_jk_uri_map", ["!/shop/* *"], r"no answer for \*:80/shop"),
 ]
 #: Each has a test of its own below. A template has the effect of what it renders, like any other file.

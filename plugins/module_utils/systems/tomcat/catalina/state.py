@@ -30,6 +30,7 @@ class InstanceUnit:
     #: 0 unless it runs
     pid: int
     is_enabled: bool
+    is_masked: bool
     is_inactive: bool
     #: whether it is inactive without having failed
     is_stopped: bool
@@ -53,6 +54,7 @@ def read_units(run: Run, unit_names: Sequence[str]) -> dict[str, InstanceUnit]:
         units[unit_name.partition("@")[2].removesuffix(".service")] = InstanceUnit(
             pid=pid,
             is_enabled=unit.get("UnitFileState") == "enabled",
+            is_masked=unit.get("UnitFileState", "").startswith("masked"),
             is_inactive=unit.get("ActiveState") in ("inactive", "failed"),
             is_stopped=unit.get("ActiveState") == "inactive",
             base=read_environment(pid).get("CATALINA_BASE", configured_base),
@@ -62,11 +64,11 @@ def read_units(run: Run, unit_names: Sequence[str]) -> dict[str, InstanceUnit]:
 
 
 def find_instances(run: Run, service_name: str) -> dict[str, InstanceUnit]:
-    """Return the instances that run, or that start at boot."""
+    """Return the instances that run, that start at boot, or that would but are masked."""
     pattern = format_unit(service_name, "*")
     enabled = [os.path.basename(path) for path in glob.glob(f"{systemd.ADMIN_DIR}/*.wants/{pattern}")]
     units = read_units(run, [pattern, *enabled])
-    return {name: unit for name, unit in units.items() if unit.is_enabled or not unit.is_inactive}
+    return {name: unit for name, unit in units.items() if unit.is_enabled or unit.is_masked or not unit.is_inactive}
 
 
 def read_server(base: str) -> parser.Server:
@@ -115,7 +117,9 @@ def read_instance(unit: InstanceUnit, pages: Pages) -> InstanceState:
         problem = "it does not run"
     state["running"], state["answers"], state["failing"] = is_running, not problem, failing
     state["membership"] = read_membership(base, unit.pid)
-    state["is_stopped_by_hand"] = unit.is_stopped and not os.path.exists(f"{base}/{RESTART_MARK}")
+    state["is_stopped_by_hand"] = (unit.is_masked and not is_running) or (
+        unit.is_stopped and not os.path.exists(f"{base}/{RESTART_MARK}")
+    )
     state["serves"] = [
         path for path in state["paths"] if not problem and (not pages.get(path) or set(pages[path]) - set(failing))
     ]

@@ -21,6 +21,7 @@ _PLAIN_SECTIONS = re.compile(r"virtualhost|(location|directory|files)(match)?|re
 #: Directives that decide which site gets a request, and where it goes from there.
 _ROUTING = re.compile(r"jk(un)?mount|jkmount(file|copy)|jkworker(sfile|property)|server(name|alias)|sslengine")
 _INCLUDES = ("include", "includeoptional", "use")
+_RULES_FOR_ALL = ("require all granted", "require all denied", "allow from all", "deny from all")
 
 
 @dataclass(frozen=True)
@@ -74,9 +75,17 @@ class VirtualHost:
         return any("/" in directive.arguments[:-1] for directive in redirects)
 
     @property
+    def access_rules(self) -> list[str]:
+        """The directives that decide who gets a page, and those that may bring more of them. In lower case."""
+        directives = [
+            entry for entry in self.scope.directives if entry.name in ("require", "allow", "deny", *_INCLUDES)
+        ]
+        return [" ".join([directive.name, *directive.arguments]).lower() for directive in directives]
+
+    @property
     def may_deny(self) -> bool:
-        """Whether it may refuse the health check on purpose."""
-        return any(directive.name in ("require", "deny", *_INCLUDES) for directive in self.scope.directives)
+        """Whether it may refuse the health check, and still serve other clients."""
+        return any(rule not in _RULES_FOR_ALL for rule in self.access_rules)
 
 
 @dataclass

@@ -60,6 +60,7 @@ def _describe_page(parsed: ParsedBalancer, site: ParsedSite, path: str, by_worke
         names=[name.replace("*", "steadfast-check").replace("?", "x") for name in host.names] or [""],
         excluded_addresses=[other.host.address for other in parsed.sites if other.host.port == host.port],
         may_deny=host.may_deny,
+        access_rules=[rule for rule in host.access_rules if rule not in ("require all granted", "allow from all")],
         members=members,
         cookie=directives.get("session_cookie", "JSESSIONID"),
         sticky=directives.get("sticky_session") != "false",

@@ -117,7 +117,7 @@ def _check_site(site: ParsedSite) -> list[str]:
     """Return warnings about what is valid, but most likely not meant."""
     host, warnings = site.host, []
     directory = host.scope.get("documentroot")
-    if directory and not directory.startswith(("/var/www", "/usr/share")) and not host.may_deny:
+    if directory and not directory.startswith(("/var/www", "/usr/share")) and not host.access_rules:
         warnings.append(
             f"{host.where}: Apache denies {directory} by default. Add a <Directory> with 'Require' to extra"
         )

@@ -4,10 +4,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from ....host.listeners import Listener, list_own_addresses, read_tcp_listeners
 from ....host.process import Run
+from ....pipeline.types import Findings
 from .. import ajp, ports
 from ..catalina.instances import is_absent
 from . import drains, sessions, status
@@ -16,7 +17,8 @@ from .types import BalancerState, ExpectedBalancer, Page, WorkerState
 from .workers_parser import WorkersFile
 
 _FORBIDDEN_CAUSES = (
-    " (Tomcat does so for a wrong AJP secret, and for a JkEnvVar that its allowedRequestAttributesPattern lacks)"
+    " (Apache does so for 'Require all denied'. Tomcat does so for a wrong AJP secret, and for a JkEnvVar that its "
+    "allowedRequestAttributesPattern lacks)"
 )
 
 
@@ -39,6 +41,7 @@ def read_balancer(
             switched={},
             is_stopped_by_hand=False,
             pages=[],
+            endpoints=[],
             problems=[problem],
             warnings=[],
         )
@@ -73,10 +76,15 @@ def read_balancer(
     failed = [member.name for member in members if not member.is_healthy or member.activation == "stopped"]
     usable = [name for name in checked if name not in (*unreachable, *failed)]
     sockets = read_tcp_listeners(run)
+    endpoints: set[tuple[str, int]] = set()
     for page in expected["pages"]:
+        own = _list_addresses(page, sockets, addresses)
+        endpoints.update((address, page["port"]) for address in own if not ports.is_loopback(address))
         # An application whose Tomcats are all down or stopped on purpose is not requested.
         if not page["members"] or not set(page["members"]).isdisjoint(checked):
-            problems += _check_page(page, parsed.workers, usable, _list_addresses(page, sockets, addresses))
+            findings = _check_page(page, parsed.workers, usable, own)
+            problems += [error for error in findings.errors if error not in problems]
+            warnings += [warning for warning in findings.warnings if warning not in warnings]
     workers = {
         name: WorkerState(
             instance=wanted[name]["instance"] if name in wanted else "",
@@ -97,25 +105,30 @@ def read_balancer(
         switched=switched,
         is_stopped_by_hand=False,
         pages=expected["pages"],
+        endpoints=[{"address": address, "port": port} for address, port in sorted(endpoints)],
         problems=problems,
         warnings=warnings,
     )
 
 
-def _check_page(page: Page, file: WorkersFile, usable: Sequence[str], addresses: Sequence[str]) -> Iterator[str]:
+def _check_page(page: Page, file: WorkersFile, usable: Sequence[str], addresses: Sequence[str]) -> Findings:
     """Request a page at each address, under each name and at each worker. Then carry a session through the workers."""
     members, urls = [name for name in page["members"] if name in usable], _list_urls(page, addresses)
     if page["members"] and not members:
-        yield f"{page['path']}: no worker can serve it"
-        return
+        return Findings([f"{page['path']}: no worker can serve it"])
     visits = [(url, host, "") for url, host in urls]
     visits += [(url, host, file.workers[name].route) for url, host in urls[:1] for name in members]
+    is_refused = bool(visits)
     for url, host, route in visits:
-        if problems := _visit(page, url, host, route):
-            yield f"{url}{host and ' as ' + host}{route and ' at ' + route}: {'; '.join(problems)}"
-            return
-    if page["replicated"] and len(members) > 1:
-        yield from (f"{page['path']}: {problem}" for problem in _check_replication(page, file, members))
+        code, problems = _visit(page, url, host, route)
+        if page["may_deny"] and code in (401, 403):
+            continue
+        is_refused = False
+        if problems:
+            return Findings([f"{url}{host and ' as ' + host}{route and ' at ' + route}: {'; '.join(problems)}"])
+    problems = _check_replication(page, file, members) if page["replicated"] and len(members) > 1 else []
+    warning = f"not checked whether port {page['port']} serves: its access rules refuse the balancer itself"
+    return Findings([f"{page['path']}: {problem}" for problem in problems], [warning] if is_refused else [])
 
 
 def _list_addresses(page: Page, sockets: Sequence[Listener], addresses: Sequence[str]) -> list[str]:
@@ -135,23 +148,21 @@ def _list_urls(page: Page, addresses: Sequence[str]) -> list[tuple[str, str]]:
     return [(url, name) for url in urls for name in page["names"]]
 
 
-def _visit(page: Page, url: str, host: str, route: str) -> list[str]:
-    """Start a session at the worker of ``route``. Without a route, the page only has to answer."""
+def _visit(page: Page, url: str, host: str, route: str) -> tuple[int, list[str]]:
+    """Start a session at the worker of ``route``, if there is one. Return the last status, and what is wrong."""
     first_route = route if page["sticky"] else ""
     try:
         code, seen = sessions.visit(url, host, page["cookie"], first_route, page["requests"] if route else 1)
     except OSError as error:
-        return [f"no answer: {error}"]
+        return 0, [f"no answer: {error}"]
     if code >= 400:
-        if page["may_deny"] and code in (401, 403):
-            return []
-        return [f"answers with {code}{_FORBIDDEN_CAUSES if code == ajp.FORBIDDEN else ''}"]
+        return code, [f"answers with {code}{_FORBIDDEN_CAUSES if code == ajp.FORBIDDEN else ''}"]
     if not route or not (page["sticky"] or page["replicated"]) or not (page["session"] or seen[0].name):
-        return []
+        return code, []
     if not page["session"]:
         # A page that was not named for this test may start a new session each time, as login pages do.
         seen = [sessions.Session(seen[0].name, session.route) for session in seen]
-    return sessions.check_sessions(seen, page["sticky"], first_route)
+    return code, sessions.check_sessions(seen, page["sticky"], first_route)
 
 
 def _check_replication(page: Page, file: WorkersFile, members: list[str]) -> list[str]:

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from typing import TypedDict
 
+from ....host.client import Endpoint
 from ....pipeline.templates import RenderedFile
 from ..catalina.types import Source
 
@@ -232,6 +233,8 @@ class Page(TypedDict):
     excluded_addresses: list[str]
     #: whether 401 and 403 may be intended
     may_deny: bool
+    #: the lines of its site that may refuse a client
+    access_rules: list[str]
     #: the workers that get its requests
     members: list[str]
     cookie: str
@@ -283,6 +286,8 @@ class BalancerState(TypedDict):
     is_stopped_by_hand: bool
     #: the pages that it has to serve now
     pages: list[Page]
+    #: where other hosts reach these pages
+    endpoints: list[Endpoint]
     problems: list[str]
-    #: redundancy that the user has given up
+    #: redundancy that the user has given up, and pages that could not be checked
     warnings: list[str]

@@ -25,6 +25,7 @@ from module_utils.systems.tomcat.catalina.parser import parse_server
 from module_utils.systems.tomcat.mod_jk import drains, sessions
 from module_utils.systems.tomcat.mod_jk.service import Apache
 from module_utils.systems.tomcat.mod_jk.state import read_balancer
+from module_utils.systems.tomcat.mod_jk.types import BalancerState
 from tomcat_cluster import get_instance, render_cluster
 
 MODULES = "/usr/lib/apache2/modules"
@@ -143,10 +144,11 @@ class Stage:
         """After a reload, a process with the former files may still take a request."""
         assert poll(is_done, bool, 30, 0.1), self.problems()
 
+    def read_state(self) -> BalancerState:
+        return read_balancer(self.run, self.cluster.configs["lb"]["expected"]["balancer"], [], [self.address])
+
     def problems(self) -> list[str]:
-        return read_balancer(self.run, self.cluster.configs["lb"]["expected"]["balancer"], [], [self.address])[
-            "problems"
-        ]
+        return self.read_state()["problems"]
 
     def get(self, path: str, host: str = "", cookie: str = "", base: str = "") -> str:
         """What Tomcat says, or the status of any other answer."""

@@ -223,3 +223,12 @@ def test_a_worker_is_drained_only_while_another_answers_and_the_next_run_ends_th
     assert status.find_without_spare([one, dataclasses.replace(two, host=stage.address, port=9)], ["app1"]) == [
         "loadbalancer"
     ]
+
+
+def test_a_site_that_refuses_all_clients_does_not_serve(stage: Any) -> None:
+    stage.serve({"extra": "<Location />\nRequire all granted\n</Location>"})
+    assert stage.read_state()["warnings"] == []
+    stage.balancer({"extra": "<Location />\nRequire all denied\n</Location>"}).apply()
+    stage.wait(lambda: "answers with 403" in str(stage.problems()))
+    stage.serve({"extra": "<Location />\nRequire env FRIEND\n</Location>"})
+    assert "its access rules refuse the balancer itself" in str(stage.read_state()["warnings"])

@@ -1,0 +1,100 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# Verify fails when clients are not served. It only warns about what an operator has stopped.
+
+- name: Drop the requests of clients in front of a balancer
+  hosts: lb2
+  gather_facts: false
+  tasks:
+    - name: Drop them before the chains that the role node looks at
+      ansible.builtin.command:
+        argv:
+          - nft
+          - add table inet scenario; add chain inet scenario first { type filter hook prerouting priority 0; };
+            add rule inet scenario first iifname != lo tcp dport 80 drop
+      changed_when: true
+
+    - name: Expect that verify fails
+      ansible.builtin.include_tasks: ../lab/run_playbook.yml
+      vars:
+        scenario_arguments: [steadfast.ha.tomcat_verify]
+        scenario_passes: false
+        scenario_once: "clients are not served: lb1 does not reach port 80 of lb2"
+
+    - name: Let them in again
+      ansible.builtin.command: nft delete table inet scenario
+      changed_when: true
+
+- name: Let a page fail in all Tomcats
+  hosts: tomcat
+  gather_facts: false
+  vars:
+    scenario_page: /var/lib/steadfast-tomcat/instances/main/webapps/demo/test.jsp
+  tasks:
+    - name: Add an error to the page
+      ansible.builtin.lineinfile: &error
+        path: "{{ scenario_page }}"
+        line: <% response.setStatus(500); %>
+
+    - name: Wait until Tomcat has compiled it
+      ansible.builtin.uri:
+        url: http://127.0.0.1:8080/demo/test.jsp
+        status_code: 500
+      register: scenario_answer
+      until: scenario_answer is succeeded
+      retries: 30
+      delay: 1
+
+    - name: Expect that verify fails
+      ansible.builtin.include_tasks: ../lab/run_playbook.yml
+      vars:
+        scenario_arguments: [steadfast.ha.tomcat_verify]
+        scenario_passes: false
+        scenario_once: "lb1: http://[^ ]*/demo/test.jsp: answers with 500"
+
+    - name: Remove the error
+      ansible.builtin.lineinfile:
+        <<: *error
+        state: absent
+
+- name: Stop one Tomcat and mask another one
+  hosts: app2:app3
+  gather_facts: false
+  tasks:
+    - name: Stop them
+      ansible.builtin.systemd_service:
+        name: steadfast-tomcat@main.service
+        state: stopped
+        masked: "{{ inventory_hostname == 'app3' }}"
+
+    - name: Expect that a run and verify warn
+      ansible.builtin.include_tasks: ../lab/run_playbook.yml
+      vars:
+        scenario_arguments: ["{{ item }}"]
+        scenario_passes: true
+        scenario_once: app2/main was stopped by hand, and cannot.*app3/main was stopped by hand, and cannot
+      loop: [steadfast.ha.tomcat, steadfast.ha.tomcat_verify]
+
+    - name: Start them, and fail if they ran
+      ansible.builtin.systemd_service:
+        name: steadfast-tomcat@main.service
+        state: started
+        masked: false
+      register: scenario_start
+      failed_when: scenario_start is failed or scenario_start.status.ActiveState != 'inactive'
+
+- name: Wait until all is well
+  ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
+
+- name: Deploy an application that cannot start
+  hosts: lb1
+  gather_facts: false
+  tasks:
+    - name: Expect the reason once
+      ansible.builtin.include_tasks: ../lab/run_playbook.yml
+      vars:
+        scenario_arguments: [steadfast.ha.tomcat_rolling_deploy, --extra-vars, "app=demo war={{ demo_dir }}/broken.war"]
+        scenario_passes: false
+        scenario_once: It has its former files back

@@ -1,0 +1,74 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""For systems in which each node serves at its own addresses: another node asks its ports as a client would.
+
+A node's own request passes no firewall and no cable, so it does not show that clients are served.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from ..host.client import Answer, Endpoint
+from .clients import VARIABLE, Declared
+from .types import Findings
+
+#: running node -> where it waits for clients, without loopback
+Ports = Mapping[str, Sequence[Endpoint]]
+
+
+def list_endpoints(host: str, ports: Ports, declared: Declared) -> list[Endpoint]:
+    """Return what a node has to ask."""
+    servers = [server for server in ports if _choose_client(server, ports) == host]
+    return [endpoint for server in servers for endpoint in _select(ports[server], declared)]
+
+
+def check_ports(ports: Ports, declared: Declared, answers: Mapping[str, Sequence[Answer]]) -> Findings:
+    """Return an error for each port that answers at none of its addresses. ``answers``: node -> what it got."""
+    errors, warnings = [], []
+    for server, endpoints in ports.items():
+        client, selected = _choose_client(server, ports), _select(endpoints, declared)
+        if client and declared and endpoints and not selected:
+            warnings.append(f"not checked whether other nodes reach {server}: {VARIABLE} has none of its ports")
+        for port in sorted({endpoint["port"] for endpoint in selected}) if client else ():
+            addresses = [endpoint["address"] for endpoint in selected if endpoint["port"] == port]
+            results = _list_results(addresses, port, answers.get(client, ()))
+            failures = ", ".join(f"{address} ({error})" for address, error in results.items() if error)
+            message = f"{client} does not reach port {port} of {server} at {failures}"
+            if failures and all(results.values()):
+                errors.append(
+                    f"clients are not served: {message}. Check the firewall and the cable of {server}. If other nodes "
+                    f"must not reach this port, set {VARIABLE} to the other ports, or to []"
+                )
+            elif failures:
+                warnings.append(f"{message}. If no client uses that address, name the others in {VARIABLE}")
+    return Findings(errors, warnings)
+
+
+def _list_results(addresses: Sequence[str], port: int, answers: Sequence[Answer]) -> dict[str, str]:
+    """Return address -> error or ''. An address that the client has too, such as that of a bridge, shows nothing."""
+    by_address = {answer["address"]: answer for answer in answers if answer["port"] == port}
+    return {
+        address: by_address[address]["error"] if address in by_address else "not asked"
+        for address in addresses
+        if address not in by_address or not by_address[address]["is_local"]
+    }
+
+
+def _choose_client(server: str, ports: Ports) -> str:
+    """Return the next node that serves too, because it is in the same networks. Or else any other node, or ''."""
+    hosts = list(ports)
+    position = hosts.index(server)
+    others = [*hosts[position + 1 :], *hosts[:position]]
+    return next((host for host in others if ports[host]), next(iter(others), ""))
+
+
+def _select(endpoints: Sequence[Endpoint], declared: Declared) -> list[Endpoint]:
+    return [
+        endpoint
+        for endpoint in endpoints
+        if declared is None
+        or any(
+            entry["port"] == endpoint["port"] and entry["address"] in ("", endpoint["address"]) for entry in declared
+        )
+    ]
