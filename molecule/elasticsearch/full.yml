@@ -89,6 +89,9 @@
 - name: Block writes
   ansible.builtin.import_playbook: blocked.yml
 
+- name: Switch things by hand, and close a port
+  ansible.builtin.import_playbook: by_hand.yml
+
 - name: Take a snapshot and restore it
   ansible.builtin.import_playbook: snapshot.yml
 

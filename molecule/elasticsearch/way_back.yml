@@ -21,6 +21,12 @@
           roles: [master]
           data_dir: /srv/shared/{{ inventory_hostname }}
 
+    - name: Let the stop count as that of an interrupted run
+      ansible.builtin.file:
+        path: /run/steadfast-stopped-elasticsearch.service
+        state: touch
+        mode: "0644"
+
     - name: Stop the node
       ansible.builtin.systemd_service:
         name: elasticsearch.service

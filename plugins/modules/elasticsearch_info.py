@@ -22,9 +22,10 @@ options:
   expect:
     description:
       - Rules for RV(problems). V(healthy) are those of verify, V(joined) asks for a master, V(outside) for none.
+      - V(healthy_or_stopped) also accepts a node that an operator has stopped.
       - V(stoppable) and V(no_worse) are the gates before and after a restart. V(nothing) is for a node that leaves.
     type: str
-    choices: [healthy, joined, outside, stoppable, no_worse, nothing]
+    choices: [healthy, healthy_or_stopped, joined, outside, stoppable, no_worse, nothing]
     default: healthy
   wait:
     description: Seconds to wait until there are no problems.
@@ -95,6 +96,7 @@ def main() -> None:
     """Run the module."""
     rules = {
         "healthy": lambda state: health.check_node(state, bool(module.params["absent"])),
+        "healthy_or_stopped": lambda state: health.check_node(state, bool(module.params["absent"])),
         "joined": health.check_joined,
         "outside": health.check_outside,
         "stoppable": lambda state: health.check_stop(state, **module.params["gate"]),
@@ -115,7 +117,8 @@ def main() -> None:
     )
 
     def read(node: Node) -> Arguments:
-        state = read_state(node, rules[module.params["expect"]], module.params["wait"])
+        is_accepted = module.params["expect"] == "healthy_or_stopped" and node.describe_manual_stop()
+        state = read_state(node, rules["nothing" if is_accepted else module.params["expect"]], module.params["wait"])
         if state["problems"] and module.params["fail_on_problems"]:
             raise ValidationError(*state["problems"])
         return state

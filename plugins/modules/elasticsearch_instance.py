@@ -20,8 +20,9 @@ options:
       - V(stage) makes program, files, keystore and plugins ready. V(test) starts an empty test node with them.
       - V(stop) keeps the present files, and stops the node. V(install) writes the new ones, and moves the data.
       - V(restore) starts the node with the kept files. V(finish) removes what was staged and kept.
+      - V(leave) stops a node that leaves the cluster. A later run may start it again.
     type: str
-    choices: [stage, test, stop, install, restore, finish]
+    choices: [stage, test, stop, install, restore, finish, leave]
     required: true
   arguments:
     description: For V(install), arguments of the server until V(finish).
@@ -65,6 +66,7 @@ def main() -> None:
         ),
         "restore": lambda node: apply.restore(node, module.params["config"]["settle_timeout"]),
         "finish": apply.finish,
+        "leave": lambda node: node.stop(),
     }
     module: AnsibleModule = AnsibleModule(
         argument_spec={

@@ -45,7 +45,7 @@ def state(host: str = "es1", hosts: list[str] = HOSTS, **given: Any) -> Data:
         "settings": {"transport.port": "9300", "discovery.seed_hosts": [f"10.0.0.{item[-1]}:9300" for item in hosts]},
         "data": {}, "memory": {"bytes": 8 * 2**30, "source": "meminfo"}, "os_family": "Debian",
         "interfaces": {name: [{"address": item, "label": ""} for item in own] for name, own in devices.items()},
-        "default_interface": "eth0", **given,
+        "default_interface": "eth0", "manual_stop": "", **given,
     }  # fmt: skip
     return {**found, "problems": health.check_node(found)}
 
@@ -60,7 +60,9 @@ class World:
             host: {"members": hosts, "version": "7.17.28", "address": f"10.0.0.{host[-1]}", **given} for host in hosts
         }
         self.states = {host: state(host, hosts) for host in hosts}
-        usual: Data = {key: [] for key in ("install", "finish", "left_behind", "objects")}
+        usual: Data = {
+            key: [] for key in ("install", "finish", "left_behind", "objects", "changed_settings", "removed_plugins")
+        }
         usual.update(action="restart", reasons=["a change"], is_different=True, has_other_ca=False)
         self.validations = {host: {**usual, "identity": {"node_id": f"id-{host}", "accepted": 7}} for host in hosts}
         self.warnings: list[str] = []

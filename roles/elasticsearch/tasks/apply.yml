@@ -29,6 +29,7 @@
         enabled: "{{ elasticsearch_enabled }}"
       # the next task has the reason
       failed_when: false
+      when: &may_start inventory_hostname not in __elasticsearch_plan.details.stopped
 
     - name: Wait until the node has joined the cluster
       steadfast.ha.elasticsearch_info:
@@ -38,6 +39,7 @@
         expect: joined
         wait: "{{ elasticsearch_settle_timeout }}"
         fail_on_problems: true
+      when: *may_start
   rescue:
     - name: Start the node with its previous files
       steadfast.ha.elasticsearch_instance:

@@ -9,7 +9,7 @@
       ansible.builtin.systemd_service:
         name: "{{ elasticsearch_service_name }}.service"
         enabled: "{{ elasticsearch_enabled }}"
-      when: inventory_hostname not in __elasticsearch_plan.details.changing
+      when: inventory_hostname not in __elasticsearch_plan.details.changing + __elasticsearch_plan.details.stopped
 
     - name: Remove the staged and the previous files
       steadfast.ha.elasticsearch_instance:

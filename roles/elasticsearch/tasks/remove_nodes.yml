@@ -14,11 +14,17 @@
   when: inventory_hostname == __elasticsearch_plan.details.first
 
 - name: Stop the nodes that leave, and keep their directories
-  ansible.builtin.systemd_service:
-    name: "{{ elasticsearch_service_name }}.service"
-    state: stopped
-    enabled: false
   when: __elasticsearch_config.is_leaving and __elasticsearch_state.version | length > 0
+  block:
+    - name: Stop the node
+      steadfast.ha.elasticsearch_instance:
+        config: "{{ __elasticsearch_config }}"
+        step: leave
+
+    - name: Keep it from starting at boot
+      ansible.builtin.systemd_service:
+        name: "{{ elasticsearch_service_name }}.service"
+        enabled: false
 
 - name: Clear the exclusions of the removed nodes
   steadfast.ha.elasticsearch_node:

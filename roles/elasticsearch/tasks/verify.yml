@@ -21,7 +21,7 @@
     state: tested
   module_defaults:
     group/steadfast.ha.elasticsearch: "{{ __elasticsearch_login }}"
-  when: inventory_hostname not in __elasticsearch_params.params.leaving
+  when: inventory_hostname not in __elasticsearch_params.params.leaving and __cluster_state.running
 
 - name: Show how long an election can take
   ansible.builtin.debug:

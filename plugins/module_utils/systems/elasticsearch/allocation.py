@@ -36,6 +36,12 @@ def _read_excluded(client: Client) -> set[str]:
     return set(read_settings(client).get(EXCLUDED, "").split(",")) - {""}
 
 
+def _read_excluded_voters(client: Client) -> list[str]:
+    response = client.call("GET", "/_cluster/state/metadata", query={"filter_path": "metadata.cluster_coordination"})
+    coordination = response.get("metadata", {}).get("cluster_coordination", {})
+    return [entry["node_name"] for entry in coordination.get("voting_config_exclusions", ())]
+
+
 def limit_allocation(client: Client) -> bool:
     """Keep the cluster from copying the shards of a stopped node. New indices still get their primaries."""
     client.call("POST", "/_flush", query={"ignore_unavailable": "true"}, extra_timeout_s=120)
@@ -75,7 +81,11 @@ def drain_nodes(client: Client, names: Sequence[str], voters: Sequence[str], wai
 def clear_exclusions(client: Client, names: Sequence[str], voters: Sequence[str]) -> bool:
     """Wait until drained nodes are gone, and end their exclusion: their names may come back as other nodes."""
     if voters:
-        client.call("DELETE", _VOTES, extra_timeout_s=60)
+        # The API can only clear the whole list, with the names that an operator has put there.
+        others = [name for name in _read_excluded_voters(client) if name not in voters]
+        client.call("DELETE", _VOTES, query={"wait_for_removal": "false" if others else "true"}, extra_timeout_s=60)
+        if others:
+            client.call("POST", _VOTES, query={"node_names": ",".join(others)}, extra_timeout_s=60)
     return _put(client, EXCLUDED, ",".join(sorted(_read_excluded(client).difference(names))))
 
 

@@ -169,7 +169,7 @@ def stop(node: Node) -> None:
         for path in present if ROLE_MARK not in node.unit_text else ():
             node.run_checked("cp", "-aH", path, path + time.strftime(".%Y-%m-%d@%H:%M:%S~"))
     if node.unit["ActiveState"] != "inactive":
-        node.run_checked("systemctl", "stop", node.service.unit_name)
+        node.stop()
 
 
 def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) -> None:
@@ -222,12 +222,16 @@ def restore(node: Node, wait_s: float) -> str:
     is_replaced = previous["home"] == PACKAGE_HOME and read_version(PACKAGE_HOME) != previous["version"]
     if is_replaced or (versions and read_version(node.home) != previous["version"]):
         return f"It keeps the new files: it is upgraded already, and cannot go back to {previous['version']}"
-    node.run_checked("systemctl", "stop", node.service.unit_name)
+    is_stopped_by_hand = bool(node.describe_manual_stop())
+    if not is_stopped_by_hand:
+        node.stop()
     kept = {path: Path(backup, os.path.basename(path)) for path in _list_paths(node.service, previous["config_dir"])}
     for path in (path for path, copy in kept.items() if not copy.exists()):
         Path(path).unlink(missing_ok=True)
     files = {path: copy.read_bytes() for path, copy in kept.items() if copy.exists()}
     _switch(node, previous, files, backup, node.data_dirs)
+    if is_stopped_by_hand:
+        return "It has its previous files back, and stays stopped"
     Path(node.service.arguments_file).touch()
     node.run(["systemctl", "start", node.service.unit_name])
     problems = _describe_problems(node, wait_s)

@@ -17,6 +17,7 @@ from pathlib import Path
 from ...pipeline.errors import ValidationError
 
 _NAME = re.compile(r"(\*\.)?[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?")
+_SUBJECT_NAME = re.compile(r"(?:DNS|IP Address):([^,\s]+)")
 _RENEW_S, _CA_DAYS = 30 * 86400, 3650
 _NEW_KEY = "genpkey -algorithm ec -pkeyopt ec_paramgen_curve:prime256v1 -out".split()
 #: The CA signs nodes only. A node is both client and server of the others.
@@ -66,7 +67,7 @@ def list_renewal_reasons(directory: str, name: str, names: Iterable[str]) -> lis
     if lost or not os.path.exists(crt):
         return ["there is none"]
     output = _openssl("x509", "-in", crt, "-noout", "-pubkey", "-ext", "subjectAltName")
-    present = format_subject_names(re.findall(r"(?:DNS|IP Address):([^,\s]+)", output))
+    present = format_subject_names(_SUBJECT_NAME.findall(output))
     checks = {
         f"it is for {present}": present == wanted,
         "another CA has signed it": _openssl("verify", "-no_check_time", "-CAfile", f"{directory}/ca.crt", crt),
@@ -74,6 +75,13 @@ def list_renewal_reasons(directory: str, name: str, names: Iterable[str]) -> lis
         "it ends soon": _openssl("x509", "-in", crt, "-noout", "-checkend", str(_RENEW_S)),
     }
     return [reason for reason, is_right in checks.items() if not is_right]
+
+
+def list_lost_names(directory: str, name: str, names: Iterable[str]) -> list[str]:
+    """Return what the certificate of a node is for, and one for ``names`` would not be. Raises ValidationError."""
+    output = _openssl("x509", "-in", f"{directory}/{name}.crt", "-noout", "-ext", "subjectAltName")
+    wanted = format_subject_names(names).split(", ")
+    return [entry for entry in _SUBJECT_NAME.findall(output) if format_subject_names([entry]) not in wanted]
 
 
 def issue_certificate(directory: str, cluster: str, name: str, names: Iterable[str], days: int) -> None:

@@ -4,13 +4,52 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
+from ...pipeline.plan import shorten_reasons
 from .schema import to_list
-from .settings import HTTP_TLS, SECURITY, get_first, get_http_port
-from .types import Settings
+from .settings import FOR_CLIENTS, HTTP_TLS, SECURITY, get_first, get_http_port, get_roles
+from .types import ElasticsearchCluster, Settings
 
 #: The first of these that is set says where HTTP listens.
 _HTTP_BIND = ("http.bind_host", "http.host", "network.bind_host", "network.host")
 _ALL_ADDRESSES = {"0.0.0.0", "0", "::"}
+#: Settings that decide which requests a node accepts, and how it answers them.
+_FOR_REQUESTS = ("http.", "rest.", "action.", "search.", "script.", "reindex.", "indices.query.", "xpack.security.auth")
+_FOR_PLACEMENT = ("node.attr.", "cluster.routing.")
+_HTTP_CERTIFICATE = tuple(f"xpack.security.http.ssl.{name}" for name in ("certificate", "keystore.path"))
+#: kind of an API object -> what it means for clients if one is changed or removed
+_OBJECT_EFFECTS = {
+    ("user ", "security role "): "these users may lose access",
+    ("index template ", "component template "): "new indices get other settings",
+    ("snapshot repository ", "snapshot policy "): "snapshots change",
+}
+
+
+def list_node_effects(cluster: ElasticsearchCluster, host: str) -> list[str]:
+    """Return what is different for clients after the restart of a node."""
+    state, config, validation = cluster.states[host], cluster.configs[host], cluster.validations[host]
+    effects = list_client_changes(state["settings"], config["settings"])
+    major = config["version"].partition(".")[0]
+    if state["version"].partition(".")[0] not in ("", major):
+        effects.append(f"they have to work with the API of version {major}")
+    effects += [f"indices and requests that use {name} fail" for name in validation["removed_plugins"]]
+    changed = [name for name in validation["changed_settings"] if name not in FOR_CLIENTS]
+    if names := [name for name in changed if name.startswith(_FOR_REQUESTS)]:
+        effects.append(f"requests may get other answers ({shorten_reasons(names)})")
+    if any(name.startswith(_FOR_PLACEMENT) for name in changed):
+        effects.append("shards may move, and slow requests down")
+    if state["settings"].get(HTTP_TLS) == "true" and any(name in _HTTP_CERTIFICATE for name in changed):
+        effects.append("they have to trust another certificate")
+    return effects
+
+
+def describe_object_effects(differences: Sequence[str]) -> str:
+    """Return what clients notice of the phrases of ``objects.apply_objects``."""
+    # A new template applies to clients at once. Any other new object waits until it is used.
+    harmful = [phrase for phrase in differences if not phrase.endswith("(create)") or " template " in phrase]
+    effects = [text for kinds, text in _OBJECT_EFFECTS.items() if any(phrase.startswith(kinds) for phrase in harmful)]
+    return "; ".join(effects) or "nothing"
 
 
 def list_client_changes(old: Settings, new: Settings) -> list[str]:
@@ -25,4 +64,8 @@ def list_client_changes(old: Settings, new: Settings) -> list[str]:
         changes.append(f"they have to use {'https' if new.get(HTTP_TLS) == 'true' else 'http'}")
     if old.get(SECURITY) != "true" and new.get(SECURITY) == "true":
         changes.append("they need a password")
+    if roles := [role for role in get_roles(old) if role not in (*get_roles(new), "master", "voting_only")]:
+        changes.append(f"it no longer has the role {', '.join(roles)}")
+    if paths := [path for path in to_list(old.get("path.repo")) if path not in to_list(new.get("path.repo"))]:
+        changes.append(f"snapshots in {', '.join(paths)} fail")
     return changes

@@ -94,6 +94,7 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
         "user": params["user"],
         "password": params["password"],
         "enabled": params["enabled"],
+        "is_stopped_by_hand": bool(host.state["manual_stop"]),
         "is_leaving": params["host"] in params["leaving"],
         "restart_older_than": params["restart_older_than"],
         "settle_timeout": params["settle_timeout"],

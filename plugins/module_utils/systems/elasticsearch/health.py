@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 
+from ...host.client import Endpoint
 from ...pipeline.errors import group_by_message
 from ...pipeline.plan import shorten_reasons
 from ...pipeline.types import Findings, Health
@@ -20,6 +21,11 @@ from .types import NodeView, State, UnassignedShard, View
 def list_served(state: NodeView) -> list[str]:
     """Return the node's name if it is the elected master: that is the holder in drills."""
     return [state["name"]] if state["master"] and state["master"] == state["name"] else []
+
+
+def list_client_ports(state: State) -> list[Endpoint]:
+    """Return where the node waits for clients."""
+    return state["endpoints"]
 
 
 def describe_unassigned(unassigned: Iterable[UnassignedShard]) -> list[str]:
@@ -91,13 +97,14 @@ def check_node(state: NodeView, has_absent: bool = False) -> list[str]:
     )
     lost = sorted(set(state["voting"]) - set(state["members"]))
     # of an even number the cluster leaves out one vote
-    wanted = len(state["eligible"]) - 1 + len(state["eligible"]) % 2
+    candidates = len(set(state["eligible"]) - set(state["excluded_voters"]))
+    wanted = candidates - 1 + candidates % 2
     if lost:
         problems.append(
             f"the voting node with id {', '.join(lost)} is not in the cluster. Start it, or add another one"
         )
     elif 0 < len(state["voting"]) < wanted:
-        problems.append(f"only {', '.join(state['voting'])} may vote. Check _cluster/voting_config_exclusions")
+        problems.append(f"only {', '.join(state['voting'])} may vote. See the log of the master")
     return problems
 
 
@@ -106,6 +113,12 @@ def check_health(states: Mapping[str, State]) -> Health:
     names = {state["name"] for state in states.values()}
     joined = {host: state for host, state in states.items() if state["master"]}
     by_host = {host: list(state["problems"]) for host, state in states.items()}
+    # A drill does not accept such a node, and then it has a problem.
+    stopped = {
+        host: state["manual_stop"] for host, state in states.items() if state["manual_stop"] and not by_host[host]
+    }
+    if stopped:
+        by_host.update({host: check_node(state, has_absent=True) for host, state in joined.items() if by_host[host]})
     if len(joined) == len(states):
         for host, state in states.items():
             by_host[host] += [
@@ -122,7 +135,12 @@ def check_health(states: Mapping[str, State]) -> Health:
     for text, values in comparisons.items():
         if len(set(values.values())) > 1:
             problems.append(f"the nodes {text}: " + ", ".join(f"{host}: {value}" for host, value in values.items()))
-    health = Health(problems, describe_cluster(states))
+    notes = [f"{host}: {warning}" for host, warning in stopped.items()]
+    if stopped and (problems or not joined):
+        problems = (
+            [*problems, *notes] if joined else ["clients are not served: no node has a master", *notes, *problems]
+        )
+    health = Health(problems, describe_cluster(states), notes)
     for view in list(joined.values())[:1]:
         health = health.add(Findings(check_write_blocks(view), list_lost_redundancy(view)))
     return health
@@ -149,6 +167,8 @@ def list_lost_redundancy(view: View) -> list[str]:
     ]
     if needed := [name for name in view["members"] if is_needed(view, name)]:
         warnings.append(f"no master can be elected if {' or '.join(needed)} fails. Run three master-eligible nodes")
+    if view["excluded_voters"]:
+        warnings.append(f"{', '.join(view['excluded_voters'])} may not vote. See _cluster/voting_config_exclusions")
     limit = view["cluster_settings"].get(ALLOCATION, "all")
     if limit.lower() != "all":
         warnings.append(f"lost copies are not replaced, because the cluster setting {ALLOCATION} is {limit}")

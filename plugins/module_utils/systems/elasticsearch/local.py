@@ -29,7 +29,8 @@ ROLE_MARK = "role steadfast.ha"
 #: what a node says about itself, also without a master
 LOCAL_NODE = "/_nodes/_local/os"
 _PROPERTIES = (
-    "ActiveState MainPID UID User Group NRestarts UnitFileState FragmentPath Environment ExecMainStartTimestamp"
+    "LoadState ActiveState MainPID UID User Group NRestarts UnitFileState FragmentPath Environment "
+    "ExecMainStartTimestamp"
 )
 _CAUSE = re.compile(r"Exception|Error|ERROR|check failure|Unrecognized|Failed (at|to)|not discovered")
 _NOISE = re.compile(r"\s|uncaught exception|Error: (A fatal|Could not create)|.*(JVM arguments|did not exit normally)")
@@ -113,6 +114,21 @@ class Node:
     def unit_text(self) -> str:
         """The file of the unit that systemd has loaded; empty without one."""
         return read_text(self.unit.get("FragmentPath") or self.service.unit_file)
+
+    @property
+    def is_masked(self) -> bool:
+        """Whether the unit is masked. Then systemd does not say where the files of the node are."""
+        return self.unit.get("LoadState") == "masked"
+
+    def describe_manual_stop(self) -> str:
+        """Return a warning if an operator has stopped a node that has been in a cluster. Otherwise ''."""
+        is_set_up = os.path.exists(self.service.joined_file) and (self.is_masked or ROLE_MARK in self.unit_text)
+        return systemd.describe_manual_stop(self.run, self.service.unit_name) if is_set_up else ""
+
+    def stop(self) -> None:
+        """Stop the node. If the run is interrupted, the next one starts it. Raises ValidationError."""
+        systemd.mark_stop(self.service.unit_name)
+        self.run_checked("systemctl", "stop", self.service.unit_name)
 
     def get_variable(self, name: str, default: str = "") -> str:
         """Return a variable of the unit's environment."""

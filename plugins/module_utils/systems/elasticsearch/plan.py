@@ -11,10 +11,10 @@ from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
 from ...pipeline.templates import format_location
 from . import bootstrap, health, settings
 from .allocation import ALLOCATION, EXCLUDED, LIMIT
-from .clients import list_client_changes
+from .clients import describe_object_effects, list_node_effects
 from .config import CONFIG
 from .members import has_data, is_eligible
-from .rules import RESTART_ALL, is_secured, list_members, locate
+from .rules import RESTART_ALL, is_open, is_secured, list_members, locate
 from .schema import parse_version, to_list
 from .shards import MOVING
 from .state import NO_VIEW
@@ -37,11 +37,15 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     names = {host: (host in states and states[host]["name"]) or member["name"] for host, member in members.items()}
 
     changing = [host for host in staying if validations[host]["action"] != "none" or host == wiped or is_new]
+    # To name a node in elasticsearch_wipe_data is to ask for its start.
+    stopped = [host for host in staying if states[host]["manual_stop"] and host != wiped]
+    stop_warnings = [f"{host}: {states[host]['manual_stop']}" for host in stopped]
     running = [host for host in changing if states[host]["running"] and host != wiped]
     # A node outside of the cluster serves no client, and may need the other such nodes to elect a master.
     inside = [host for host in running if names[host] in view["members"]]
     rolled = [] if params["allow_unsafe_change"] else inside
     together = [host for host in changing if host not in rolled]
+    starting = [host for host in together if host not in stopped]
     size = sum(host not in params["leaving"] or names[host] in view["members"] for host in members)
     settled: NodeView = {**view, "unassigned": [shard for shard in view["unassigned"] if shard["kind"] != MOVING]}
     blocked = {host: health.check_stop(settled, names[host], size) for host in rolled}
@@ -60,20 +64,22 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             "To allow that, run once with -e elasticsearch_allow_data_move=true"
         )
     if not params["allow_unsafe_change"]:
-        unsafe = [*(blocked[rolled[0]] if rolled and not together else []), *_check_unsafe(cluster, view, changing)]
-        errors += [*unsafe, RESTART_ALL] if unsafe else []
+        unsafe = [*(blocked[rolled[0]] if rolled and not starting else []), *_check_unsafe(cluster, view, changing)]
+        errors += [*unsafe, *stop_warnings, RESTART_ALL] if unsafe else []
     raise_errors(errors)
 
     steps = []
     for host in [*together, *rolled]:
         reasons = ["REMOVE ITS DATA"] * (host == wiped) + ["form a new cluster"] * is_new + validations[host]["reasons"]
         action, clients = "restart" if states[host]["running"] else "start", "nothing"
-        if host in rolled:
+        if host in stopped:
+            action = "write files, leave stopped"
+        elif host in rolled:
             clients = _describe_effect(view, names[host])
         elif host in inside:
             action, clients = "restart, all at once", "no service until the nodes are back"
         if host in inside:
-            effects = list_client_changes(states[host]["settings"], cluster.configs[host]["settings"])
+            effects = list_node_effects(cluster, host)
             clients = "; ".join([*effects, clients] if clients != "nothing" else effects) or clients
         steps.append(Step(host, action, shorten_reasons(reasons), clients))
     is_limited = view["cluster_settings"].get(ALLOCATION) == LIMIT
@@ -82,7 +88,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     finishing = [host for host in staying if validations[host]["finish"]]
     steps += [Step("cluster", "allow allocation", "an interrupted run has limited it")] if is_limited else []
     steps += [Step(host, "finish", shorten_reasons(validations[host]["finish"])) for host in finishing]
-    steps += [Step("cluster", "write", shorten_reasons(objects))] if objects else []
+    steps += [Step("cluster", "write", shorten_reasons(objects), describe_object_effects(objects))] if objects else []
     steps += [
         Step(host, "move its shards away, and stop", "it is in elasticsearch_leaving", "they have to use other nodes")
         for host in leaving
@@ -90,19 +96,19 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     tasks = {
         "stage": changing,
         "all_at_once": together,
-        "allow_allocation": together or is_limited,
+        "allow_allocation": starting or is_limited,
         "rolling": rolled,
         "finish": changing or finishing or objects,
         "remove_nodes": leaving,
     }
     has_votes = parse_version(params["version"]) >= (7, 0, 0)
-    tested = [host for host in running if validations[host]["is_different"]]
+    tested = [host for host in changing if host in (*running, *stopped) and validations[host]["is_different"]]
     # A test node may need a new address, or what the task file install brings.
     tested_first = [
         host for host in tested if host not in installing and "network" not in cluster.pending_prerequisites
     ]
     return Plan(
-        install_steps=[Step(host, "prepare", shorten_reasons(validations[host]["install"])) for host in installing],
+        install_steps=[_describe_preparation(cluster, host) for host in installing],
         install_tasks=["install"] if installing else [],
         package_tasks=["test_first"] if tested_first else [],
         steps=steps,
@@ -120,15 +126,18 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             "tested_first": tested_first,
             "outside": [] if params["allow_unsafe_change"] else [host for host in running if host in together],
             "wiped": wiped,
-            "first": next(host for host in [*joined, *together, *staying] if host in staying),
+            "stopped": stopped,
+            "first": next(host for host in [*joined, *starting, *staying] if host in staying),
             "via": {host: next((other for other in joined if other != host), host) for host in changing},
             "leaving": [names[host] for host in leaving],
             "leaving_voters": [names[host] for host in leaving if host in eligible and has_votes],
             "arguments": _format_arguments(cluster, sorted(voters.values()) if is_new else []) if has_votes else "",
         },
-        warnings=_list_overridden(cluster, view)
+        expected={host: {"absent": [*params["absent_members"], *stopped]} for host in states if stopped},
+        warnings=stop_warnings
+        + _list_overridden(cluster, view)
         + _list_warnings(cluster, staying)
-        + _list_untested(cluster, [host for host in changing if host not in running]),
+        + _list_untested(cluster, [host for host in starting if host not in running]),
     )
 
 
@@ -140,6 +149,13 @@ def _format_arguments(cluster: ElasticsearchCluster, founders: Sequence[str]) ->
     old = {seed for state in cluster.states.values() for seed in to_list(state["settings"].get(name))}
     new = {seed for config in cluster.configs.values() for seed in to_list(config["settings"].get(name))}
     return f"-E{name}={','.join(sorted(old | new))}" if old - new else ""
+
+
+def _describe_preparation(cluster: ElasticsearchCluster, host: str) -> Step:
+    """A running node loads a new certificate at once."""
+    lost = cluster.values[host]["lost_names"]
+    clients = f"its certificate is no longer valid for {', '.join(lost)}" if lost else "nothing"
+    return Step(host, "prepare", shorten_reasons(cluster.validations[host]["install"]), clients)
 
 
 def _describe_effect(view: NodeView, name: str) -> str:
@@ -165,6 +181,12 @@ def _check_unsafe(cluster: ElasticsearchCluster, view: NodeView, changing: Seque
                 f"{shorten_reasons(view['only_copies'][state['name']])} "
                 f"would stay behind in {', '.join(validation['left_behind'])}. "
                 "Empty the new directory, or give these indices a replica"
+            )
+        port, open_ports = settings.get_http_port(state["settings"]), cluster.params[host]["open_ports"]
+        if state["master"] and host in changing and open_ports is not None and not is_open(port, open_ports):
+            errors.append(
+                f"the firewall would close port {port} while {host} still serves there. For this run, name the old and "
+                "the new port in elasticsearch_firewall_openings"
             )
         if validation["has_other_ca"] and state["master"]:
             errors.append(f"elasticsearch_ca_dir: {host} trusts another CA. Bring back the old directory")

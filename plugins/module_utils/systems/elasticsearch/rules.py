@@ -168,13 +168,18 @@ def check_firewall(config: Config, open_ports: Optional[Sequence[str]]) -> list[
     """If the role node manages the firewall, it has to open both ports."""
     if open_ports is None:
         return []
-    ranges = [[int(number) for number in port.split("-") if number.isdigit()] for port in open_ports]
     return [
         f"{locate(config, f'{kind}.port')}: the firewall does not open port {port}. "
         f"Set elasticsearch_{kind}_port to {port}"
         for kind, port in zip(("http", "transport"), config["ports"])
-        if not any(numbers and numbers[0] <= port <= numbers[-1] for numbers in ranges)
+        if not is_open(port, open_ports)
     ]
+
+
+def is_open(port: int, open_ports: Sequence[str]) -> bool:
+    """Tell whether a port is among ports and ranges such as ``9200-9299``."""
+    ranges = [[int(number) for number in entry.split("-") if number.isdigit()] for entry in open_ports]
+    return any(numbers and numbers[0] <= port <= numbers[-1] for numbers in ranges)
 
 
 def check_shared_settings(config: Config, first_host: str, first: Config) -> list[str]:

@@ -23,7 +23,10 @@ HTTP_HOSTS = ("http.publish_host", "http.host", "network.publish_host", "network
 #: The settings of a node that the controller compares. Others may be secret, and stay on the node.
 SHARED = (TLS, "transport.port", "discovery.seed_hosts", "network.publish_host", "transport.publish_host")
 #: What a client has to know. The controller compares these, too.
-FOR_CLIENTS = ("http.port", "http.host", "http.bind_host", "network.host", "network.bind_host", HTTP_TLS, SECURITY)
+FOR_CLIENTS = (
+    *("http.port", "http.host", "http.bind_host", "network.host", "network.bind_host", HTTP_TLS, SECURITY),
+    *("node.roles", "node.master", "node.data", "node.ingest", "path.repo"),
+)
 #: The settings by which the modules find the node and its data.
 READ_ON_NODE = (*SHARED, *HTTP_HOSTS, *TRANSPORT_PORTS, HTTP_TLS, HTTP_CA, "http.port", "path.data", "node.roles")
 _MILLISECONDS = {"ms": 1, "s": 1000, "m": 60000}

@@ -11,6 +11,7 @@ from dataclasses import replace
 
 from ...host import network, systemd
 from ...host.files import read_text
+from ...host.listeners import list_own_addresses
 from ...host.memory import read_memory_limit
 from ...host.packages import detect_os_family
 from ...pipeline.types import Arguments, StateQuery
@@ -41,6 +42,7 @@ NO_VIEW: View = {
     "members": [],
     "eligible": [],
     "voting": [],
+    "excluded_voters": [],
     "unassigned": [],
     "only_copies": {},
     "copies": {},
@@ -51,9 +53,12 @@ NO_VIEW: View = {
 
 
 def build_state_arguments(query: StateQuery[Params]) -> Arguments:
-    """Return the arguments of the module elasticsearch_info. A node that leaves does not have to be healthy."""
+    """Return the arguments of the module elasticsearch_info.
+
+    A node that leaves does not have to be healthy. A drill needs all nodes, also one that an operator has stopped.
+    """
     if params := query.params:
-        expect = "nothing" if query.host in params["leaving"] else "healthy"
+        expect = "nothing" if query.host in params["leaving"] else "healthy_or_stopped"
         return {**{key: params.get(key) for key in _OPTIONS}, "absent": query.absent, "expect": expect}
     options = {key: query.get_variable(query.host, f"elasticsearch_{key}") for key in _OPTIONS}
     return {**{key: value for key, value in options.items() if value is not None}, "absent": query.absent}
@@ -82,19 +87,23 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
     data, memory = disk.read_identities([*node.data_dirs, PACKAGE_DATA]), read_memory_limit(read_text)
     # Earlier versions of the role left only their unit.
     joined_unit = node.unit.get("FragmentPath", "") if "/revision" in node.unit_text else ""
+    interfaces, manual_stop = network.read_interfaces(node.run), "" if view["running"] else node.describe_manual_stop()
+    addresses = [entry["address"] for entries in interfaces.values() for entry in entries if entry["scope"] == "global"]
     return {
         **view,
         "problems": problems,
+        "manual_stop": manual_stop,
+        "endpoints": [{"address": own, "port": node.port} for own in list_own_addresses(node.http_sockets, addresses)],
         "is_listening": bool(node.http_sockets),
         "version": read_version(node.home),
         "settings": {name: node.settings[name] for name in (*SHARED, *FOR_CLIENTS) if name in node.settings},
         "longest_election_ms": compute_longest_election_ms(node.settings),
-        "is_foreign": bool(data and node.settings) and ROLE_MARK not in node.unit_text,
+        "is_foreign": bool(data and node.settings) and ROLE_MARK not in node.unit_text and not node.is_masked,
         "data": data,
         "joined": service.joined_file if os.path.exists(service.joined_file) else joined_unit,
         "service_name": service.service_name,
         "memory": {"bytes": memory.bytes, "source": memory.source},
-        "interfaces": network.read_interfaces(node.run),
+        "interfaces": interfaces,
         "default_interface": network.read_default_interface(node.run),
         "os_family": detect_os_family(),
     }
@@ -114,7 +123,8 @@ def read_view(client: Client) -> View:
         return view
     names = {node_id: entry["name"] for node_id, entry in cluster_state["nodes"].items()}
     metadata = cluster_state["metadata"]
-    votes = metadata.get("cluster_coordination", {}).get("last_committed_config", [])
+    coordination = metadata.get("cluster_coordination", {})
+    votes = coordination.get("last_committed_config", [])
     eligible = client.call("GET", "/_nodes/master:true/os", query={"filter_path": "nodes.*.name", "timeout": "5s"})
     settings, blocks = allocation.read_settings(client), cluster_state.get("blocks", {})
     return {
@@ -124,6 +134,7 @@ def read_view(client: Client) -> View:
         "members": sorted(names.values()),
         "eligible": sorted(entry["name"] for entry in eligible.get("nodes", {}).values()),
         "voting": sorted(names.get(node_id, node_id) for node_id in votes),
+        "excluded_voters": sorted(entry["node_name"] for entry in coordination.get("voting_config_exclusions", ())),
         "cluster_settings": settings,
         "read_only_settings": [
             name for number, name in _READ_ONLY_BLOCKS.items() if number in blocks.get("global", ())

@@ -21,5 +21,6 @@ ELASTICSEARCH: System[Params, State, Values, Config, Validation] = System(
     list_served=health.list_served,
     list_secrets=config.list_secrets,
     logs="'journalctl -u elasticsearch'",
+    list_client_ports=health.list_client_ports,
     facts=("network",),
 )

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from typing import Any, Optional, TypedDict, Union
 
+from ...host.client import Endpoint
 from ...host.network import Interfaces
 from ...host.packages import OsFamily
 from ...pipeline.templates import RenderedFile
@@ -134,6 +135,8 @@ class View(ShardSummary):
     members: list[str]
     eligible: list[str]
     voting: list[str]
+    #: the names in _cluster/voting_config_exclusions
+    excluded_voters: list[str]
     cluster_settings: dict[str, str]
     #: the cluster settings that refuse all writes
     read_only_settings: list[str]
@@ -159,6 +162,10 @@ class State(View, CommonState):
 
     service_name: str
     is_listening: bool
+    #: where other hosts reach its HTTP port
+    endpoints: list[Endpoint]
+    #: if an operator has stopped the node: a warning with the command that starts it
+    manual_stop: str
     version: str
     #: only those of settings.SHARED and settings.FOR_CLIENTS
     settings: Settings
@@ -248,6 +255,8 @@ class Values(TypedDict):
     names: list[str]
     #: why that certificate has to be issued
     renewal: list[str]
+    #: what its present certificate is for, and the next one is not
+    lost_names: list[str]
     certificates: list[CertificateFile]
 
 
@@ -286,6 +295,7 @@ class Config(ServiceOptions):
     password: str
     enabled: bool
     is_leaving: bool
+    is_stopped_by_hand: bool
     restart_older_than: float
     settle_timeout: int
 
@@ -306,6 +316,9 @@ class Validation(CommonValidation):
     #: data directories that the node would no longer use
     left_behind: list[str]
     has_other_ca: bool
+    #: the names of the settings of elasticsearch.yml that differ
+    changed_settings: list[str]
+    removed_plugins: list[str]
     downloads: list[Source]
     objects: list[str]
 

@@ -47,7 +47,8 @@ def validate_config(node: Node, config: Config) -> Validation:
     reasons += [f"install plugin {name}" for name in missing] + [f"remove plugin {name}" for name in unwanted]
     reasons += [f"keystore: {name}" for name in keystore.find_differing(node, config["keystore"])]
     reasons += ["another CA"] if has_other_ca else []
-    reasons += _list_changed_settings(node, config["settings"])
+    changed_settings = _list_changed_settings(node, config["settings"])
+    reasons += [f"{name} changes" for name in changed_settings]
     reasons = reasons or [f"{os.path.basename(path)} changes" for path, diff in diffs.items() if diff]
     is_different = bool(reasons)
     reasons = reasons or _list_process_reasons(node, config)
@@ -61,9 +62,11 @@ def validate_config(node: Node, config: Config) -> Validation:
     steps += [f"new certificate: {reason}" for reason in config["renewal"]] or [f"copy {path}" for path in stale]
     steps += _list_missing(node, config, will_start=bool(reasons))
     finish = [] if reasons else _list_finish_steps(node, config)
-    if config["is_leaving"]:
+    if config["is_leaving"] or (config["is_stopped_by_hand"] and node.is_masked):
         errors, reasons, steps, finish, diffs = [], [], [], [], {}
-    changed_objects = [] if config["is_leaving"] else _list_changed_objects(node, config["objects"])
+    changed_objects = (
+        [] if config["is_leaving"] or config["is_stopped_by_hand"] else _list_changed_objects(node, config["objects"])
+    )
     return {
         "errors": errors,
         "unmet": [],
@@ -79,6 +82,8 @@ def validate_config(node: Node, config: Config) -> Validation:
         "identity": identity,
         "left_behind": left,
         "has_other_ca": has_other_ca,
+        "changed_settings": changed_settings,
+        "removed_plugins": unwanted,
         "downloads": [{**source, "dest": path} for path, source in config["sources"].items() if path in needed],
         "objects": changed_objects,
     }
@@ -86,12 +91,12 @@ def validate_config(node: Node, config: Config) -> Validation:
 
 def _list_changed_settings(node: Node, wanted: Settings) -> list[str]:
     names = sorted({*wanted, *node.settings}) if node.settings else []
-    return [f"{name} changes" for name in names if wanted.get(name) != node.settings.get(name)]
+    return [name for name in names if wanted.get(name) != node.settings.get(name)]
 
 
 def _list_process_reasons(node: Node, config: Config) -> list[str]:
     if not systemd.is_running(node.unit):
-        return ["it does not run"]
+        return [] if config["is_stopped_by_hand"] else ["it does not run"]
     if systemd.parse_timestamp(node.unit, "ExecMainStartTimestamp") < config["restart_older_than"]:
         return ["a restart is asked for"]
     revision = systemd.read_revision(systemd.get_main_pid(node.unit))
@@ -123,7 +128,7 @@ def _read_owner(path: str) -> str:
 
 def _list_finish_steps(node: Node, config: Config) -> list[str]:
     steps = []
-    if (node.unit["UnitFileState"] == "enabled") != config["enabled"]:
+    if (node.unit["UnitFileState"] == "enabled") != config["enabled"] and not config["is_stopped_by_hand"]:
         steps.append("the start at boot changes")
     is_unfinished = os.path.exists(node.service.arguments_file) or os.path.exists(node.service.staging_dir)
     if is_unfinished or not os.path.exists(node.service.joined_file):

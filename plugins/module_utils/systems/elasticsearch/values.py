@@ -76,6 +76,7 @@ def _compute_host(params: Params, state: State, members: list[Member], absent: l
     heap = compute_heap_bytes(params["heap"], params["memory_percent"], memory["bytes"], memory["source"])
     names = [host, params["node_name"], address, transport_address, "localhost", "127.0.0.1"]
     names += params["certificate_names"]
+    renewal = certificate.list_renewal_reasons(ca_dir, host, names) if ca_dir else []
     files = {"ca.crt": "ca.crt", "node.key": f"{host}.key", "node.crt": f"{host}.crt"} if ca_dir else {}
     return {
         "config": {
@@ -91,7 +92,8 @@ def _compute_host(params: Params, state: State, members: list[Member], absent: l
         "jvm": {"heap_mib": heap // MIB, "options": params["jvm_options"]},
         "absent_members": absent,
         "names": names,
-        "renewal": certificate.list_renewal_reasons(ca_dir, host, names) if ca_dir else [],
+        "renewal": renewal,
+        "lost_names": certificate.list_lost_names(ca_dir, host, names) if renewal else [],
         "certificates": [
             {
                 "dest": f"{params['config_dir']}/certs/{name}",

@@ -19,7 +19,7 @@ class Server:
     def __init__(self) -> None:
         self.client = Client("127.0.0.1", 0, Credentials())
         self.settings: dict[str, str] = {}
-        self.kept: dict[str, Any] = {"/_cat/shards": []}
+        self.kept: dict[str, Any] = {"/_cat/shards": [], "/_cluster/state/metadata": {}}
         self.changes: list[str] = []
 
     def answer(self, asked: Asked) -> tuple[int, Any]:
@@ -87,3 +87,14 @@ def test_a_restore_drill_removes_only_what_drills_have_restored(server: Server) 
     server.kept[f"/_data_stream/{prefix}*"] = {"data_streams": [{"name": f"{prefix}s"}]}
     snapshots.remove_restored(server.client)
     assert server.changes == [f"DELETE /_data_stream/{prefix}s", f"DELETE /{prefix}old"]
+
+
+def test_the_exclusions_of_an_operator_outlast_the_removal_of_a_node(server: Server) -> None:
+    entries = [{"node_name": name} for name in ("es2", "es3")]
+    server.kept["/_cluster/state/metadata"] = {
+        "metadata": {"cluster_coordination": {"voting_config_exclusions": entries}}
+    }
+    server.settings[EXCLUDED] = "es2,es3"
+    allocation.clear_exclusions(server.client, ["es3"], ["es3"])
+    assert server.changes == [f"{method} /_cluster/voting_config_exclusions" for method in ("DELETE", "POST")]
+    assert server.settings == {EXCLUDED: "es2"}

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from elasticsearch_world import HOSTS, World, state
+from elasticsearch_world import HOSTS, STOPPED, World, state
 from module_utils.systems.elasticsearch import health
 from module_utils.systems.elasticsearch.api import Client, Credentials
 from module_utils.systems.elasticsearch.local import find_cause
@@ -98,3 +98,22 @@ def test_the_cause_is_found_between_stack_traces() -> None:
         "elasticsearch.service: Failed with result 'exit-code'.\n"
     )
     assert find_cause(log) == "unknown setting [a]"
+
+
+def test_a_node_that_was_stopped_by_hand_is_a_warning_while_clients_are_served() -> None:
+    shard = {"shard": "a[0]", "holders": ["es1"], "kind": STUCK, "why": ""}
+    states = (
+        World().seeing(members=HOSTS[:2], unassigned=[shard]).seeing("es3", **STOPPED, manual_stop="by hand").states
+    )
+    assert health.check_health(states).problems, "in a drill, the node reports that it does not run"
+    states["es3"]["problems"] = []
+    verdict = health.check_health(states)
+    assert (verdict.problems, verdict.not_checked[0]) == ([], "es3: by hand")
+    states["es1"] = state("es1", unassigned=[{**shard, "holders": []}])
+    assert health.check_health(states).problems[-1] == "es3: by hand"
+    assert "clients are not served" in health.check_health({"es3": states["es3"]}).problems[0]
+
+
+def test_a_vote_that_an_operator_has_taken_is_a_warning() -> None:
+    verdict = health.check_health(World().seeing(voting=["es1"], excluded_voters=["es3"]).states)
+    assert (verdict.problems, "es3 may not vote" in str(verdict.not_checked)) == ([], True)

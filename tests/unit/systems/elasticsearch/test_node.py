@@ -14,6 +14,7 @@ from typing import Any
 
 import pytest
 from elasticsearch_world import World
+from module_utils.host import systemd
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.elasticsearch import apply, install, validate
 from module_utils.systems.elasticsearch.local import Node, Service
@@ -94,6 +95,7 @@ FIRST = {"plugins": ["icu"], "keystore": {"a": "horse"}}
 @pytest.fixture
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
     monkeypatch.setattr(apply, "_describe_problems", lambda *_arguments: "")
+    monkeypatch.setattr(systemd, "STOP_MARK", f"{tmp_path}/stopped-")
     monkeypatch.setattr(shutil, "chown", lambda *_arguments, **_keywords: None)
     (tmp_path / UNIT).write_text(f"ES_HOME={tmp_path}/none ES_PATH_CONF={tmp_path}/none")
     found = Machine(tmp_path)
@@ -167,3 +169,26 @@ def test_an_archive_of_another_version_is_not_installed(machine: Machine) -> Non
     with pytest.raises(ValidationError, match=r"has version 7\.17\.29"):
         install.unpack(machine.read_node(), wanted, "")
     assert not Path(wanted["home"]).exists()
+
+
+def test_a_node_that_was_stopped_by_hand_needs_only_files_that_differ(machine: Machine) -> None:
+    config = machine.config(**FIRST)
+    assert validate.validate_config(machine.read_node(), config)["reasons"] == ["it does not run"]
+    machine.properties += "\nUnitFileState=disabled"
+    assert validate.validate_config(machine.read_node(), {**config, "is_stopped_by_hand": True})["action"] == "none"
+
+
+def test_a_stop_of_the_role_is_not_one_by_hand(machine: Machine) -> None:
+    Path(machine.service.joined_file).touch()
+    stopped = (
+        "LoadState=loaded\nActiveState=inactive\nResult=success\nInactiveExitTimestamp=Wed 2020-01-01 00:00:00 UTC"
+    )
+    machine.properties = stopped
+    assert "systemctl start" in machine.read_node().describe_manual_stop()
+    assert apply.restore(machine.read_node(), 0) == "It has no previous files"
+    machine.change(**FIRST, heap="1g")
+    assert apply.restore(machine.read_node(), 0).endswith("stays stopped")
+    machine.properties = "ActiveState=active"
+    apply.stop(machine.read_node())
+    machine.properties = stopped
+    assert machine.read_node().describe_manual_stop() == ""

@@ -180,3 +180,12 @@ def test_a_users_template_is_not_checked_where_no_test_node_starts() -> None:
     template = str(ROOT / "roles/elasticsearch/templates/elasticsearch.yml.j2")
     worlds = (bare(config_template=template), bare(), World(config_template=template))
     assert ["its start is the first test" in "".join(world.plan().warnings) for world in worlds] == [True, False, False]
+
+
+def test_a_node_that_was_stopped_by_hand_gets_its_files_and_stays_stopped() -> None:
+    world = World().seeing(members=HOSTS[:2]).seeing("es3", **STOPPED, manual_stop="by hand")
+    assert "Start the others first" in refusal(world)
+    assert "es3: by hand" in refusal(world)
+    plan = world.finding("es1", "es2", action="none").plan()
+    assert [(step.node, step.action) for step in plan.steps] == [("es3", "write files, leave stopped")]
+    assert (plan.details["stopped"], plan.details["tested"], plan.warnings[0]) == (["es3"], ["es3"], "es3: by hand")

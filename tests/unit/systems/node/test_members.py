@@ -21,7 +21,8 @@ from ansible.module_utils.facts.namespace import PrefixFactNamespace
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.node import addresses
 from module_utils.systems.node.blocks import BEGIN, END, append_block
-from module_utils.systems.node.prerequisites import hosts, openings, trust
+from module_utils.systems.node.change import Change
+from module_utils.systems.node.prerequisites import hosts, members, openings, trust
 
 TOOL = Path(__file__).resolve().parents[4] / "roles" / "node" / "files" / "steadfast-firewall"
 
@@ -159,6 +160,17 @@ def test_who_leaves_is_let_in_until_it_has_left() -> None:
     # one for something else, and a first run
     assert openings.add_former_sources([{**now[0], "name": "redis"}], before)[0]["sources"] == now[0]["sources"]
     assert openings.add_former_sources(now, {}) == now
+
+
+def test_a_source_that_the_firewall_no_longer_lets_in_is_named() -> None:
+    def plan(sources: list[str], files: dict[str, str]) -> Change:
+        opening = {"name": "search", "protocol": "tcp", "port": 9200, "from": sources}
+        wanted = {"files": {}, "openings": [opening], "sources": {}, "systems": [], "owners": {}, "ignored": []}
+        state = {"files": files, "daemons": [], "connection": None, "programs": ["nft"]}
+        return members.plan_firewall(wanted, state, is_last=True)  # type: ignore[arg-type]
+
+    files = plan(["192.0.2.0/24", "198.51.100.0/24"], {}).files
+    assert plan(["192.0.2.0/24"], files).clients == "new connections from 198.51.100.0/24 are dropped"  # type: ignore[arg-type]
 
 
 @pytest.mark.parametrize(
