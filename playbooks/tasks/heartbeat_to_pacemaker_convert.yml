@@ -25,26 +25,26 @@
     file_type: any
   register: from_heartbeat_scripts
 
-- name: Convert them
-  ansible.builtin.set_fact:
-    from_heartbeat_made: >-
+- name: Convert the files
+  vars:
+    from_heartbeat_conversion: >-
       {{ from_heartbeat_read.results[0].content | b64decode
          | steadfast.ha.heartbeat_to_pacemaker(from_heartbeat_read.results[1].content | b64decode,
                                                from_heartbeat_scripts.files | map(attribute='path') | map('basename') | list) }}
   run_once: true
+  block:
+    # A file that was reviewed is not overwritten.
+    - name: Write the variables for review
+      ansible.builtin.copy:
+        content: "{{ from_heartbeat_conversion.text }}"
+        dest: "{{ from_heartbeat_file }}"
+        mode: "0600"
+        force: false
+      become: false
+      delegate_to: localhost
 
-# What somebody has reviewed is not written over.
-- name: Write the variables down for review
-  ansible.builtin.copy:
-    content: "{{ from_heartbeat_made.text }}"
-    dest: "{{ from_heartbeat_file }}"
-    mode: "0600"
-    force: false
-  become: false
-  delegate_to: localhost
-  run_once: true
-
-- name: Say what is next
-  ansible.builtin.debug:
-    msg: "{{ ['Review ' ~ from_heartbeat_file ~ ', say how nodes are fenced, then run this with -e step=switch. Left to do:'] + from_heartbeat_made.left }}"
-  run_once: true
+    - name: Say what is next
+      ansible.builtin.debug:
+        msg: >-
+          {{ ['Review ' ~ from_heartbeat_file ~ ', say how nodes are fenced, then run this with -e step=switch. Left to do:']
+             + from_heartbeat_conversion.left }}

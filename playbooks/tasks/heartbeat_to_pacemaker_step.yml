@@ -1,0 +1,34 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# Variable: __migration_goal. The decisions are in module_utils/systems/pacemaker/migration/plan.py.
+- name: Decide the next step
+  steadfast.ha.pacemaker_migration_plan:
+    goal: "{{ __migration_goal }}"
+    members: "{{ pacemaker_members | default(groups[pacemaker_group | default(target | default('pacemaker'))]) }}"
+    absent: "{{ pacemaker_absent_members | default([]) }}"
+    last: "{{ __migration.decision | default({}) }}"
+  register: __migration
+  run_once: true
+
+- name: Fail on all hosts
+  steadfast.ha.cluster_stop:
+    msg: "{{ __migration.decision.error }}"
+  when: __migration.decision.step == 'end' and __migration.decision.error | length > 0
+
+- name: Carry out the step {{ __migration.decision.step }}
+  steadfast.ha.pacemaker_migration:
+    step: "{{ __migration.decision.step if inventory_hostname in __migration.decision.nodes else '' }}"
+    # Only what shows where a resource is. Other keys may be secret.
+    resources: >-
+      {{ (pacemaker_resources | default([]) + pacemaker_web_servers | default([])) | map('dict2items')
+         | map('selectattr', 'key', 'in', ['vip', 'address', 'filesystem']) | map('list') | map('items2dict') | list }}
+    config_dir: "{{ heartbeat_config_dir | default(omit) }}"
+    timeout: "{{ pacemaker_operation_timeout | default(omit) }}"
+  register: __migration_node
+  when: __migration.decision.step != 'end'
+
+- name: Go on
+  ansible.builtin.include_tasks: heartbeat_to_pacemaker_step.yml
+  when: __migration.decision.step != 'end'

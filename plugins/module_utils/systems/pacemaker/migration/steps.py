@@ -1,0 +1,141 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Carries out one step of a migration on this node, and reports what the node is like afterwards."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+
+from ....host import network, systemd
+from ....host.process import HostError, poll
+from ....pipeline.errors import ValidationError
+from ..cib.elements import normalize_address
+from ..cli import Cli
+from ..health import judge_node
+from ..layout import Layout
+from ..state import read_state
+from .plan import NodeReport
+
+#: The client of a quorum device would start corosync again, also at the next boot.
+_CLUSTER_UNITS = ("pacemaker.service", "corosync-qdevice.service", "corosync.service")
+_HEARTBEAT = "heartbeat.service"
+#: The first one is what the way back looks for.
+_FILES = ("haresources", "ha.cf", "authkeys")
+#: the steps that ask Pacemaker -> the findings that do not count there
+_TOLERATED: Mapping[str, Sequence[str]] = {
+    "check_held": ("maintenance", "probes"),
+    "check_healthy": ("probes", "corosync", "device", "takeover"),
+    "check_finish": (),
+}
+
+
+@dataclass(frozen=True)
+class Node:
+    """This node, and the resources that move from one manager to the other."""
+
+    cli: Cli
+    layout: Layout
+    config_dir: str
+    addresses: Sequence[str]
+    directories: Sequence[str]
+    timeout_s: float
+
+    def list_addresses(self) -> list[str]:
+        """Return the addresses of the resources that this node has. Raises HostError if that cannot be told."""
+        own = {entry["address"] for entries in network.read_interfaces(self.cli.run).values() for entry in entries}
+        if not own:
+            raise HostError("the addresses of this node cannot be read")
+        return [address for address in dict.fromkeys(map(normalize_address, self.addresses)) if address in own]
+
+    def list_mounts(self) -> list[str]:
+        """Return the directories of the resources that are mounted here."""
+        return [path for path in dict.fromkeys(self.directories) if not self.cli.run(["mountpoint", "-q", path])[0]]
+
+    def set_property(self, name: str, value: str = "") -> None:
+        """Set a property of the cluster, or delete it. Raises HostError."""
+        change = ["--update", value] if value else ["--delete"]
+        self.cli.check_output("crm_attribute", "--type", "crm_config", "--name", name, *change)
+
+    def stop_unit(self, name: str) -> None:
+        """Stop and disable a unit, if the node has it. A later run of a role may start it again. Raises HostError."""
+        if systemd.read_unit(self.cli.run, name, "LoadState").get("LoadState") == "loaded":
+            systemd.mark_stop(name)
+            systemd.systemctl(self.cli.run, "disable", "--now", name)
+
+
+def _hand_over(node: Node) -> None:
+    """The outage lasts from the stop until Pacemaker has started the resources. So nothing else comes between."""
+    systemd.systemctl(node.cli.run, "disable", _HEARTBEAT)
+    systemd.mark_stop(_HEARTBEAT)
+    systemd.systemctl(node.cli.run, "stop", _HEARTBEAT)
+    if left := [*node.list_addresses(), *node.list_mounts()]:
+        raise HostError(f"heartbeat has left {', '.join(left)} behind. Remove that (ip address del, umount)")
+    node.set_property("maintenance-mode")
+
+
+def _stop_resources(node: Node) -> None:
+    # First, because a cluster that leaves its maintenance would start everything.
+    node.set_property("stop-all-resources", "true")
+    node.set_property("maintenance-mode")
+    node.cli.wait_until_idle(node.timeout_s)
+    # Otherwise it would start the resources beside heartbeat when it is built the next time.
+    node.set_property("maintenance-mode", "true")
+    node.set_property("enable-startup-probes", "false")
+    node.set_property("stop-all-resources")
+
+
+def _stop_cluster(node: Node) -> None:
+    for unit in _CLUSTER_UNITS:
+        node.stop_unit(unit)
+
+
+def _remove_files(node: Node) -> None:
+    for name in _FILES:
+        with contextlib.suppress(FileNotFoundError):
+            os.unlink(f"{node.config_dir}/{name}")
+
+
+#: the steps that change a node
+CHANGES: Mapping[str, Callable[[Node], object]] = {
+    "stop_standby": lambda node: node.stop_unit(_HEARTBEAT),
+    "hand_over": _hand_over,
+    "enable_probes": lambda node: node.set_property("enable-startup-probes"),
+    "stop_resources": _stop_resources,
+    "stop_cluster": _stop_cluster,
+    "start_heartbeat": lambda node: systemd.systemctl(node.cli.run, "enable", "--now", _HEARTBEAT),
+    "remove_files": _remove_files,
+}
+
+
+def carry_out(node: Node, step: str) -> NodeReport:
+    """Return the report after a step; '' only reports. A failure of the step is in the report. Raises HostError."""
+    problems: list[str] = []
+    error, is_in_maintenance = "", False
+    try:
+        if step in CHANGES:
+            CHANGES[step](node)
+        if step in _TOLERATED:
+            state = poll(
+                lambda: judge_node(read_state(node.cli, node.layout), tolerates=_TOLERATED[step]),
+                lambda state: not state["problems"],
+                0 if step == "check_finish" else node.timeout_s,
+                1,
+            )
+            problems, is_in_maintenance = state["problems"], state["maintenance_mode"]
+    except (HostError, ValidationError, OSError) as failure:
+        error = str(failure)
+    return NodeReport(
+        units={
+            name: systemd.read_unit(node.cli.run, f"{name}.service", "ActiveState").get("ActiveState", "unknown")
+            for name in ("heartbeat", "pacemaker", "corosync")
+        },
+        has_files=os.path.exists(f"{node.config_dir}/{_FILES[0]}"),
+        addresses=node.list_addresses(),
+        mounts=node.list_mounts(),
+        problems=problems,
+        is_in_maintenance=is_in_maintenance,
+        error=error,
+    )

@@ -1,0 +1,94 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Module pacemaker_migration: one step of the playbook heartbeat_to_pacemaker on one node."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: pacemaker_migration
+short_description: Carry out one step from heartbeat to Pacemaker, or back (internal)
+version_added: 0.2.0
+description:
+  - Internal to the playbook C(heartbeat_to_pacemaker). M(steadfast.ha.pacemaker_migration_plan) decides the steps.
+author: the steadfast.ha authors (@steadfast-ha)
+attributes:
+  check_mode:
+    description: Only reports.
+    support: full
+options:
+  step:
+    description: The step. Without one, the node only reports.
+    type: str
+    default: ""
+  resources:
+    description: C(pacemaker_resources) and C(pacemaker_web_servers). Those of heartbeat's files count, too.
+    type: list
+    elements: dict
+    default: []
+  config_dir:
+    description: The directory of heartbeat's files.
+    type: path
+    default: /etc/ha.d
+  timeout:
+    description: Seconds to wait for Pacemaker.
+    type: float
+    default: 120
+"""
+
+EXAMPLES = r"""
+- name: Report what runs on this node
+  steadfast.ha.pacemaker_migration:
+"""
+
+RETURN = r"""
+report:
+  description: The units, addresses and mounts of the node, what Pacemaker says, and why the step has failed.
+  type: dict
+  returned: success
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat.migrate.pacemaker import convert
+from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_text
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import DEFAULT_LAYOUT
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.migration.steps import (
+    CHANGES,
+    Node,
+    carry_out,
+)
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        argument_spec={
+            "step": {"type": "str", "default": ""},
+            "resources": {"type": "list", "elements": "dict", "default": []},
+            "config_dir": {"type": "path", "default": "/etc/ha.d"},
+            "timeout": {"type": "float", "default": 120},
+        },
+        supports_check_mode=True,
+    )
+    step, directory = module.params["step"], module.params["config_dir"]
+    conversion = convert(read_text(f"{directory}/ha.cf"), read_text(f"{directory}/haresources"), ())
+    resources = [*module.params["resources"], *conversion.variables.get("pacemaker_resources", ())]
+    node = Node(
+        make_cli(module),
+        DEFAULT_LAYOUT,
+        directory,
+        addresses=[address for entry in resources if (address := entry.get("vip", entry).get("address"))],
+        directories=[entry["filesystem"]["directory"] for entry in resources if "filesystem" in entry],
+        timeout_s=module.params["timeout"],
+    )
+    try:
+        report = carry_out(node, "" if module.check_mode and step in CHANGES else step)
+    except HostError as error:
+        module.fail_json(msg=str(error))
+    module.exit_json(changed=step in CHANGES, report=report)
+
+
+if __name__ == "__main__":
+    main()
