@@ -47,7 +47,7 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 	@$(TOOLS)/venv
 
 ##@ Check
-.PHONY: test test-all lint ansible-lint unit plays simulation integration soak fuzz bench compare-runs sanity molecule format
+.PHONY: test test-all examples lint ansible-lint unit plays simulation integration soak fuzz bench compare-runs sanity molecule format
 # What a person waits for, cheap to dear; and what CI adds. `~`: with the processor time that the others leave.
 # `=`: two at a time, the longest first. Redis runs alone: on a busy machine its probes see outages that are none.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
@@ -55,7 +55,7 @@ REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch pacemaker pacemaker_p
 	heartbeat_interop) scenario:redis_cluster scenario:redis_single_host
 EVERYTHING := $(QUICK:integration=~sanity integration soak+fuzz plays) $(REST)
 # Only in test-all.
-SELDOM := =scenario:heartbeat_devices =scenario:node =scenario:tutorials
+SELDOM := examples =scenario:heartbeat_devices =scenario:node =scenario:tutorials
 test: ## What a change must pass, cheap to dear; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 WITHOUT=lab python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 
@@ -69,7 +69,7 @@ ansible-lint: setup ## Roles and playbooks: ansible-lint, and their syntax
 	@$(TOOLS)/ansible-lint
 
 # Tests that start Ansible: a tenth of all, and most of the time.
-PLAYS := tests/unit/roles $(addprefix tests/unit/,systems/pacemaker/test_migration_plays.py systems/pacemaker/test_role_plays.py \
+PLAYS := tests/unit/roles $(addprefix tests/unit/,systems/pacemaker/test_role_plays.py \
 	modules/test_mod_jk_worker.py)
 
 unit: setup ## Pure functions, recorded datagrams, the house rules
@@ -104,6 +104,9 @@ sanity: $(BUILD) ## ansible-test sanity on the built artefact
 
 molecule: $(BUILD) ## Real systemd nodes, the built artefact: make molecule [SCENARIO=heartbeat] [RELEASE=trixie|all]
 	@STEADFAST_RELEASE=$(RELEASE) $(TOOLS)/scenarios $(SCENARIO)
+
+examples: $(BUILD) ## The first example of each page, built from its text and drilled with one command (root): make examples [EXAMPLE=readme]
+	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/examples $(EXAMPLE:%=-k %)
 
 format: setup ## Let ruff put the Python files into shape
 	@$(BIN)/ruff check --quiet --fix . && $(BIN)/ruff format --quiet .

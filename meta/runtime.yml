@@ -9,6 +9,7 @@ plugin_routing:
   # The arguments of these modules may contain secrets.
   modules:
     cluster_units: {action_plugin: steadfast.ha.hide_arguments}
+    drill_probe: {action_plugin: steadfast.ha.hide_arguments}
     elasticsearch_instance: {action_plugin: steadfast.ha.hide_arguments}
     elasticsearch_objects: {action_plugin: steadfast.ha.hide_arguments}
     elasticsearch_validate: {action_plugin: steadfast.ha.hide_arguments}

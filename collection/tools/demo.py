@@ -59,7 +59,7 @@ class Demo:
             what = f"4/4 Break {self.system} in every way and measure what a client sees"
             sets = ["--extra-vars", f"@{drills}/demo.yml", "--extra-vars", f"@{drills}/gameday.yml"]
             playbook = ["playbooks/gameday.yml", *sets]
-            folder = {"gameday_dir": str(self.report.parent.absolute())}
+            folder = {"drill_report_dir": str(self.report.parent.absolute())}
         confirmed = json.dumps({"drill_confirm": True, **folder})
         up = ["molecule/lab/lab", "up", f"{self.scenario}/lab.yml", "--name", self.lab]
         return [

@@ -27,8 +27,8 @@ ROOT = Path(__file__).resolve().parents[2]
 USUAL = ROOT / "collection" / "tools" / "usual_seconds.json"
 MEASURED = Path("build", "usual_seconds.json")
 
-#: The task of the drills whose message is shown as soon as it is there.
-RESULT_TASK = "Show the result of this drill"
+#: The line that a drill prints with its verdict. It is shown as soon as it is there.
+RESULT = re.compile(r"^(?:PASS|FAIL|INCONCLUSIVE|MEASURED)  \S")
 
 LONGEST_LINE = 10_000
 SIGN_OF_LIFE_SECONDS = 15.0
@@ -102,8 +102,8 @@ class Output:
         return [result for line in lines for result in self._read(line[:LONGEST_LINE].decode(errors="replace"))]
 
     def end(self) -> list[str]:
-        """Read what nothing follows: a last line that was not ended, a last result. Return the results of drills."""
-        return [*self.feed(b"\n"), *self._close()]
+        """Read what nothing follows: a last line that was not ended. Return the results of drills."""
+        return self.feed(b"\n")
 
     def why(self) -> list[str]:
         """Return what failed: the last failed tasks with hosts and messages, or the last lines if no task did."""
@@ -128,8 +128,9 @@ class Output:
             elif line:
                 self._plain(line)
             return
-        done = self._outcome
-        yield from self._close()
+        done, self._outcome = self._outcome, None
+        if RESULT.match(line):
+            yield line
         if header := HEADER.match(line):
             if not self._in_play:
                 self._failures_before = len(self._failures)
@@ -149,11 +150,6 @@ class Output:
                 self._forgive(lambda failure: failure.host.split(" -> ")[0] == recap[1])
         else:
             self._plain(line)
-
-    def _close(self) -> Iterable[str]:
-        done, self._outcome = self._outcome, None
-        if done and done.word == "ok" and done.task == RESULT_TASK:
-            yield done.value("msg")
 
     def _plain(self, line: str) -> None:
         self._last_lines.append(shorten(line, 500))

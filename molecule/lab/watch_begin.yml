@@ -8,18 +8,12 @@
   gather_facts: false
   tasks:
     - name: Start probing
-      steadfast.ha.failover_probe:
+      steadfast.ha.drill_probe:
         run_id: "{{ watch_id }}"
         probes: "{{ drill_probes }}"
         # a cluster that grows and shrinks on a busy machine takes longer than any drill
         max_seconds: 1200
-
-    - name: Refuse when the client does not see a healthy service
-      steadfast.ha.failover_probe:
-        run_id: "{{ watch_id }}"
-        state: steady
-        steady_ms: "{{ drill_lead_ms }}"
-        timeout: 60
+        steady_ms: "{{ drill_baseline_ms }}"
 
     - name: Note when it begins
       ansible.builtin.set_fact:

@@ -7,37 +7,21 @@
   hosts: lab_clients
   gather_facts: false
   tasks:
-    - name: Wait until the client has been answered without a gap for a while
-      steadfast.ha.failover_probe:
-        run_id: "{{ watch_id }}"
-        state: steady
-        steady_ms: "{{ drill_steady_ms }}"
-        timeout: 60
-
-    - name: Stop probing and sum up
-      steadfast.ha.failover_probe:
+    - name: Wait until the client is served, and fetch the samples
+      steadfast.ha.drill_probe:
         run_id: "{{ watch_id }}"
         state: collected
+        steady_ms: "{{ drill_steady_ms }}"
       register: watch_seen
-
-    - name: Take the samples home
-      ansible.builtin.fetch:
-        src: "{{ watch_seen.samples }}"
-        dest: "{{ scenario_proof }}/samples/{{ watch_id }}.jsonl.gz"
-        flat: true
-
-    - name: Remove the probes from the client
-      steadfast.ha.failover_probe:
-        run_id: "{{ watch_id }}"
-        state: absent
+      failed_when: watch_seen.problems | default(['failed']) | length > 0
 
     - name: Judge
-      steadfast.ha.failover_report:
+      steadfast.ha.drill_report:
         report_dir: "{{ scenario_proof }}"
         title: "{{ drill_title }}"
         run_id: "{{ watch_id }}"
         run_title: "{{ watch_title }}"
-        samples: "{{ scenario_proof }}/samples/{{ watch_id }}.jsonl.gz"
+        samples: "{{ watch_seen.samples }}"
         fault:
           kind: config_change
           target: "{{ [drill_nodes] | flatten | join(', ') }}"
@@ -50,5 +34,5 @@
     - name: Fail unless it was within its budget
       ansible.builtin.assert:
         that: watch_judged.verdict == 'pass'
-        fail_msg: "{{ watch_title }} came out as {{ watch_judged.verdict }}. {{ watch_judged.text | default('') }}"
+        fail_msg: "{{ watch_title }} came out as {{ watch_judged.verdict }}. {{ watch_judged.result | default('') }}"
         quiet: true

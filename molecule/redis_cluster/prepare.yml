@@ -5,15 +5,10 @@
 - name: Prepare the machines as every scenario does
   ansible.builtin.import_playbook: ../lab/prepare.yml
 
-- name: Bring what the client writes with
+- name: Prepare the client
   hosts: lab_clients
   gather_facts: false
   tasks:
-    - name: Install the client library
-      ansible.builtin.apt:
-        name: python3-redis
-        install_recommends: false
-
     - name: Give it the password of its user
       ansible.builtin.copy:
         dest: /root/probe.password

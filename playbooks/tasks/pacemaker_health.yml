@@ -15,7 +15,7 @@
 - name: Show where the resources run, or fail with the problems
   steadfast.ha.cluster_health:
     system: pacemaker
-    results: "{{ [operation_state | combine({'item': inventory_hostname})] }}"
+    state: "{{ operation_state }}"
   register: operation_health
   failed_when: operation_health.verdict != 'healthy' and not ansible_check_mode
   when: inventory_hostname == ansible_play_hosts[0] or operation_state.problems | length > 0

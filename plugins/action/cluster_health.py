@@ -1,13 +1,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Action cluster_health: judge the states of all nodes. For roles and drills.
+"""Action cluster_health: judge the states of all nodes.
 
 Like cluster_plan it runs once, and therefore it never fails. The next task does.
 """
 
 from __future__ import annotations
 
-import ipaddress
 import time
 from collections.abc import Mapping
 from typing import ClassVar, Literal, TypedDict
@@ -30,51 +29,40 @@ class Verdict(TypedDict, total=False):
 
     verdict: Literal["healthy", "unhealthy", "again"]
     msg: str
-    holders: list[str]
     tries: int
 
 
 class ActionModule(StepAction):
     _requires_connection = False
     options: ClassVar[Mapping[str, Option]] = {
-        "results": {"type": "list", "elements": "dict"},
-        "is_partial": {"type": "bool", "default": False},
-        "address": {"type": "str", "default": ""},
+        "state": {"type": "dict"},
         "last": {"type": "dict", "default": {}},
     }
 
     def run_step(self) -> Verdict:
         try:
-            if self.arguments["results"] is None:
+            if self.arguments["state"] is None:
                 cluster = collect_cluster(self, "__cluster_state")
                 states, findings = cluster.states, check_answers(self, cluster.states, "__cluster_answers")
                 absent = [f"{host} is absent, and was not checked" for host in cluster.members if host not in states]
                 findings = Findings(findings.errors, [*findings.warnings, *absent])
             else:
-                states = {state["item"]: state for state in self.arguments["results"]}
-                # A drill has its own client, and needs every node.
-                findings = Findings([f"{host}: {stop}" for host in states if (stop := states[host].get("manual_stop"))])
+                states, findings = {self.host: self.arguments["state"]}, Findings()
         except ValidationError as error:
             return {
                 "verdict": "unhealthy",
                 "msg": format_list("The health of the cluster could not be checked.", error.messages),
             }
-        return {"holders": self._find_holders(states), **self._judge(states, findings)}
-
-    def _find_holders(self, states: Mapping[str, CommonState]) -> list[str]:
-        served = {node: self.system.list_served(state) for node, state in states.items()}
-        address = self.arguments["address"] and str(ipaddress.ip_interface(self.arguments["address"]).ip)
-        return [node for node, names in served.items() if (address in names if address else names)]
+        return self._judge(states, findings)
 
     def _judge(self, states: Mapping[str, CommonState], findings: Findings) -> Verdict:
         node_problems = [f"{node}: {problem}" for node, state in states.items() for problem in state["problems"]]
         health = self.system.check_health(states).add(findings)
-        problems = node_problems if self.arguments["is_partial"] else health.problems
+        problems = health.problems
         if not problems:
-            if not self.arguments["is_partial"]:
-                Display().display(health.summary)
-                for message in health.not_checked:
-                    Display().warning(message)
+            Display().display(health.summary)
+            for message in health.warnings:
+                Display().warning(message)
             return {"verdict": "healthy", "msg": health.summary}
         last = self.arguments["last"]
         tries = 1 + (int(last["tries"]) if last.get("verdict") == "again" else 0)

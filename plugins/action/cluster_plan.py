@@ -181,7 +181,7 @@ class ActionModule(StepAction):
             )
         elif not (plan.install_steps or plan.steps or plan.tasks or health.problems) and health.summary:
             self._print(f"Nothing to do. {health.summary}")
-            for message in health.not_checked:
+            for message in health.warnings:
                 Display().warning(message)
         self._print_steps([*plan.install_steps, *(plan.steps if "config" in self.selected_tags else ())])
         if plan.steps and "config" not in self.selected_tags:

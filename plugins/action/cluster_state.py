@@ -21,14 +21,13 @@ class ActionModule(StepAction):
     }
 
     def run_step(self) -> Arguments:
-        # A drill delegates the task, and runs without the role.
-        params = None if self._task.delegate_to else to_builtin(self.get_result("params").get("params"))
-        if params is None and not self._task.delegate_to and f"__{self.system.name}_params" in self.task_vars:
+        params = to_builtin(self.get_result("params").get("params"))
+        if params is None and f"__{self.system.name}_params" in self.task_vars:
             return SKIPPED
         absent = self.arguments["absent"]
         if absent is None:
             absent = params["absent_members"] if params else []
-        query = StateQuery(params, self._get_variable, str(self._task.delegate_to or self.host), absent)
+        query = StateQuery(params, self._get_variable, self.host, absent)
         expected, wait = self.arguments["expected"], self.arguments["wait"]
         arguments = {**self.system.build_state_arguments(query), **expected, "wait": wait}
         started = time.time()

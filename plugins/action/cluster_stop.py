@@ -24,7 +24,7 @@ _DELAY_PER_HOST_S = 0.3
 _LONGEST_DELAY_S = 5.0
 
 
-class _Stop(AnsibleActionFail):
+class StopError(AnsibleActionFail):
     """Since version 2.19, ansible-core prints a failure a second time, with an excerpt of our task file."""
 
     omit_exception_key = True
@@ -38,9 +38,9 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         reason = self.validate_argument_spec(argument_spec={"msg": {"type": "str", "required": True}})[1]["msg"]
         if task_vars is None:
-            raise _Stop(reason)
+            raise StopError(reason)
         first_host, *other_hosts = task_vars["ansible_play_batch"]
         if task_vars["inventory_hostname"] != first_host:
-            raise _Stop(f"The run stops on all hosts. {first_host} has the reason.")
+            raise StopError(f"The run stops on all hosts. {first_host} has the reason.")
         time.sleep(min(_DELAY_PER_HOST_S * len(other_hosts), _LONGEST_DELAY_S))
-        raise _Stop(reason)
+        raise StopError(reason)

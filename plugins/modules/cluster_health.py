@@ -24,20 +24,11 @@ options:
     description: Name of the system, which is that of its role.
     type: str
     required: true
-  results:
+  state:
     description:
-      - The results of a loop of M(steadfast.ha.cluster_state) over the nodes.
+      - The state of this node, to judge the cluster as it alone sees it.
       - Without it, the states that the hosts of the play have registered as C(__cluster_state).
-    type: list
-    elements: dict
-  is_partial:
-    description: Whether a node is broken on purpose and left out. Rules that compare nodes are not applied then.
-    type: bool
-    default: false
-  address:
-    description: The address that RV(holders) is about. Without it, any address of the cluster.
-    type: str
-    default: ""
+    type: dict
   last:
     description: The last result of this task, to count the tries.
     type: dict
@@ -48,7 +39,6 @@ EXAMPLES = r"""
 - name: Check the health of the whole cluster
   steadfast.ha.cluster_health:
     system: keepalived
-    results: "{{ states.results }}"
 """
 
 RETURN = r"""
@@ -62,10 +52,4 @@ msg:
   type: str
   returned: always
   sample: web1 holds 192.0.2.10; web2 is ready to take over.
-holders:
-  description: The nodes that hold O(address).
-  type: list
-  elements: str
-  returned: when all nodes could be asked
-  sample: [web1]
 """

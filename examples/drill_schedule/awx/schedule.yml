@@ -23,7 +23,7 @@
           # The job's container is gone with the job: who switches power must outlive it.
           drill_power_host: management1
           # A job's own directory is gone with the job: keep state and report where it is mounted from outside.
-          gameday_dir: /runner/keep/gameday
+          drill_report_dir: /runner/keep/gameday
         # Two at once would break more than the quorum can lose, each not knowing of the other.
         allow_simultaneous: false
 

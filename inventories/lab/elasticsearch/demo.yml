@@ -9,7 +9,6 @@ drill_title: "Elasticsearch: what the loss of the elected master costs"
 drill_client: client
 drill_nodes: elasticsearch
 drill_service: elasticsearch.service
-drill_addresses: "{{ [hostvars[node].lab_addresses.service] }}"
 drill_log_reader: log4j
 
 drill_power_off_command: "{{ lab_driver }} power off {{ node }} --lab {{ lab_name }}"

@@ -10,9 +10,7 @@
 # Budgets are what the cluster's settings promise, with the demo's room for a busy machine. No acknowledged document may be lost,
 # whatever happens.
 
-gameday_verify_role: steadfast.ha.elasticsearch
-
-gameday_drills:
+drill_gameday:
   - name: killed
     steps:
       - title: The elected master killed

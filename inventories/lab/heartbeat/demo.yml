@@ -26,8 +26,8 @@ drill_probes:
   - {name: connect, kind: tcp, target: "{{ drill_vip }}", port: 80, interval_ms: 5, timeout_ms: 300}
   - {name: page, kind: http, target: "{{ drill_vip }}", port: 80, interval_ms: 5, timeout_ms: 300, expect_body: "served by"}
 
-# Room for a busy machine: three times what a quiet one needs (see the report for what this one took).
+# The budgets follow from the timers of the cluster.
 drill_series:
-  - {title: Clean stop of the holder, fault: service_stop, target: holder, heal: true, budgets: {"*": 150}}
-  - {title: Power loss of the holder, fault: power_off, target: holder, budgets: {"*": 1950}}
-  - {title: Return of the lost node, fault: power_on, target: last, budgets: {"*": 150}}
+  - {title: Clean stop of the holder, fault: service_stop, target: holder}
+  - {title: Power loss of the holder, fault: power_off, target: holder}
+  - {title: Return of the lost node, fault: power_on, target: last}

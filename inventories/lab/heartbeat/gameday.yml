@@ -9,9 +9,6 @@
 #
 # Budgets leave room for a busy machine. A move costs up to three times deadtime + 150 ms; what must not move, 150 ms.
 
-gameday_verify_role: steadfast.ha.heartbeat
-
-drill_addresses: "{{ hostvars[node].lab_addresses.values() | list + hostvars[node].lab_addresses6.values() | list }}"
 
 # Besides what a client asks: who answers for the address, and for how long two did.
 drill_probes:
@@ -20,7 +17,7 @@ drill_probes:
   - {name: page, kind: http, target: "{{ drill_vip }}", port: 80, interval_ms: 5, timeout_ms: 300, expect_body: "served by"}
   - {name: holder, kind: neighbour, target: "{{ drill_vip }}", interval_ms: 50}
 
-gameday_drills:
+drill_gameday:
   - name: clean-stop
     steps:
       - {title: Clean stop of the holder, fault: service_stop, target: holder, budgets: {"*": 150}}

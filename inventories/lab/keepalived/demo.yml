@@ -15,9 +15,6 @@ drill_log_reader: any
 drill_power_off_command: "{{ lab_driver }} power off {{ node }} --lab {{ lab_name }}"
 drill_power_on_command: "{{ lab_driver }} power on {{ node }} --lab {{ lab_name }}"
 
-# With `from: others`, and multicast besides.
-drill_addresses: "{{ [hostvars[node].lab_addresses.service, hostvars[node].lab_addresses6.service] }}"
-
 # Holder and health are judged by the rules that the role uses.
 ha_system: keepalived
 # Besides, the services behind the addresses have to run.

@@ -10,9 +10,7 @@
 # Budgets are what VRRP promises, with the demo's room for a busy machine. What must not move costs 150 ms.
 # After a partition a client may have to wait for the next announcement, every 5 s.
 
-gameday_verify_role: steadfast.ha.keepalived
-
-gameday_drills:
+drill_gameday:
   - name: service-killed
     steps:
       # the check has it restarted, and the address stays

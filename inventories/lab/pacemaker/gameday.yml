@@ -10,9 +10,7 @@
 # Budgets are the demo's. A daemon that is killed is started again by pacemakerd and touches no resource. pacemaker-based is none of those here:
 # pacemakerd may give up others that end with it, and then the node can't be stopped in an orderly way. The scenario's full list kills it too.
 
-gameday_verify_role: steadfast.ha.pacemaker
-
-gameday_drills:
+drill_gameday:
   - name: resource-killed
     steps:
       # the monitor finds it within 10 s, and it is started where it was

@@ -8,7 +8,6 @@
 drill_title: "Redis cluster: what the loss of a master costs"
 drill_client: client
 drill_nodes: redis_cluster
-drill_addresses: "{{ [hostvars[node].lab_addresses.service] }}"
 # Beside the figures: what runs on a node.
 drill_about_command: $(command -v valkey-server || command -v redis-server) --version | sed 's/ sha=.*//'
 

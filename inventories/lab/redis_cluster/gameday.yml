@@ -10,7 +10,7 @@
 # The loss of a master costs at most 1.5 * cluster-node-timeout + 2 s, 5 s here, and budgets leave twice
 # that; what must not move costs 1 s. Health between drills is the demo's drill_healthy_command, which also spreads masters.
 
-gameday_drills:
+drill_gameday:
   - name: killed
     steps:
       - title: Both instances of a machine killed

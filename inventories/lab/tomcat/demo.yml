@@ -10,7 +10,6 @@ drill_client: client
 drill_nodes: "{{ groups.mod_jk + groups.tomcat }}"
 # the holder is the balancer that has the address; Tomcats are named
 drill_vip: "{{ lab_networks.service.vips[0] }}"
-drill_addresses: "{{ [hostvars[node].lab_addresses.cluster] }}"
 drill_service: steadfast-tomcat@main.service
 drill_log_reader: juli
 

@@ -9,7 +9,7 @@
 #
 # Budgets are those of the demo.
 
-gameday_drills:
+drill_gameday:
   - name: killed
     steps:
       - {title: Tomcat of the user killed, fault: process_kill, target: app1, budgets: "{{ drill_allowed.gone }}"}

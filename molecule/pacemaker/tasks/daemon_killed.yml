@@ -23,26 +23,19 @@
   changed_when: false
 
 - name: Start probing
-  steadfast.ha.failover_probe:
+  steadfast.ha.drill_probe:
     run_id: "killed-{{ daemon }}"
     probes: "{{ drill_probes }}"
     max_seconds: 300
-  delegate_to: "{{ drill_client }}"
-
-- name: Refuse when the client does not see a healthy service
-  steadfast.ha.failover_probe:
-    run_id: "killed-{{ daemon }}"
-    state: steady
-    steady_ms: "{{ drill_lead_ms }}"
-    timeout: 60
+    steady_ms: "{{ drill_baseline_ms }}"
   delegate_to: "{{ drill_client }}"
 
 - name: Kill it
-  steadfast.ha.failover_fault:
+  steadfast.ha.drill_fault:
     id: "killed-{{ daemon }}"
     kind: process_kill
-    pattern: "^/usr/(lib/pacemaker|libexec/pacemaker|sbin)/{{ daemon }}( |$)"
-    limit: 1
+    options:
+      pattern: "^/usr/(lib/pacemaker|libexec/pacemaker|sbin)/{{ daemon }}( |$)"
     target: "{{ daemon_node }}"
     confirm: true
     members: "{{ groups.pacemaker }}"
@@ -72,12 +65,13 @@
 
 # as long as the loss of a node takes to be noticed, agreed on and answered by fencing, so that none comes after this
 - name: Wait until nothing has happened for a while
-  steadfast.ha.failover_probe:
+  steadfast.ha.drill_probe:
     run_id: "killed-{{ daemon }}"
-    state: steady
+    state: collected
     steady_ms: 6400
     timeout: 120
   delegate_to: "{{ drill_client }}"
+  register: daemon_samples
 
 - name: Ask who has power
   ansible.builtin.command:
@@ -107,33 +101,13 @@
   vars:
     daemon_outcome: "{{ ((daemon_power.stdout | from_json).nodes[daemon_node].power == 'off') | ternary('node fenced', 'respawned') }}"
 
-- name: Stop probing and sum up
-  steadfast.ha.failover_probe:
-    run_id: "killed-{{ daemon }}"
-    state: collected
-  delegate_to: "{{ drill_client }}"
-  register: daemon_samples
-
-- name: Take the samples home
-  ansible.builtin.fetch:
-    src: "{{ daemon_samples.samples }}"
-    dest: "{{ scenario_proof }}/samples/killed-{{ daemon }}.jsonl.gz"
-    flat: true
-  delegate_to: "{{ drill_client }}"
-
-- name: Remove the probes from the client
-  steadfast.ha.failover_probe:
-    run_id: "killed-{{ daemon }}"
-    state: absent
-  delegate_to: "{{ drill_client }}"
-
 - name: Judge
-  steadfast.ha.failover_report:
+  steadfast.ha.drill_report:
     report_dir: "{{ scenario_proof }}"
     title: "{{ drill_title }}"
     run_id: "killed-{{ daemon }}"
     run_title: "{{ daemon }} killed on the serving node"
-    samples: "{{ scenario_proof }}/samples/killed-{{ daemon }}.jsonl.gz"
+    samples: "{{ daemon_samples.samples }}"
     fault:
       kind: process_kill
       target: "{{ daemon_node }}"
@@ -160,5 +134,5 @@
 - name: Fail unless it was within its budget
   ansible.builtin.assert:
     that: daemon_judged.verdict == 'pass'
-    fail_msg: "{{ daemon }} came out as {{ daemon_judged.verdict }}, {{ daemons_seen[daemon] }}. {{ daemon_judged.text | default('') }}"
+    fail_msg: "{{ daemon }} came out as {{ daemon_judged.verdict }}, {{ daemons_seen[daemon] }}. {{ daemon_judged.result | default('') }}"
     quiet: true

@@ -9,11 +9,10 @@ instant on CLOCK_MONOTONIC that the run's header pins to the wall clock.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from enum import Enum
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional, TypedDict
 
-__all__ = ["BLIND_OUTCOMES", "Outcome", "Sample", "is_blind", "is_lost"]
+__all__ = ["BLIND_OUTCOMES", "Detail", "Outcome", "Sample", "is_blind", "is_lost"]
 
 
 class Outcome(str, Enum):
@@ -38,6 +37,26 @@ class Outcome(str, Enum):
 BLIND_OUTCOMES = frozenset({Outcome.LOCAL, Outcome.PENDING})
 
 
+class Detail(TypedDict, total=False):
+    """What else a probe has learnt in one attempt."""
+
+    #: the cause of a bad outcome
+    why: str
+    #: the holder that has answered, others that have answered too, and the one that the client's kernel knows
+    who: str
+    also: list[str]
+    entry: str
+    announced: list[str]
+    #: of HTTP, or the colour of Elasticsearch
+    status: object
+    #: the node that has taken a write, and whether a replica has it
+    by: str
+    protected: bool
+    lost_session: bool
+    #: the earlier attempt whose answer is still due
+    waits_for: int
+
+
 class Sample(NamedTuple):
     """One attempt.
 
@@ -45,7 +64,6 @@ class Sample(NamedTuple):
     sent_us: when it was sent, since the run's epoch.
     late_us: how much later than its slot that was – the probe's own fault, never the service's.
     latency_us: from sending to the end of the attempt, whatever the outcome.
-    detail: what else the probe learnt ("who" answered, "status", "why"), or None.
     """
 
     seq: int
@@ -53,7 +71,7 @@ class Sample(NamedTuple):
     late_us: int
     outcome: Outcome
     latency_us: int
-    detail: Optional[Mapping[str, Any]] = None
+    detail: Optional[Detail] = None
 
 
 def is_blind(sample: Sample) -> bool:

@@ -14,8 +14,10 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, Literal, Optional
 
+from ..drill.profile import Profile
 from ..host.client import Endpoint
 from ..host.listeners import Offer
+from .drill import DrillQuery
 from .plan import Plan
 from .templates import Render, Template
 from .types import (
@@ -69,6 +71,8 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     list_offers: Optional[Callable[[StateT], Sequence[Offer]]] = None
     #: For systems without VIPs: return where this node waits for clients. Another node then asks it there.
     list_client_ports: Optional[Callable[[StateT], Sequence[Endpoint]]] = None
+    #: Return what a drill has to know: who serves, what a client asks, and how long each fault may hurt.
+    describe_drill: Optional[Callable[[DrillQuery[StateT]], Profile]] = None
     #: other roles whose variables belong to this system; they keep their prefix
     other_roles: Sequence[str] = ()
     #: subsets of facts that the role's defaults use; they are gathered if the play has not done so

@@ -163,9 +163,9 @@ class Health:
     problems: Sequence[str]
     #: one sentence that says who serves
     summary: str
-    #: Shown as warnings: other checks that could not be made, with the reason, and redundancy that was given up.
-    not_checked: Sequence[str] = ()
+    #: other checks that could not be made, with the reason, and redundancy that was given up.
+    warnings: Sequence[str] = ()
 
     def add(self, findings: Findings) -> Health:
         """Return this verdict with more problems and warnings."""
-        return Health([*self.problems, *findings.errors], self.summary, [*self.not_checked, *findings.warnings])
+        return Health([*self.problems, *findings.errors], self.summary, [*self.warnings, *findings.warnings])

@@ -76,12 +76,17 @@ def test_a_clean_stop_and_the_return_cost_no_client_anything(cluster: Cluster, t
 
     def drill(*arguments: str) -> None:
         done = cluster.client.run(
-            "env", f"PYTHONPATH={MODULE_UTILS}", sys.executable, "-m", "drill", "probe", *arguments, "--base", runs
+            "env",
+            f"PYTHONPATH={MODULE_UTILS}",
+            sys.executable,
+            str(Path(__file__).parents[1] / "drill/probe_command.py"),
+            runs,
+            *arguments,
         )
         assert done.returncode == 0, done.stdout + done.stderr
 
     drill("start", str(spec))
-    drill("steady", "r", "--steady-ms", "300")
+    drill("steady", "300")
     assert cluster.n1.stop() == 0
     wait_for(lambda: cluster.holders() == ["n2"], "n2 alone holds", logs=cluster.logs)
     time.sleep(0.5)
@@ -90,9 +95,9 @@ def test_a_clean_stop_and_the_return_cost_no_client_anything(cluster: Cluster, t
     wait_for(lambda: cluster.n1.active() and cluster.n2.sees("n1", "active"), "n1 is back", logs=cluster.logs)
     wait_for(lambda: cluster.holders() == [home], f"{home} holds", seconds=20, logs=cluster.logs)
     time.sleep(1)
-    drill("stop", "r")
+    drill("stop")
     assert cluster.holders() == [home]
-    recording = read_recording_file(str(tmp_path / "runs" / "r" / "samples.jsonl.gz"))
+    recording = read_recording_file(str(tmp_path / "runs" / "r" / "samples.jsonl"))
     for probe, samples in zip(recording.probes, recording.samples):
         found = analyse(samples, 5_000)
         assert found.sent > 200

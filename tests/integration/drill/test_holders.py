@@ -10,7 +10,7 @@ import shutil
 import subprocess
 import sys
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -18,11 +18,11 @@ import pytest
 
 import drill
 from drill.probe.samples import read_recording_file
-from drill.respond import Responder
 from drill.timeline.analysis import analyse
 from drill.verdict.measures import measures_of
 
 pytestmark = pytest.mark.needs_root
+PROBE_COMMAND = str(Path(__file__).with_name("probe_command.py"))
 VIP, VIP6 = "10.91.7.100", "fd91:7::100"
 
 
@@ -93,12 +93,12 @@ class Wire:
     def start(self, probes: list[dict[str, Any]]) -> None:
         spec = self.directory / "spec.json"
         spec.write_text(json.dumps({"run_id": "r", "probes": probes, "max_seconds": 60}))
-        self.python("client", "-m", "drill", "probe", "start", str(spec), "--base", self.base)
+        self.python("client", PROBE_COMMAND, self.base, "start", str(spec))
 
     def finish(self) -> dict[str, Any]:
         """Stop probing: name -> (samples, interval_us)."""
-        self.python("client", "-m", "drill", "probe", "stop", "r", "--base", self.base)
-        recording = read_recording_file(str(Path(self.base) / "r" / "samples.jsonl.gz"))
+        self.python("client", PROBE_COMMAND, self.base, "stop")
+        recording = read_recording_file(str(Path(self.base) / "r" / "samples.jsonl"))
         return {
             probe["name"]: (samples, round(probe["interval_ms"] * 1000))
             for probe, samples in zip(recording.probes, recording.samples)
@@ -120,7 +120,7 @@ def wire(tmp_path: Path) -> Iterator[Wire]:
         yield found
     finally:
         subprocess.run(
-            [sys.executable, "-m", "drill", "probe", "remove", "r", "--base", found.base],
+            [sys.executable, PROBE_COMMAND, found.base, "remove"],
             env={**os.environ, "PYTHONPATH": str(Path(drill.__file__).parents[1])},
             check=False,
             capture_output=True,
@@ -182,103 +182,3 @@ def test_nobody_has_it(wire: Wire) -> None:
     samples, _interval_us = wire.finish()["v4"]
     assert samples
     assert {sample.outcome.value for sample in samples} <= {"timeout", "pending"}
-
-
-@pytest.fixture
-def services(wire: Wire) -> Iterator[Callable[[str], None]]:
-    """Start the echo service of a node."""
-    running: list[subprocess.Popen[str]] = []
-
-    def serve(name: str) -> None:
-        environment = {**os.environ, "PYTHONPATH": str(Path(drill.__file__).parents[1])}
-        command = [
-            "ip",
-            "netns",
-            "exec",
-            wire.space(name),
-            sys.executable,
-            "-m",
-            "drill",
-            "respond",
-            "--port",
-            "7007",
-            "--name",
-            name,
-        ]
-        process = subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True)
-        running.append(process)
-        assert process.stdout is not None
-        assert process.stdout.readline() == f"answering as {name} on port 7007\n"
-
-    yield serve
-    for process in running:
-        process.terminate()
-        process.communicate(timeout=10)
-
-
-def test_a_stream_breaks_when_the_address_moves_and_new_connections_do_not(
-    wire: Wire, services: Callable[[str], None]
-) -> None:
-    services("a")
-    services("b")
-    wire.hold("a")
-    wire.start(
-        [
-            {"name": "stream", "kind": "stream", "target": VIP, "port": 7007, "interval_ms": 20, "timeout_ms": 400},
-            {"name": "udp", "kind": "udp", "target": VIP, "port": 7007, "interval_ms": 10, "timeout_ms": 200},
-            {"name": "tcp", "kind": "tcp", "target": VIP, "port": 7007, "interval_ms": 20, "timeout_ms": 400},
-        ]
-    )
-    time.sleep(0.5)
-    wire.hold("b")
-    wire.python("b", "-c", GRATUITOUS.format(vip=VIP))
-    wire.release("a")
-    time.sleep(1.5)
-    found = wire.finish()
-    udp, tcp = (analyse(*found[name]) for name in ("udp", "tcp"))
-    assert [holding.who for holding in udp.holdings] == ["a", "b"]
-    assert udp.recovered
-    assert tcp.recovered
-    samples, interval_us = found["stream"]
-    stream = analyse(samples, interval_us)
-    assert [holding.who for holding in stream.holdings] == ["a", "b"]
-    assert measures_of(stream, "stream")["broken_streams"] == 1
-    assert stream.recovered
-
-
-def test_a_stream_that_hears_nothing_is_given_up_and_begun_anew(wire: Wire, services: Callable[[str], None]) -> None:
-    services("a")
-    wire.hold("a")
-    probe = {"name": "stream", "kind": "stream", "target": VIP, "port": 7007, "interval_ms": 20, "timeout_ms": 100}
-    wire.start([{**probe, "give_up_ms": 300}])
-    time.sleep(0.4)
-    ip("-n", wire.hub, "link", "set", "dev", "a", "down")
-    time.sleep(0.8)
-    ip("-n", wire.hub, "link", "set", "dev", "a", "up")
-    time.sleep(1.5)
-    samples, interval_us = wire.finish()["stream"]
-    stream = analyse(samples, interval_us)
-    broke = [sample.detail["broke"] for sample in samples if (sample.detail or {}).get("broke")]
-    assert broke == ["given up"]
-    assert stream.recovered
-    assert stream.longest_outage_us >= 500_000
-
-
-def test_the_responder_answers_lines_and_datagrams_with_its_name() -> None:
-    import socket
-    import threading
-
-    service = Responder("127.0.0.1", 0, name="n1")
-    thread = threading.Thread(target=service.run)
-    thread.start()
-    with socket.create_connection(("127.0.0.1", service.port), timeout=5) as sock:
-        sock.sendall(b"one\ntwo\nthr")
-        assert sock.makefile("rb").readline() == b"onen1\n"
-        sock.sendall(b"ee\n")
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as sock:
-        sock.settimeout(5)
-        sock.sendto(b"hello ", ("127.0.0.1", service.port))
-        assert sock.recv(100) == b"hello n1"
-    service.stop()
-    thread.join(5)
-    assert not thread.is_alive()

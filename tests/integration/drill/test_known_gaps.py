@@ -51,7 +51,7 @@ def test_reported_outages_agree_with_what_the_responder_recorded(
         time.sleep(0.05)
     run.stop()
     record = responder.end()
-    recording = read_recording_file(run.pack())
+    recording = read_recording_file(run.samples_path())
     samples = recording.samples[0]
     interval_us = interval_ms * 1000
     found = analyse(samples, interval_us)
@@ -65,7 +65,7 @@ def test_reported_outages_agree_with_what_the_responder_recorded(
         inside = [outage for outage in found.outages if begin_us - interval_us < outage.begin_us < end_us]
         # A probe that was not run during the whole of a short gap has not seen it, and says that it was blind.
         assert len(inside) == (1 if record.ignored_in(gap) else 0)
-        measured_us = sum(outage.us for outage in inside)
+        measured_us = sum(outage.us + outage.unseen_us for outage in inside)
         allowed_us = interval_us + own_lateness_us(samples, found, begin_us, end_us)
         assert abs(measured_us - (end_us - begin_us)) <= allowed_us
         if inside:
@@ -88,7 +88,7 @@ def test_without_a_gap_nothing_is_reported(start: Callable[..., RunDirectory]) -
     time.sleep(1)
     run.stop()
     record = responder.end()
-    samples = read_recording_file(run.pack()).samples[0]
+    samples = read_recording_file(run.samples_path()).samples[0]
     assert len(samples) > 200
     assert len(record.arrivals_ns) == len(samples)
     assert analyse(samples, 2_000).outages == []

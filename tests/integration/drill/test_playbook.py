@@ -70,7 +70,9 @@ def stage(tmp_path: Path) -> Iterator[Path]:
         pass
 
 
-def drill(project: Path, stage: Path, variables: dict[str, Any], *flags: str) -> subprocess.CompletedProcess[str]:
+def drill(
+    project: Path, stage: Path, variables: dict[str, Any], *flags: str, playbook: str = "drill"
+) -> subprocess.CompletedProcess[str]:
     """Run the playbook against three names for this machine."""
     (stage / "hosts.ini").write_text(
         textwrap.dedent(f"""
@@ -86,6 +88,7 @@ def drill(project: Path, stage: Path, variables: dict[str, Any], *flags: str) ->
     hook = f"{sys.executable} {stage}/hook.py {stage}"
     common = {
         "drill_client": "client",
+        "drill_become": False,
         "drill_nodes": "pair",
         "drill_probes": [
             {
@@ -101,7 +104,7 @@ def drill(project: Path, stage: Path, variables: dict[str, Any], *flags: str) ->
         "drill_holder_command": f"test {{{{ node }}}} = $(cat {stage}/holder) || test -e {stage}/off-{{{{ node }}}}",
         "drill_power_off_command": f"{hook} off {{{{ node }}}}",
         "drill_power_on_command": f"{hook} on {{{{ node }}}}",
-        "drill_lead_ms": 300,
+        "drill_baseline_ms": 300,
         "drill_steady_ms": 1500,
         "drill_timeout_seconds": 60,
         "drill_report_dir": str(stage / "report"),
@@ -111,7 +114,15 @@ def drill(project: Path, stage: Path, variables: dict[str, Any], *flags: str) ->
     (stage / "vars.json").write_text(json.dumps({**common, **variables}))
     program = Path(sys.executable).with_name("ansible-playbook")
     return subprocess.run(
-        [str(program), "-i", str(stage / "hosts.ini"), "playbooks/drill.yml", "-e", f"@{stage}/vars.json", *flags],
+        [
+            str(program),
+            "-i",
+            str(stage / "hosts.ini"),
+            f"playbooks/{playbook}.yml",
+            "-e",
+            f"@{stage}/vars.json",
+            *flags,
+        ],
         cwd=project,
         env={
             **os.environ,
@@ -137,7 +148,8 @@ def test_a_series_is_measured_judged_and_kept(project: Path, stage: Path) -> Non
     assert done.returncode == 0, done.stdout[-3000:] + done.stderr
     assert "Crash of the holder  page" in done.stdout
     # each result is told before the next drill begins
-    assert done.stdout.index("Crash of the holder: PASS, page: outage") < done.stdout.index("TASK [Break it: power_on")
+    assert done.stdout.index("PASS  Crash of the holder: ") < done.stdout.index("gives n1 its power back")
+    assert len(done.stdout.splitlines()) <= 60 * len(SERIES) + 30
     report = json.loads((stage / "report" / "report.json").read_text())
     crash, back = report["runs"]
     assert (crash["fault"]["kind"], crash["fault"]["target"], crash["verdict"]) == ("power_off", "n1", "pass")
@@ -163,20 +175,29 @@ def test_a_drill_over_its_budget_fails_the_play_and_keeps_the_report(project: Pa
     series = [{**SERIES[0], "budgets": {"page": 5}}]
     done = drill(project, stage, {"drill_series": series}, "-e", "drill_confirm=yes")
     assert done.returncode == 2
-    assert "The drills came out as: fail" in done.stdout + done.stderr
+    assert "1 of 1 drills went over the budget" in done.stdout + done.stderr
     assert json.loads((stage / "report" / "report.json").read_text())["verdict"] == "fail"
 
 
 @pytest.mark.parametrize(
     ("variables", "flags", "said"),
     [
-        ({}, [], "Say -e drill_confirm=yes"),
-        ({"drill_client": "nobody"}, ["-e", "drill_confirm=yes"], "drill_client must name the host"),
-        ({"drill_series": [{"fault": "power_off", "target": "n9"}]}, ["-e", "drill_confirm=yes"], "the target one of"),
+        (
+            {"drill_probes": [{"name": "page", "kind": "http", "target": "127.0.0.1", "port": 1}]},
+            ["-e", "drill_confirm=yes"],
+            "page: connection refused at 127.0.0.1:1",
+        ),
+        ({}, [], "add -e drill_confirm=yes"),
+        ({"drill_client": "nobody"}, ["-e", "drill_confirm=yes"], "drill_client: add the host to the inventory"),
+        (
+            {"drill_series": [{"fault": "power_off", "target": "n9"}]},
+            ["-e", "drill_confirm=yes"],
+            "unknown target 'n9'",
+        ),
         (
             {"drill_holder_command": "true"},
             ["-e", "drill_confirm=yes"],
-            "2 nodes hold the service (n1, n2), it must be one",
+            "2 nodes hold the service (n1, n2), but it must be one",
         ),
         (
             {"drill_healthy_command": "test $NODE = n1", "drill_timeout_seconds": 1},
@@ -192,7 +213,6 @@ def test_it_refuses_before_it_breaks_anything(
     done = drill(project, stage, {"drill_series": SERIES[:1], **variables}, *flags)
     assert done.returncode == 2
     assert said in " ".join((done.stdout + done.stderr).split())
-    assert "TASK [Break it" not in done.stdout
     assert (stage / "pid").read_text() == before
     os.kill(int(before), 0)
 
@@ -203,3 +223,17 @@ def test_check_mode_breaks_nothing(project: Path, stage: Path) -> None:
     assert done.returncode == 0, done.stdout[-3000:] + done.stderr
     assert (stage / "pid").read_text() == before
     assert not (stage / "report").exists()
+
+
+def test_a_game_day_goes_on_where_it_has_stopped(project: Path, stage: Path) -> None:
+    def hold(budget_ms: int) -> subprocess.CompletedProcess[str]:
+        (stage / "holder").write_text("n1")
+        drills = [{"name": "crash", "steps": [{"fault": "power_off"}]}]
+        variables = {"drill_gameday": drills, "drill_budget_ms": budget_ms, "drill_confirm": True}
+        return drill(project, stage, variables, playbook="gameday")
+
+    assert "The same command goes on" in hold(1).stdout
+    day = (stage / "report" / "latest").resolve()
+    assert hold(30_000).returncode == 0
+    assert (stage / "report" / "latest").resolve() == day
+    assert [run["verdict"] for run in json.loads((day / "report.json").read_text())["runs"]] == ["pass"]

@@ -18,9 +18,8 @@ from drill.events.event import Event
 from drill.model import Outcome, Sample
 from drill.probe.samples import Recording
 from drill.report.build import Fault, RunInput, add_run, build_run, new_report
-from drill.report.compare import with_comparison
-from drill.report.html import render_html
 from drill.verdict.budget import parse_budgets
+from plugins.plugin_utils.drill_report import render_html
 
 T0 = 1_795_180_000_000_000_000
 LONG = "a-probe-with-a-name-as-long-as-names-may-be-0123456789-0123456789"
@@ -77,7 +76,7 @@ def run_of(run_id: str, title: str, gap_us: int, unseen: tuple[int, int] = (0, 0
 
 @pytest.fixture(scope="module")
 def report() -> dict[str, Any]:
-    """Every section there is: passes, a failure, blindness, repetitions, a comparison."""
+    """Every section there is: passes, a failure, blindness."""
     built = new_report("Heartbeat pair in the lab", T0, {"configuration": "sha256:" + "4f" * 32})
     rows = [
         ("Clean stop", 0),
@@ -89,8 +88,7 @@ def report() -> dict[str, Any]:
         built = add_run(
             built, run_of(f"r{number}", title, gap_us, (6_000_000, 6_400_000) if number == 3 else (0, 0)), T0
         )
-    before = add_run(new_report("Last month", T0), run_of("old", "Crash of the holder", 350_000), T0)
-    return with_comparison(built, before)
+    return built
 
 
 @pytest.fixture(scope="module")
@@ -174,3 +172,16 @@ def test_everything_has_an_accessible_name(browser: Any, url: str, report: dict[
         assert all(names), f"a {role} without a name"
     assert "table" in {role for role, _ in seen}
     assert len([name for role, name in seen if role == "columnheader" and name]) >= (6 if width == 1280 else 1)
+
+
+@pytest.mark.parametrize("width", [1280, 720, 390, 360])
+def test_no_label_touches_another(browser: Any, url: str, width: int) -> None:
+    browser.open(url, width)
+    rows = browser.evaluate(
+        """[...document.querySelectorAll('.track, .axis')].map(row =>
+            [...row.querySelectorAll('.marker, .lost-for, .tick:not(.edge)')]
+                .map(e => e.getBoundingClientRect()).filter(box => box.width).map(box => [box.left, box.right]).sort(
+                    (a, b) => a[0] - b[0]))"""
+    )
+    assert max(map(len, rows)) > 2
+    assert [(left, right) for row in rows for left, right in zip(row, row[1:]) if left[1] > right[0]] == []

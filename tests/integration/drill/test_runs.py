@@ -7,6 +7,7 @@ from __future__ import annotations
 import contextlib
 import os
 import signal
+import socketserver
 import ssl
 import subprocess
 import sys
@@ -21,11 +22,10 @@ import pytest
 
 import drill
 from drill.model import Outcome
-from drill.probe.follow import Follower
+from drill.probe.follow import Follower, Patience
 from drill.probe.rundir import RunDirectory, RunError
 from drill.probe.samples import Recording, read_recording_file
 from drill.probe.spec import parse_run
-from drill.respond import Responder
 from drill.timeline.analysis import analyse
 
 Start = Callable[..., RunDirectory]
@@ -42,11 +42,11 @@ def wait_until(condition: Callable[[], bool], seconds: float = 20) -> None:
 
 def recorded(run: RunDirectory) -> Recording:
     run.stop()
-    return read_recording_file(run.pack())
+    return read_recording_file(run.samples_path())
 
 
 def steady(run: RunDirectory, steady_us: int = 300_000) -> list[str]:
-    return Follower(run.samples_path()).wait(steady_us, 20, lambda: run.state()["state"] == "running")
+    return list(Follower(run.samples_path()).wait(steady_us, Patience(20), run.is_alive))
 
 
 class Page(BaseHTTPRequestHandler):
@@ -71,23 +71,6 @@ class Page(BaseHTTPRequestHandler):
         pass
 
 
-class Leaving(Page):
-    """Closes each connection in order after ten requests, the last of which it answers slowly."""
-
-    answered = 0
-
-    def do_GET(self) -> None:
-        self.answered += 1
-        if self.answered == 10:
-            time.sleep(0.1)  # several questions lie in the connection by then
-        super().do_GET()
-
-    def end_headers(self) -> None:
-        if self.answered == 10:
-            self.send_header("Connection", "close")
-        super().end_headers()
-
-
 @contextlib.contextmanager
 def serving(handler: type[BaseHTTPRequestHandler]) -> Iterator[int]:
     """The port of a web server on loopback."""
@@ -109,7 +92,7 @@ def page() -> Iterator[int]:
 
 def test_a_run_starts_once_and_ends_with_a_footer(start: Start) -> None:
     run = start([ECHO])
-    assert run.state()["state"] == "running"
+    assert run.read_state()["state"] == "running"
     again = parse_run({"run_id": "r1", "probes": [ECHO], "max_seconds": 60})
     assert run.start(again) is False
     with pytest.raises(RunError, match="running with other probes"):
@@ -117,14 +100,14 @@ def test_a_run_starts_once_and_ends_with_a_footer(start: Start) -> None:
     assert steady(run) == []
     assert run.stop() is True
     assert run.stop() is False
-    assert run.state()["state"] == "ended"
+    assert run.read_state()["state"] == "ended"
     recording = recorded(run)
     assert recording.footer is not None
     assert recording.footer["reason"] == "stopped"
     with pytest.raises(RunError, match="its samples are kept"):
         run.start(again)
     assert run.remove() is True
-    assert run.state() == {"state": "absent"}
+    assert run.read_state() == {"state": "absent"}
 
 
 def test_probes_survive_whoever_started_them(tmp_path: Path) -> None:
@@ -143,31 +126,29 @@ def test_probes_survive_whoever_started_them(tmp_path: Path) -> None:
     assert started.returncode == -signal.SIGKILL
     run = RunDirectory(base, "r")
     try:
-        assert run.state()["state"] == "running"
+        assert run.read_state()["state"] == "running"
         assert steady(run) == []
     finally:
         assert run.stop() is True
 
 
-def test_a_run_ends_at_its_own_deadline(start: Start) -> None:
-    run = start([ECHO], max_seconds=0.5)
-    wait_until(lambda: run.state()["state"] == "ended")
-    assert run.state()["reason"] == "deadline"
-    assert len(recorded(run).samples[0]) > 20
+def test_a_run_that_is_forgotten_removes_itself(start: Start) -> None:
+    run = start([ECHO], max_seconds=3)
+    wait_until(lambda: not os.path.exists(run.base), 60)
 
 
 def test_a_full_file_ends_the_run_within_its_bounds(start: Start) -> None:
     run = start([{**ECHO, "interval_ms": 1}], max_bytes=8192)
-    wait_until(lambda: run.state()["state"] == "ended")
-    assert run.state()["reason"] == "file full"
+    wait_until(lambda: run.read_state()["state"] == "ended")
+    assert run.read_state()["reason"] == "file full"
     assert os.path.getsize(run.samples_path()) <= 8192
 
 
 def test_a_killed_agent_is_told_apart_from_an_ended_one(start: Start) -> None:
     run = start([ECHO])
     assert steady(run, 100_000) == []
-    os.kill(int(run.state()["pid"]), signal.SIGKILL)
-    wait_until(lambda: run.state()["state"] == "killed")
+    os.kill(int(run.read_state()["pid"]), signal.SIGKILL)
+    wait_until(lambda: run.read_state()["state"] == "killed")
     recording = recorded(run)
     assert recording.footer is None
     assert recording.samples[0]
@@ -176,7 +157,7 @@ def test_a_killed_agent_is_told_apart_from_an_ended_one(start: Start) -> None:
 def test_a_probe_that_is_stopped_for_a_while_is_blind_and_counts_nothing_as_lost(start: Start) -> None:
     run = start([ECHO])
     assert steady(run, 200_000) == []
-    pid = int(run.state()["pid"])
+    pid = int(run.read_state()["pid"])
     os.kill(pid, signal.SIGSTOP)
     time.sleep(0.6)
     os.kill(pid, signal.SIGCONT)
@@ -199,14 +180,19 @@ def test_a_base_directory_open_to_others_is_refused(tmp_path: Path) -> None:
         RunDirectory(str(base), "r").start(parse_run({"run_id": "r", "probes": [ECHO]}))
 
 
+class Echo(socketserver.BaseRequestHandler):
+    def handle(self) -> None:
+        self.request[1].sendto(self.request[0] + b"node7", self.client_address)
+
+
 def test_every_kind_side_by_side(start: Start, page: int) -> None:
-    echo = Responder("127.0.0.1", 0, name="node7", tcp=False)
-    thread = threading.Thread(target=echo.run)
+    echo = socketserver.UDPServer(("127.0.0.1", 0), Echo)
+    thread = threading.Thread(target=echo.serve_forever)
     thread.start()
     run = start(
         [
             {"name": "icmp6", "kind": "icmp", "target": "::1"},
-            {"name": "udp", "kind": "udp", "target": "127.0.0.1", "port": echo.port},
+            {"name": "udp", "kind": "udp", "target": "127.0.0.1", "port": echo.server_address[1]},
             {"name": "tcp", "kind": "tcp", "target": "127.0.0.1", "port": page},
             {"name": "closed", "kind": "tcp", "target": "127.0.0.1", "port": 1},
             {"name": "deaf", "kind": "udp", "target": "127.0.0.1", "port": 1, "interval_ms": 10},
@@ -224,7 +210,8 @@ def test_every_kind_side_by_side(start: Start, page: int) -> None:
     )
     time.sleep(1)
     recording = recorded(run)
-    echo.stop()
+    echo.shutdown()
+    echo.server_close()
     thread.join()
     # On a busy machine an answer can be late.
     late = {Outcome.PENDING, Outcome.TIMEOUT}
@@ -248,18 +235,6 @@ def test_every_kind_side_by_side(start: Start, page: int) -> None:
     assert {(sample.detail or {}).get("status") for sample in by_name["wrong"]} == {404}
     # One session among them has been counted up, the others began at one each time.
     assert max(Page.counts.values()) >= 3
-
-
-def test_a_server_that_closes_after_so_many_requests_breaks_no_stream(start: Start) -> None:
-    with serving(Leaving) as port:
-        probe = {"name": "s", "kind": "stream", "protocol": "http", "target": "127.0.0.1", "port": port}
-        run = start([{**probe, "interval_ms": 20, "timeout_ms": 800}])
-        time.sleep(2)
-        recording = recorded(run)
-    samples = [sample for sample in recording.samples[0] if sample.outcome is not Outcome.PENDING]
-    assert len(samples) > 50
-    assert {sample.outcome for sample in samples} == {Outcome.OK}
-    assert [sample.detail for sample in samples if "broke" in (sample.detail or {})] == []
 
 
 def test_https_checks_the_certificate(start: Start, tmp_path: Path) -> None:

@@ -28,7 +28,7 @@ STORE = """#!/bin/sh
 def collected(run: RunDirectory) -> Recording:
     run.stop()
     run.read_back()
-    return read_recording_file(run.pack())
+    return read_recording_file(run.samples_path())
 
 
 @pytest.fixture
@@ -52,7 +52,7 @@ def test_every_lie_is_found(start: Start, store: Path) -> None:
             }
         ]
     )
-    with pytest.raises(RunError, match="when it has ended"):
+    with pytest.raises(RunError, match="has not ended"):
         run.read_back()
     time.sleep(2.5)
     recording = collected(run)
@@ -66,7 +66,7 @@ def test_every_lie_is_found(start: Start, store: Path) -> None:
     assert found.strange == []
     # Asking again gives the same answer, not another one.
     run.read_back()
-    assert read_recording_file(run.pack()).readbacks == recording.readbacks
+    assert read_recording_file(run.samples_path()).readbacks == recording.readbacks
 
 
 def test_a_store_that_cannot_be_read_is_said_so(start: Start, store: Path) -> None:

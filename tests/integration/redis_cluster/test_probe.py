@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The drill probe that writes numbered keys with redis-py, on real servers that change under it."""
+"""The drill probe that writes numbered keys, on real servers that change under it."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ from drill.model import Outcome
 from drill.probe.rundir import RunDirectory
 from drill.probe.samples import Recording, read_recording_file
 from drill.probe.spec import parse_run
-from drill.summary import summary_of
 from drill.timeline.accounting import Account, account
+from drill.timeline.analysis import analyse
 
 Run = Callable[..., RunDirectory]
 
@@ -57,7 +57,7 @@ def start(six: Any, tmp_path: Path) -> Iterator[Run]:
         run.start(parse_run({"run_id": "r1", "max_seconds": 600, "probes": probes}))
         # The writers are ordinary threads. On a busy machine their session needs more weight (autogroup, sched(7)).
         with contextlib.suppress(OSError):
-            Path(f"/proc/{run.state()['pid']}/autogroup").write_text("-20")
+            Path(f"/proc/{run.read_state()['pid']}/autogroup").write_text("-20")
         return run
 
     yield begin
@@ -68,7 +68,7 @@ def start(six: Any, tmp_path: Path) -> Iterator[Run]:
 def collected(run: RunDirectory) -> tuple[Recording, list[Account]]:
     run.stop()
     run.read_back()
-    recording = read_recording_file(run.pack())
+    recording = read_recording_file(run.samples_path())
     assert [readback.get("error") for readback in recording.readbacks.values()] == [None] * 4
     return recording, [
         account(samples, recording.readbacks[at]["numbers"]) for at, samples in enumerate(recording.samples)
@@ -133,17 +133,16 @@ def test_a_dead_master_costs_an_outage_and_no_protected_write(six: Any, start: R
         servers.send(owner[8192], signal.SIGCONT)
         time.sleep(2)
     recording, accounts = collected(run)
-    found = summary_of(run.pack())
+    shards = {slot: analyse(samples, 100_000) for slot, samples in zip(owner, recording.samples[1:])}
     assert accounts[0].protected
     assert accounts[0].lost_protected == []
-    assert found["keys"]["lost_protected_writes"] == 0
-    assert found["slot-8192"]["outages"] >= 1
-    assert found["slot-8192"]["recovered"]
+    assert shards[8192].outages
+    assert shards[8192].recovered
     for slot in owner:
         # 1.5 times the node timeout of a second, and two. The other shards serve nobody either while one is missing:
         # that is what cluster-require-full-coverage means; but they miss less.
-        assert found[f"slot-{slot}"]["outage_us"] <= 3_500_000
-        assert found[f"slot-{slot}"]["outage_us"] <= found["slot-8192"]["outage_us"]
+        assert shards[slot].outage_us <= 3_500_000
+        assert shards[slot].outage_us <= shards[8192].outage_us
     assert recording.samples[2][-1].outcome is not Outcome.TIMEOUT
 
 
@@ -152,7 +151,8 @@ def test_what_is_gone_is_missed(six: Any, start: Run) -> None:
     run = start()
     await_writes(servers, run)
     run.stop()
-    for leader in read_settled_topology(desired.instances, servers.credentials, 10)[1].serving_masters():
+    leaders = read_settled_topology(desired.instances, servers.credentials, 10)[1].serving_masters()
+    for leader in leaders:
         with servers.client(leader.address) as client:
             for number in (7, 11, 13):
                 client.pipeline([["DEL", f"steadfast:r1:keys:{number}"]])
@@ -160,6 +160,7 @@ def test_what_is_gone_is_missed(six: Any, start: Run) -> None:
     assert accounts[0].lost == [7, 11, 13]
     assert set(accounts[0].lost_protected) == {7, 11, 13}
     assert accounts[1].lost == []
+    assert [key for leader in leaders for key in servers.ask(leader.address, "KEYS", "steadfast:r1:keys:*")] == []
 
 
 @pytest.mark.slow

@@ -103,7 +103,7 @@ def test_what_an_operator_has_drained_or_stopped_stays_so(site: Any) -> None:
     member = next(member for member in status.read_members(site.status_url) if member.name == "app2")
     status.set_activation(site.status_url, member, "disabled")
     assert site.plan().turns == []
-    assert "lb: worker app2 is disabled, by hand" in site.wait_until_healthy().not_checked
+    assert "lb: worker app2 is disabled, by hand" in site.wait_until_healthy().warnings
 
     app3 = site.tomcats["app3"]
     app3.stop()
@@ -115,7 +115,7 @@ def test_what_an_operator_has_drained_or_stopped_stays_so(site: Any) -> None:
     assert (app3.pid, read_activations(site)["app2"]) == (0, "disabled")
     assert (app3.base / "conf/logging.properties").read_text()
     health = site.wait_until_healthy(plan.expected["lb"]["absent"])
-    assert "app3/main was stopped by hand, and cannot take over" in str(health.not_checked)
+    assert "app3/main was stopped by hand, and cannot take over" in str(health.warnings)
 
     # No turn may begin now, because app1 does not list app3.
     peers = {"peers": {"main": app3.expected["peers"][1:]}}

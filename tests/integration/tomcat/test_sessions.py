@@ -160,10 +160,10 @@ def test_a_tomcat_that_was_out_of_the_cluster_is_named_and_restarts_first(site: 
             user.click("write=0")
     finally:
         app3.send(signal.SIGCONT)
-    assert "app3/main was out of the cluster" in str(site.wait_until_healthy().not_checked)
+    assert "app3/main was out of the cluster" in str(site.wait_until_healthy().warnings)
     with repeat(*(user.click for user in users)):
         site.apply(site.plan(environment={"CHANGED": "yes"}))
-    assert "was out of the cluster" not in str(site.wait_until_healthy().not_checked)
+    assert "was out of the cluster" not in str(site.wait_until_healthy().warnings)
 
 
 @pytest.mark.parametrize("path", ["", "membership.jsp", "WEB-INF/membership.jsp", "../../work/members", "membership"])

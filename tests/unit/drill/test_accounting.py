@@ -65,6 +65,7 @@ def test_protected_writes_are_accounted_for_apart() -> None:
 
 def run_with(readback: dict[str, Any] | None) -> dict[str, Any]:
     header = {"run_id": "w", "wall_ns": 0, "probes": [{"name": "cart", "kind": "command", "target": "cart"}]}
+    header.update(dict.fromkeys(("host", "kernel", "python", "version"), ""))
     header["probes"][0].update(interval_ms=1, timeout_ms=5)  # type: ignore[index]
     recording = Recording(header, [writes(Outcome.OK, Outcome.OK, Outcome.TIMEOUT, Outcome.OK)])
     if readback is not None:

@@ -14,7 +14,7 @@ from stand_in import Asked, Loop, serving
 from drill.model import Outcome
 from drill.probe.documents import DocumentProber, read_documents
 from drill.probe.spec import ProbeSpec, SpecError, parse_probe
-from drill.probe.writes import ReadError
+from drill.probe.writes import ReadError, ReadRequest
 
 
 class Index:
@@ -115,7 +115,7 @@ def test_every_number_is_read_back_over_pages_and_lost_ones_are_not(
         prober.send(seq)
     hub.run_until(lambda: len(hub.ends) == 8)
     assert hub.ends[4][0] is Outcome.OK
-    assert read_documents(prober.spec, "Run7") == [0, 1, 2, 3, 5, 6, 7]
+    assert read_documents(ReadRequest(prober.spec, "Run7")) == [0, 1, 2, 3, 5, 6, 7]
     assert index.made == []
 
 
@@ -126,7 +126,7 @@ def test_a_node_that_is_cut_off_is_not_asked_what_there_is(index: Index) -> None
     index.documents = {"1": {"number": 1}, "2": {"number": 2}}
     index.made = ["steadfast-drill-run7-docs"]
     with serving(other.answers) as other.port:
-        assert read_documents(spec_of(other, seeds=[f"127.0.0.1:{index.port}"]), "Run7") == [1, 2]
+        assert read_documents(ReadRequest(spec_of(other, seeds=[f"127.0.0.1:{index.port}"]), "Run7")) == [1, 2]
 
 
 def test_the_index_is_made_by_a_node_that_has_a_master(index: Index) -> None:
@@ -142,11 +142,10 @@ def test_the_index_is_made_by_a_node_that_has_a_master(index: Index) -> None:
     assert (other.made, index.made) == ([], ["steadfast-drill-run7-docs"])
 
 
-def test_a_cluster_that_is_gone_is_an_error_and_not_nothing_found(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("drill.probe.documents.READ_SECONDS", 0.2)
+def test_a_cluster_that_is_gone_is_an_error_and_not_nothing_found() -> None:
     spec = parse_probe({"name": "docs", "kind": "elasticsearch", "target": "127.0.0.1", "port": 1})
     with pytest.raises(ReadError, match="refused"):
-        read_documents(spec, "run")
+        read_documents(ReadRequest(spec, "run", patience_s=0.2))
 
 
 def test_mistakes_are_named() -> None:

@@ -69,8 +69,7 @@ def test_a_lost_session_is_counted_for_who_has_one() -> None:
         "wrong": 2,
         "lost_sessions": 1,
     }
-    assert not measures_of(found, "http").keys() & {"lost_sessions", "broken_streams"}
-    assert "broken_streams" in measures_of(found, "stream")
+    assert "lost_sessions" not in measures_of(found, "http")
 
 
 @pytest.mark.parametrize(

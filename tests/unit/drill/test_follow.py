@@ -1,93 +1,86 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
+"""When a drill calls a service steady, and what it says if it is not."""
+
 from __future__ import annotations
 
 import json
 import time
+from collections.abc import Iterable
 from pathlib import Path
 
-from drill.probe.follow import Follower
+from drill.probe.follow import Follower, Patience
 
 
 def write(path: Path, *rows: object) -> None:
     with path.open("a") as stream:
-        for row in rows:
-            stream.write(json.dumps(row) + "\n")
+        stream.writelines(json.dumps(row) + "\n" for row in rows)
 
 
-def header(timeout_ms: int = 100) -> dict[str, object]:
-    probes = [{"name": name, "interval_ms": 10, "timeout_ms": timeout_ms} for name in ("a", "b")]
-    return {"t": "header", "format": 1, "mono_ns": time.monotonic_ns(), "probes": probes}
+def follow(tmp_path: Path, *rows: object, timeout_ms: int = 100) -> Follower:
+    """Two probes, ``a`` and ``b``, with an attempt every 10 ms."""
+    common = {"kind": "http", "target": "192.0.2.10", "interval_ms": 10, "timeout_ms": timeout_ms}
+    header = {"t": "header", "mono_ns": time.monotonic_ns(), "probes": [{**common, "name": name} for name in "ab"]}
+    write(tmp_path / "samples", header, *rows)
+    return Follower(str(tmp_path / "samples"))
 
 
-def test_steady_is_a_row_of_good_answers_in_every_probe(tmp_path: Path) -> None:
-    path = tmp_path / "samples"
-    write(path, header())
-    follower = Follower(str(path))
+def attempts(probe: int, numbers: Iterable[int], outcome: str = "ok") -> list[list[object]]:
+    return [[probe, seq, seq * 10_000, 0, outcome, 5] for seq in numbers]
+
+
+def list_unsteady(follower: Follower, steady_us: int, since_us: int = 0) -> list[str]:
     follower.update()
-    assert follower.unsteady(500_000, 0) == ["a", "b"]
-    write(path, [0, 0, 600_000, 0, "ok", 5], [1, 0, 600_000, 0, "ok", 5])
+    return [streak.probe["name"] for streak in follower.list_unsteady(steady_us, since_us)]
+
+
+def test_steady_is_a_row_of_good_answers_since_the_request(tmp_path: Path) -> None:
+    follower = follow(tmp_path, *attempts(0, range(61)), *attempts(1, range(40)))
+    assert list_unsteady(follower, 500_000) == ["b"]
+    assert list_unsteady(follower, 500_000, since_us=200_000) == ["a", "b"]
+
+
+def test_a_loss_begins_the_row_again_also_when_it_is_known_late(tmp_path: Path) -> None:
+    good = [*attempts(0, range(50)), *attempts(0, range(51, 91)), *attempts(1, range(91))]
+    follower = follow(tmp_path, *good, *attempts(0, [50], "timeout"))
+    assert list_unsteady(follower, 500_000) == ["a"]
+    write(tmp_path / "samples", *attempts(0, range(91, 101)))
+    assert list_unsteady(follower, 500_000) == []
+
+
+def test_an_attempt_that_is_under_way_may_still_be_lost(tmp_path: Path) -> None:
+    rows = [*attempts(0, range(20)), *attempts(0, range(21, 61)), *attempts(1, range(61))]
+    follower = follow(tmp_path, *rows, timeout_ms=30_000)
+    assert (list_unsteady(follower, 500_000), list_unsteady(follower, 400_000)) == (["a"], [])
+    write(tmp_path / "samples", *attempts(0, [20]))
+    assert list_unsteady(follower, 500_000) == []
+
+
+def test_attempts_that_a_busy_client_leaves_out_are_no_loss(tmp_path: Path) -> None:
+    rows = [*attempts(0, (seq for seq in range(100) if seq % 5)), *attempts(1, range(95)), *attempts(1, [95], "local")]
+    follower = follow(tmp_path, *rows)
+    assert (list_unsteady(follower, 500_000), follower.find_busy()) == ([], {})
+
+
+def test_a_client_that_leaves_out_most_attempts_is_named_as_the_cause(tmp_path: Path) -> None:
+    follower = follow(tmp_path, *attempts(0, range(0, 200, 4)), *attempts(1, range(200)))
     follower.update()
-    assert follower.unsteady(500_000, 0) == []
-    # What came before the drill's own request does not count.
-    assert follower.unsteady(500_000, 200_000) == ["a", "b"]
+    assert follower.find_busy() == {"a": "the client is too busy for one probe every 10 ms"}
 
 
-def row(lane: int, first: int, last: int, outcome: str = "ok") -> list[list[object]]:
-    """Attempts of a probe on its pace of 10 ms, in a row."""
-    return [[lane, seq, seq * 10_000, 0, outcome, 5] for seq in range(first, last + 1)]
-
-
-def test_a_loss_begins_the_row_anew_also_when_it_is_known_late(tmp_path: Path) -> None:
-    path = tmp_path / "samples"
-    write(path, header(), *row(0, 0, 49), *row(0, 51, 90), *row(1, 0, 90), [0, 50, 500_000, 0, "timeout", 100_000])
-    follower = Follower(str(path))
-    follower.update()
-    assert follower.unsteady(500_000, 0) == ["a"]
-    write(path, *row(0, 91, 100))
-    follower.update()
-    assert follower.unsteady(500_000, 0) == []
-
-
-def test_what_is_under_way_may_still_be_lost_and_what_has_ended_may_not(tmp_path: Path) -> None:
-    path = tmp_path / "samples"
-    # attempt 20 of the first probe is slow
-    write(path, header(timeout_ms=30_000), *row(0, 0, 19), *row(0, 21, 60), *row(1, 0, 60))
-    follower = Follower(str(path))
-    follower.update()
-    # nobody waits for the timeout of what has long been answered
-    assert follower.unsteady(500_000, 0) == ["a"]
-    assert follower.unsteady(400_000, 0) == []
-    write(path, *row(0, 20, 20))
-    follower.update()
-    assert follower.unsteady(500_000, 0) == []
-
-
-def test_an_attempt_that_was_never_made_counts_for_as_long_as_it_could_have_lasted(tmp_path: Path) -> None:
-    path = tmp_path / "samples"
-    write(path, header(timeout_ms=100), *row(0, 0, 49), *row(0, 51, 60), *row(1, 0, 60))
-    follower = Follower(str(path))
-    follower.update()
-    assert follower.unsteady(200_000, 0) == ["a"]
-    write(path, *row(0, 61, 62))
-    follower.update()
-    assert follower.unsteady(200_000, 0) == []
+def test_a_closed_port_is_told_without_waiting_for_the_timeout(tmp_path: Path) -> None:
+    follower = follow(tmp_path, *attempts(0, range(9000)), *attempts(1, range(60), "refused"))
+    problems = follower.wait(500_000, Patience(3600, first_answer_s=0), lambda: True)
+    assert problems == {"b": "connection refused at 192.0.2.10:80"}
 
 
 def test_half_a_line_waits_for_its_other_half(tmp_path: Path) -> None:
-    path = tmp_path / "samples"
-    write(path, header())
-    follower = Follower(str(path))
-    with path.open("a") as stream:
-        stream.write('[0,0,700000,0,"o')
-    follower.update()
-    with path.open("a") as stream:
-        stream.write('k",5]\n[1,0,700000,0,"pending",5]\n')
-    follower.update()
-    assert follower.unsteady(500_000, 0) == ["b"]
+    follower = follow(tmp_path, *attempts(0, range(60)))
+    for part, unsteady in (('[0,60,600000,0,"o', ["a", "b"]), ('k",5]\n', ["b"])):
+        with (tmp_path / "samples").open("a") as stream:
+            stream.write(part)
+        assert list_unsteady(follower, 600_000) == unsteady
 
 
 def test_waiting_ends_when_the_run_does(tmp_path: Path) -> None:
-    path = tmp_path / "samples"
-    write(path, header())
-    assert Follower(str(path)).wait(500_000, 60, lambda: False) == ["a", "b"]
+    assert list(follow(tmp_path).wait(500_000, Patience(3600), lambda: False)) == ["a", "b"]

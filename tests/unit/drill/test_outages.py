@@ -189,3 +189,9 @@ def test_an_answer_of_before_says_nothing_of_a_request_that_was_refused_after_it
     ]
     (outage,) = find_outages(samples, 100_000)
     assert not outage.recovered
+
+
+def test_time_in_which_the_client_did_not_look_is_no_part_of_an_outage() -> None:
+    outcomes = {0: Outcome.OK, 1: Outcome.TIMEOUT, 2: Outcome.TIMEOUT, 100: Outcome.OK}
+    analysis = analyse([Sample(seq, seq * 5000, 0, outcome, 100) for seq, outcome in outcomes.items()], 5000)
+    assert (analysis.outage_us, analysis.hidden_us) == (10_000, 485_000)

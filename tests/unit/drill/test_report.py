@@ -13,15 +13,11 @@ import pytest
 
 from drill.events.event import Event
 from drill.report.build import add_run
-from drill.report.compare import with_comparison
-from drill.report.distribution import repetitions
-from drill.report.files import RENDERINGS, load_if_there, write_report
-from drill.report.html import render_html
 from drill.report.junit import render_junit
-from drill.report.markdown import render_markdown
 from drill.report.picture import render_picture
-from drill.report.schema import SchemaError, check_report
+from drill.report.schema import check_report
 from drill.report.text import render_result, render_text, table
+from plugins.plugin_utils.drill_report import RENDERINGS, load_report, render_html, render_markdown, write_report
 
 Make = Callable[..., dict[str, Any]]
 NASTY = "<script>alert('1')</script> & \"quotes\" | pipe\nline \x07 é"
@@ -74,24 +70,24 @@ def test_a_run_tells_the_outage_relative_to_its_fault(make_run: Make) -> None:
 
 def test_every_report_keeps_to_the_schema_after_json(make_run: Make, make_report: Make) -> None:
     report = make_report(make_run(), make_run(run_id="r2", gap_us=0, budgets={}))
-    assert check_report(json.loads(json.dumps(report))) == report
+    assert check_report(json.loads(json.dumps(check_report(report))))
 
 
 def test_schema_violations_name_their_place(make_report: Make) -> None:
     report = json.loads(json.dumps(make_report()))
     del report["runs"][0]["probes"][1]["kind"]
-    report["runs"][0]["verdict"] = "splendid"
+    report["schema"] = "other"
     report["title"] = 7
-    with pytest.raises(SchemaError) as caught:
+    with pytest.raises(ValueError, match="report") as caught:
         check_report(report)
-    text = "\n".join(caught.value.errors)
+    text = str(caught.value)
     assert "report.runs[0].probes[1].kind is missing" in text
-    assert "report.runs[0].verdict is 'splendid'" in text
-    assert "report.title is int, not string" in text
+    assert "report.schema is 'other'" in text
+    assert "report.title is int, not str" in text
 
 
 def test_a_later_schema_is_refused_in_plain_words(make_report: Make) -> None:
-    with pytest.raises(SchemaError, match="another release"):
+    with pytest.raises(ValueError, match="another release"):
         check_report({**make_report(), "schema_version": 2})
 
 
@@ -112,7 +108,7 @@ def test_the_text_table_names_fault_probe_outage_budget_verdict(make_run: Make, 
     assert re.search(r"^Crash of the holder +vip-icmp +500 ms +650 ms +PASS$", lines[4])
     assert re.search(r"^Cut +vip-icmp +900 ms +650 ms +FAIL$", lines[6])
     assert any(re.search(r"^ +vip-icmp errors +180 +0 +FAIL$", line) for line in lines)
-    assert "  Cut, vip-page: outage 900 ms, 250 ms over the budget of 650 ms" in lines
+    assert "  Cut: vip-page: outage 900 ms, 250 ms over the budget of 650 ms" in lines
     assert lines[-1] == "1 of 2 drills went over budget"
 
 
@@ -126,16 +122,22 @@ def test_one_drill_in_one_line_tells_what_its_verdict_rests_on(make_run: Make) -
             (500_000, {}),
         ]
     ]
-    assert lines == [
-        "Crash of the holder: PASS, vip-icmp: outage 500 ms, 150 ms below the budget of 650 ms",
-        "Crash of the holder: FAIL, vip-page: outage 500 ms, 400 ms over the budget of 100 ms",
-        "Crash of the holder: FAIL, vip-icmp: attempts lost 100, 100 over the budget of 0",
-        "Crash of the holder: MEASURED, vip-icmp: outage 500 ms, no budget set",
+    assert [line.split("; ")[:2] for line in lines] == [
+        ["PASS  Crash of the holder: 500 ms"],
+        ["FAIL  Crash of the holder: 500 ms", "vip-page: outage 500 ms, 400 ms over the budget of 100 ms"],
+        ["FAIL  Crash of the holder: 500 ms", "vip-icmp: attempts lost 100, 100 over the budget of 0"],
+        ["MEASURED  Crash of the holder: 500 ms"],
     ]
 
 
+@pytest.mark.parametrize("extension", ["txt", "md", "html"])
+def test_the_timer_explains_the_outage(extension: str, make_run: Make, make_report: Make) -> None:
+    run = {**make_run(gap_us=4_700_000), "cause": "heartbeat_deadtime is 5 s"}
+    assert "4.7 s: heartbeat_deadtime is 5 s" in RENDERINGS[extension](make_report(run))
+
+
 def test_a_table_aligns() -> None:
-    assert table(["A", "BB"], [["xyz", "1"]], right=[1]) == "A    BB\n───  ──\nxyz   1"
+    assert table(["A", "BB"], [["xyz", "1"]], right=[1]) == "A    BB\n---  --\nxyz   1"
 
 
 def test_html_is_well_formed_self_contained_and_without_scripts(make_run: Make, make_report: Make) -> None:
@@ -166,7 +168,6 @@ def test_every_chart_has_a_name_that_says_what_it_shows(make_run: Make, make_rep
     charts = [attrs for tag, attrs in page.tags if attrs.get("role") == "img"]
     labels = [attrs.get("aria-label") or "" for attrs in charts]
     assert "vip-icmp: 500 ms, 100 of 2000 attempts lost" in labels
-    assert any(label.startswith("Crash of the holder, vip-icmp: n=2, median") for label in labels)
     assert all(labels)
 
 
@@ -232,9 +233,8 @@ def test_junit_has_a_suite_per_run_and_a_case_per_verdict(make_run: Make, make_r
 
 
 def test_markdown_tables_have_one_width(make_run: Make, make_report: Make) -> None:
-    report = with_comparison(make_report(make_run(gap_us=600_000)), make_report())
+    report = make_report(make_run(gap_us=600_000))
     text = render_markdown(report)
-    assert "**worse by 100 ms (Crash of the holder, vip-icmp)**" in text
     widths: dict[int, set[int]] = {}
     block = 0
     for line in text.splitlines():
@@ -255,22 +255,12 @@ def test_the_picture_is_xml_and_says_what_it_shows(make_run: Make) -> None:
     assert "vip-icmp 500 ms" in title.text
 
 
-def test_repetitions_are_drills_of_one_title(make_run: Make, make_report: Make) -> None:
-    report = make_report(make_run(), make_run(run_id="r2", gap_us=700_000), make_run(run_id="r3", title="Other"))
-    found = {(series.fault, series.probe): series.outages_us for series in repetitions(report)}
-    assert found == {
-        ("Crash of the holder", "vip-icmp"): [500_000, 700_000],
-        ("Crash of the holder", "vip-page"): [500_000, 700_000],
-    }
-
-
-def test_files_are_written_once_and_only_when_they_change(tmp_path: Any, make_report: Make) -> None:
+def test_a_report_is_written_in_all_forms_and_read_again(tmp_path: Any, make_report: Make) -> None:
     directory = str(tmp_path / "a" / "b")
     report = make_report()
-    assert load_if_there(directory) is None
-    assert write_report(directory, report)
-    assert load_if_there(directory) == report
-    assert not write_report(directory, report)
+    assert load_report(directory) is None
+    write_report(directory, report)
+    assert load_report(directory) == json.loads(json.dumps(report))
     assert sorted(path.name for path in (tmp_path / "a" / "b").iterdir()) == [
         "report.html",
         "report.json",

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from drill.report.scale import Window, event_groups, focus_window, ticks
+from drill.report.scale import Window, focus_window, ticks
 
 Make = Callable[..., dict[str, Any]]
 
@@ -53,8 +53,3 @@ def test_a_fault_outside_the_recording_shows_the_whole_run(make_run: Make) -> No
     run = make_run(gap_us=0)
     run["span"] = {"begin_us": 5_000_000, "end_us": 9_000_000}
     assert focus_window(run) == Window(5_000_000, 9_000_000)
-
-
-def test_markers_that_would_overlap_share_one() -> None:
-    events = [{"at_us": at} for at in (-50, 0, 10, 11, 50, 200)]
-    assert event_groups(events, Window(0, 100), 0.05) == [(0.0, 1, 1), (0.1, 2, 3), (0.5, 4, 4)]

@@ -20,7 +20,7 @@ from drill.probe.http_wire import Response, ResponseReader
 from drill.probe.prober import Hub, Watched
 from drill.probe.session import SessionCheck, SessionProber, read_session
 from drill.probe.spec import ProbeSpec, SpecError, parse_probe
-from drill.probe.writes import ReadError
+from drill.probe.writes import ReadError, ReadRequest
 
 OPTIONS = {"name": "user", "kind": "session", "target": "127.0.0.1", "path": "/w?n={number}", "read_path": "/r"}
 
@@ -108,13 +108,13 @@ def test_the_numbers_are_read_in_the_session_itself(
     kept = tmp_path / "c"
     kept.write_text('{"JSESSIONID": "AB.two"}')
     monkeypatch.setattr(session, "cookie_file", lambda _run, _name: str(kept))
-    assert read_session(parse_probe({**OPTIONS, "port": port}), "run") == [1, 2, 3]
+    assert read_session(ReadRequest(parse_probe({**OPTIONS, "port": port}), "run")) == [1, 2, 3]
     assert asked[0]["Cookie"] == "JSESSIONID=AB.two"
     with pytest.raises(ReadError, match="something else than numbers"):
-        read_session(parse_probe({**OPTIONS, "port": port, "read_path": "/other"}), "run")
+        read_session(ReadRequest(parse_probe({**OPTIONS, "port": port, "read_path": "/other"}), "run"))
     kept.unlink()
     with pytest.raises(ReadError, match="the session is not known"):
-        read_session(parse_probe({**OPTIONS, "port": port}), "run")
+        read_session(ReadRequest(parse_probe({**OPTIONS, "port": port}), "run"))
 
 
 class Noting(Hub):

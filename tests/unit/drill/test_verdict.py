@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -10,8 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from drill.verdict.budget import Budget, BudgetError, budget_for, parse_budgets
-from drill.verdict.compare import compare, worst
-from drill.verdict.judge import Evidence, Result, exit_code, judge, overall
+from drill.verdict.judge import Evidence, Result, judge, overall
 
 
 def evidence(outage_us: int = 0, **more: Any) -> Evidence:
@@ -114,36 +112,3 @@ def test_the_whole_is_as_bad_as_its_worst_part(results: list[Result]) -> None:
         assert found is Result.INCONCLUSIVE
     else:
         assert (found is Result.PASS) == (Result.PASS in results)
-
-
-def test_exit_codes() -> None:
-    assert [exit_code(r) for r in (Result.PASS, Result.MEASURED, Result.FAIL, Result.INCONCLUSIVE)] == [0, 0, 1, 3]
-
-
-Make = Callable[..., dict[str, Any]]
-
-
-def test_worse_by_so_much_than_last_time(make_run: Make, make_report: Make) -> None:
-    before, now = make_report(make_run(gap_us=500_000)), make_report(make_run(gap_us=680_000))
-    changes = {(c.probe, c.measure): c for c in compare(before, now)}
-    change = changes["vip-icmp", "outage_us"]
-    assert change.verdict == "worse"
-    assert change.text == "outage worse by 180 ms (680 ms, was 500 ms)"
-    assert worst(compare(before, now)) == "worse by 180 ms (Crash of the holder, vip-icmp)"
-    assert worst(compare(now, before)) == "better by 180 ms (Crash of the holder, vip-icmp)"
-
-
-def test_a_difference_within_the_interval_says_nothing(make_run: Make, make_report: Make) -> None:
-    before, now = make_report(make_run(gap_us=500_000)), make_report(make_run(gap_us=505_000))
-    assert {c.verdict for c in compare(before, now) if c.measure == "outage_us"} == {"same"}
-
-
-def test_repetitions_are_compared_by_median_and_their_spread_is_noise(make_run: Make, make_report: Make) -> None:
-    before = make_report(*(make_run(run_id=str(g), gap_us=g) for g in (400_000, 500_000, 600_000, 700_000)))
-    now = make_report(make_run(gap_us=580_000))
-    change = next(c for c in compare(before, now) if (c.probe, c.measure) == ("vip-icmp", "outage_us"))
-    assert (change.before, change.now, change.verdict) == (500_000, 580_000, "same")
-
-
-def test_faults_that_only_one_report_has_are_not_compared(make_run: Make, make_report: Make) -> None:
-    assert compare(make_report(make_run(title="A")), make_report(make_run(title="B"))) == []

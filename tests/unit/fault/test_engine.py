@@ -112,15 +112,6 @@ def test_the_same_id_is_refused_while_in_force_and_free_afterwards(place: Place,
     assert answer.healed({"id": None}, place, False)["healed"] == ["a"]
 
 
-def test_an_unhealthy_cluster_is_not_broken(place: Place, victim: dict[str, Any]) -> None:
-    with pytest.raises(Refusal, match=r"not healthy.*ended with 3: two holders"):
-        answer.started(request(health_command="echo two holders >&2; exit 3"), place, False)
-    with pytest.raises(Refusal, match=r"did not end within 0\.1 s"):
-        answer.started(request(health_command="exec sleep 60", health_seconds=0.1), place, False)
-    assert not stopped(victim)
-    answer.started(request(health_command="true"), place, True)
-
-
 def planning(monkeypatch: pytest.MonkeyPatch, plan: Plan) -> None:
     """Let every fault have this plan."""
     kind = engine.KINDS["freeze"]
@@ -275,3 +266,12 @@ def test_a_note_is_never_seen_half_written(place: Place) -> None:
     assert json.loads(Path(place.directory, "a.json").read_text())["state"] == "over"
     Path(place.directory, "b.json").write_text("{")
     assert [found["id"] for found in record.load_all(place)] == ["a"]
+
+
+@pytest.mark.parametrize("healer", ["operator", "switch", "nobody"])
+def test_a_fault_of_a_drill_leaves_no_file(place: Place, victim: dict[str, Any], wait: Wait, healer: str) -> None:
+    kind, seconds = ("process_kill" if healer == "nobody" else "freeze"), (3.0 if healer == "switch" else 300.0)
+    answer.started(request(kind=kind, max_seconds=seconds, keep_record=False), place, False)
+    if healer == "operator":
+        assert "t0" in answer.healed({"id": "a"}, place, False)
+    wait(lambda: not os.path.exists(place.directory) and not stopped(victim), "healed, and all files removed")

@@ -30,7 +30,6 @@ def words_of(steps: tuple[dict[str, Any], ...]) -> list[str]:
 
 
 def test_every_kind_is_known_by_its_own_name() -> None:
-    assert len(KINDS) == 15
     assert all(name == kind.name and set(kind.needs) <= set(kind.options) for name, kind in KINDS.items())
 
 
@@ -85,9 +84,7 @@ def test_what_does_not_run_is_not_broken(kind: str, state: dict[str, Any], words
 
 def test_kill_takes_the_main_process_and_all_if_told() -> None:
     plan = planned("process_kill", {"unit": UNIT}, unit="nginx")
-    assert plan.start == (
-        {"do": "signal", "processes": [{"pid": 100, "started": 5}], "name": "SIGKILL", "may_be_gone": False},
-    )
+    assert plan.start == ({"do": "signal", "processes": [MAIN], "name": "SIGKILL", "may_be_gone": False},)
     assert plan.heal == ()
     every = planned("process_kill", {"unit": UNIT}, unit="nginx", processes="all")
     assert [process["pid"] for process in every.start[0]["processes"]] == [100, 101]
@@ -156,10 +153,25 @@ def test_power_goes_and_comes_by_the_hook() -> None:
     assert back.heal == ()
 
 
-@pytest.mark.parametrize("wrong", ["fence off", [1], [""]])
-def test_a_hook_is_a_list_of_words(wrong: Any) -> None:
-    with pytest.raises(Refusal, match="list of words"):
-        planned("power_off", {}, off_command=wrong, on_command=["on"])
+LINK = {"exists": True, "up": True, "keep": "1", "addresses": ["192.0.2.11"], "routes": "", "routes6": ""}
+SSH = {"client": "192.0.2.1", "server": "192.0.2.11", "port": "2222"}
+
+
+def test_an_isolated_node_answers_only_for_ssh_at_its_own_address() -> None:
+    plan = planned("isolate", {"links": {"eth0": LINK}, "nft": True, "egress": True, "connection": SSH})
+    assert [line.strip() for line in plan.shown.splitlines() if line.endswith(("accept", "drop"))][3:] == [
+        "ip saddr 192.0.2.11 tcp sport 2222 accept",
+        "arp saddr ip 192.0.2.11 accept",
+        "counter drop",
+    ]
+    assert not plan.needs_delay
+
+
+def test_without_nftables_an_isolated_node_loses_its_links_after_the_answer() -> None:
+    plan = planned("isolate", {"links": {"eth0": LINK, "eth1": LINK}, "nft": False, "egress": False, "connection": SSH})
+    assert words_of(plan.start) == ["ip link set dev eth0 down", "ip link set dev eth1 down"]
+    assert words_of(plan.heal) == ["ip link set dev eth0 up", "ip link set dev eth1 up"]
+    assert plan.needs_delay
 
 
 def test_a_reboot_waits_for_the_answer_and_never_uses_sysrq() -> None:

@@ -16,29 +16,19 @@ from pathlib import Path
 
 import progress
 import pytest
-import yaml
 
 # Recorded from ansible-core 2.19 with callback_result_format = yaml, shortened.
 DRILL = """
-PLAY [Break it, measure it, keep the proof] ************************************
+PLAY [Failover drill] **********************************************************
 
-TASK [Break it: power_off on n1] ***********************************************
-included: playbooks/tasks/drill_fault.yml for localhost
-
-TASK [Judge] *******************************************************************
-changed: [localhost]
-
-TASK [Show the result of this drill] *******************************************
-ok: [localhost] => 
-    msg: 'Crash of the holder: PASS, page: outage 600 ms, it''s 29.4 s below the budget
-        of 30.0 s'
+TASK [steadfast.ha.drill : Judge the outage] ***********************************
+PASS  Crash of the holder: 4.7 s: heartbeat_deadtime is 5 s
+ok: [localhost]
 
 TASK [Show the verdict] ********************************************************
-ok: [localhost] => 
-    msg:
-    - Failover drill
-    - ''
-"""  # noqa: W291  as Ansible prints it
+Crash of the holder  ping  4 700 ms  5 200 ms  PASS
+ok: [localhost]
+"""
 
 FAILED = """
 PLAY [Build the cluster] *******************************************************
@@ -118,22 +108,17 @@ def read(text: str, size: int = 1_000_000) -> tuple[progress.Output, list[str]]:
 @pytest.mark.parametrize("size", [1, 7, 1_000_000])
 def test_the_result_of_a_drill_is_told_at_once(size: int) -> None:
     output, results = read(DRILL, size)
-    assert results == ["Crash of the holder: PASS, page: outage 600 ms, it's 29.4 s below the budget of 30.0 s"]
+    assert results == ["PASS  Crash of the holder: 4.7 s: heartbeat_deadtime is 5 s"]
     assert output.now == "Show the verdict"
 
 
 def test_nothing_has_to_follow_the_last_words() -> None:
-    output, results = read(DRILL[: DRILL.index("TASK [Show the verdict]")].rstrip())
+    output, results = read(DRILL[: DRILL.index("ok: [localhost]")].rstrip())
     assert results == []
     assert len(output.end()) == 1
     output, _ = read("no newline behind this")
     output.end()
     assert output.why() == ["no newline behind this"]
-
-
-def test_the_task_with_the_result_exists(project: Path) -> None:
-    tasks = yaml.safe_load((project / "playbooks" / "tasks" / "drill_judge.yml").read_text())
-    assert progress.RESULT_TASK in [task["name"] for task in tasks]
 
 
 def test_a_failure_names_task_hosts_and_message_but_nothing_that_was_ignored() -> None:

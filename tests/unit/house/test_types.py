@@ -10,9 +10,9 @@ from collections import Counter
 from collections.abc import Iterable
 from pathlib import Path
 
-LIMIT = 120
+LIMIT, DRILL_LIMIT = 120, 25
 #: The drill and the daemon are counted by themselves.
-ELSEWHERE = ("module_utils/drill/", "module_utils/heartbeat/", "modules/failover_", "action/failover_")
+ELSEWHERE = ("module_utils/drill/", "module_utils/heartbeat/", "/drill_")
 UNTYPED = re.compile(r"\b(?:dict|Mapping|MutableMapping)(?:\[str, (?:Any|object)\]|\b(?![\[(]))")
 
 
@@ -41,6 +41,12 @@ def test_few_dictionaries_have_no_type(project: Path) -> None:
     paths = [path for path in project.glob("plugins/**/*.py") if not any(part in str(path) for part in ELSEWHERE)]
     counts = count_untyped((str(path.relative_to(project)), path.read_text("utf-8")) for path in paths)
     assert sum(counts.values()) <= LIMIT, counts.most_common(40)
+
+
+def test_few_dictionaries_of_the_drill_have_no_type(project: Path) -> None:
+    paths = [*project.glob("plugins/module_utils/drill/**/*.py"), *project.glob("plugins/*/drill_*.py")]
+    counts = count_untyped((str(path.relative_to(project)), path.read_text("utf-8")) for path in paths)
+    assert sum(counts.values()) <= DRILL_LIMIT, counts.most_common(40)
 
 
 def test_each_disguise_is_counted() -> None:

@@ -97,7 +97,7 @@ class Copy:
     def __init__(self, folder: Path, system: str) -> None:
         self.folder, self.system, self.etc = folder, system, folder / "etc"
         self.root = folder / "ansible_collections" / "steadfast" / "ha"
-        for name in ("meta", "playbooks", "plugins", "roles/cluster", "roles/node", f"roles/{system}"):
+        for name in ("meta", "playbooks", "plugins", "roles/cluster", "roles/drill", "roles/node", f"roles/{system}"):
             shutil.copytree(ROOT / name, self.root / name)
         shutil.copy(ROOT / "galaxy.yml", self.root)
         (self.etc / "notify").mkdir(parents=True)

@@ -11,8 +11,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import TypedDict
 
-__all__ = ["SAME_CLOCK", "Exchange", "Identity", "Offset", "best_offset", "same_kernel"]
+__all__ = ["SAME_CLOCK", "Clock", "Exchange", "Identity", "Offset", "best_offset", "same_kernel"]
 
 
 @dataclass(frozen=True)
@@ -37,6 +38,13 @@ class Offset:
 
 
 SAME_CLOCK = Offset(0, 0)
+
+
+class Clock(TypedDict):
+    """An ``Offset`` as plain data."""
+
+    offset_ns: int
+    uncertainty_ns: int
 
 
 @dataclass(frozen=True)

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
 
 __all__ = ["Event", "LogLine"]
 
@@ -35,16 +34,3 @@ class Event:
     source: str = "cluster"
     """"cluster": decided there; "drill": done by the drill itself."""
     facts: Mapping[str, str] = field(default_factory=dict)
-
-    def as_dict(self) -> dict[str, Any]:
-        """JSON-ready."""
-        return {
-            "at_ns": self.at_ns,
-            "node": self.node,
-            "kind": self.kind,
-            "reason": self.reason,
-            "text": self.text,
-            "uncertainty_ns": self.uncertainty_ns,
-            "source": self.source,
-            "facts": dict(self.facts),
-        }

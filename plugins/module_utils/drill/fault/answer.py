@@ -6,12 +6,13 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
-from typing import Any, Callable
+from typing import Callable
 
 from . import engine
 from .model import FaultError
 from .place import Place
 from .record import IN_FORCE
+from .types import Arguments, FaultReply, FaultStatus
 
 __all__ = ["STATES", "NotHealed", "healed", "moment", "reported", "started"]
 
@@ -19,7 +20,7 @@ __all__ = ["STATES", "NotHealed", "healed", "moment", "reported", "started"]
 class NotHealed(FaultError):
     """Some faults could not be healed; their switches go on trying."""
 
-    def __init__(self, errors: list[str], healed: list[str], faults: list[dict[str, Any]]) -> None:
+    def __init__(self, errors: list[str], healed: list[str], faults: list[FaultStatus]) -> None:
         super().__init__(" ".join(errors))
         self.healed = healed
         self.faults = faults
@@ -31,11 +32,11 @@ def moment(wall_ns: int) -> str:
     return f"{whole}.{wall_ns // 10**6 % 1000:03d}Z"
 
 
-def started(asked: Mapping[str, Any], place: Place, dry_run: bool) -> dict[str, Any]:
+def started(asked: Arguments, place: Place, dry_run: bool) -> FaultReply:
     """Start a fault. Raises Refusal, FaultError."""
     prepared = engine.prepare(asked, place)
     plan, target = prepared.plan, asked["target"]
-    found: dict[str, Any] = {
+    found: FaultReply = {
         "changed": True,
         "words": plan.words,
         "notes": list(plan.notes),
@@ -56,32 +57,35 @@ def started(asked: Mapping[str, Any], place: Place, dry_run: bool) -> dict[str, 
     }
 
 
-def healed(asked: Mapping[str, Any], place: Place, dry_run: bool) -> dict[str, Any]:
+def healed(asked: Arguments, place: Place, dry_run: bool) -> FaultReply:
     """Heal one fault, or all of this machine. Raises NotHealed after all were tried."""
-    faults = engine.report(place, asked["id"])
-    done, errors = [], []
+    faults = engine.report(place, asked.get("id"))
+    done, errors, reply = [], [], FaultReply()
     for fault in faults:
         if fault["state"] not in IN_FORCE:
             continue
         try:
-            if dry_run or engine.heal(place, fault["id"], by="operator")[0]:
-                done.append(fault["id"])
+            was_in_force, entry = (True, None) if dry_run else engine.heal(place, fault["id"], by="operator")
+            done += [fault["id"]] if was_in_force else []
+            if was_in_force and entry:
+                begin, end = entry["healing"]["from"], entry["healing"]["to"]
+                reply = {"t0": begin, "uncertainty_ns": end["monotonic_ns"] - begin["monotonic_ns"]}
         except FaultError as error:
             # One that does not heal must not keep the others broken.
             errors.append(str(error))
-    after = engine.report(place, asked["id"])
+    after = engine.report(place, asked.get("id"))
     if errors:
         raise NotHealed(errors, done, after)
     before = "".join(f"{fault['target']}: {fault['words']}\n" for fault in faults if fault["id"] in done)
-    return {"changed": bool(done), "healed": done, "faults": after, "diff": {"before": before, "after": ""}}
+    return {**reply, "changed": bool(done), "healed": done, "faults": after, "diff": {"before": before, "after": ""}}
 
 
-def reported(asked: Mapping[str, Any], place: Place, _dry_run: bool) -> dict[str, Any]:
+def reported(asked: Arguments, place: Place, _dry_run: bool) -> FaultReply:
     """Tell of the faults, and change nothing."""
-    return {"changed": False, "faults": engine.report(place, asked["id"])}
+    return {"changed": False, "faults": engine.report(place, asked.get("id"))}
 
 
-STATES: Mapping[str, Callable[[Mapping[str, Any], Place, bool], dict[str, Any]]] = {
+STATES: Mapping[str, Callable[[Arguments, Place, bool], FaultReply]] = {
     "started": started,
     "healed": healed,
     "report": reported,

@@ -11,10 +11,11 @@ import signal
 import subprocess
 import time
 from collections.abc import Mapping
-from typing import Any, Callable, Optional
+from typing import Callable, Optional
 
 from . import procfs
 from .model import FaultError, Step
+from .types import Process
 
 __all__ = ["carry_out", "passes"]
 
@@ -191,10 +192,10 @@ def _spawn(step: Step) -> None:
         json.dump(known, stream)
 
 
-def _noted(step: Step) -> Optional[dict[str, Any]]:
+def _noted(step: Step) -> Optional[Process]:
     try:
         with open(step["note"], encoding="utf-8") as stream:
-            known: dict[str, Any] = json.load(stream)
+            known: Process = json.load(stream)
     except (FileNotFoundError, ValueError):
         return None
     return known if procfs.state_of(known["pid"], known["started"]) != "-" else None

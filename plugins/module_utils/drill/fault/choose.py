@@ -6,10 +6,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from .model import Arguments, Facts, Question, Refusal, unit_name
 from .service import require_running
+from .types import Process
 
 __all__ = ["OPTIONS", "asks", "chosen", "described"]
 
@@ -30,13 +30,13 @@ def asks(arguments: Arguments) -> Mapping[str, Question]:
     return {"found": ("processes", pattern)}
 
 
-def chosen(arguments: Arguments, facts: Facts) -> Sequence[Mapping[str, Any]]:
+def chosen(arguments: Arguments, facts: Facts) -> Sequence[Process]:
     """The processes; raises Refusal when there is none, or more than ``limit`` by a pattern."""
     if arguments.get("unit"):
         unit = unit_name(arguments["unit"])
         require_running(unit, facts)
         if arguments.get("processes") == "all":
-            every: Sequence[Mapping[str, Any]] = facts["unit"]["all"]
+            every: Sequence[Process] = facts["unit"]["all"]
             return _some(every, f"{unit} has no process.")
         main = facts["unit"]["main"]
         return _some([main] if main else [], f"{unit} has no main process; try processes: all.")
@@ -51,7 +51,7 @@ def chosen(arguments: Arguments, facts: Facts) -> Sequence[Mapping[str, Any]]:
     return _some(found, f"pattern {pattern!r} finds no process.")
 
 
-def _some(processes: Sequence[Mapping[str, Any]], otherwise: str) -> Sequence[Mapping[str, Any]]:
+def _some(processes: Sequence[Process], otherwise: str) -> Sequence[Process]:
     if not processes:
         raise Refusal(otherwise)
     if any(process["pid"] == 1 for process in processes):
@@ -59,7 +59,7 @@ def _some(processes: Sequence[Mapping[str, Any]], otherwise: str) -> Sequence[Ma
     return processes
 
 
-def described(arguments: Arguments, processes: Sequence[Mapping[str, Any]]) -> str:
+def described(arguments: Arguments, processes: Sequence[Process]) -> str:
     """The processes in a few words."""
     if arguments.get("unit"):
         unit = unit_name(arguments["unit"])

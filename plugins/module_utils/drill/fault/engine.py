@@ -7,12 +7,12 @@ The order is what makes it safe: refuse, look, plan, note down how to heal, arm 
 
 from __future__ import annotations
 
+import contextlib
 import os
-import subprocess
 import time
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, Optional
+from typing import Optional
 
 from . import look, record, switch
 from .carry_out import carry_out, passes
@@ -22,6 +22,7 @@ from .payload import build_payload
 from .place import Place
 from .record import IN_FORCE, Record
 from .safety import refusals
+from .types import Arguments, FaultStatus
 
 __all__ = ["Prepared", "heal", "inject", "prepare", "report", "start"]
 
@@ -35,15 +36,12 @@ class Prepared:
 
     kind: Kind
     plan: Plan
-    asked: Mapping[str, Any]
+    asked: Arguments
     delay_ms: int
 
 
-def prepare(asked: Mapping[str, Any], place: Place) -> Prepared:
-    """Refuse, look and plan. Changes nothing. Raises Refusal with every reason, FaultError when nobody can tell.
-
-    asked: see ``safety.refusals``; also ``kind``, ``health_command``, ``health_seconds``, ``delay_ms``.
-    """
+def prepare(asked: Arguments, place: Place) -> Prepared:
+    """Refuse, look and plan. Changes nothing. Raises Refusal with every reason, FaultError when nobody can tell."""
     kind = KINDS[asked["kind"]]
     reasons = refusals(kind, asked)
     if reasons:
@@ -54,7 +52,6 @@ def prepare(asked: Mapping[str, Any], place: Place) -> Prepared:
             f"Fault {asked['id']} is in force already ({known['target']}: {known['words']}). "
             "Heal it first, or choose another id."
         )
-    _require_health(asked)
     plan = kind.plan(asked, look.answers(kind.asks(asked), place, asked["id"]))
     delay = asked.get("delay_ms")
     if delay is None:
@@ -64,38 +61,18 @@ def prepare(asked: Mapping[str, Any], place: Place) -> Prepared:
     return Prepared(kind, plan, asked, int(delay))
 
 
-def _require_health(asked: Mapping[str, Any]) -> None:
-    command = asked.get("health_command")
-    if not command:
-        return
-    seconds = float(asked.get("health_seconds") or 30)
-    try:
-        done = subprocess.run(["/bin/sh", "-c", command], capture_output=True, text=True, timeout=seconds, check=False)
-    except subprocess.TimeoutExpired:
-        raise Refusal(f"The cluster is not healthy: health_command did not end within {seconds:g} s.") from None
-    if done.returncode != 0:
-        said = (done.stderr or done.stdout).strip()[-300:]
-        raise Refusal(
-            f"The cluster is not healthy, and only a healthy one is broken on purpose: health_command ended with "
-            f"{done.returncode}{': ' + said if said else ''}."
-        )
-
-
 def start(prepared: Prepared, place: Place) -> Record:
     """Note down, arm, break; returns the record. Raises FaultError after healing what was done so far."""
     asked, plan = prepared.asked, prepared.plan
-    place.make()
     record.prune(place)
     fault_id, seconds = str(asked["id"]), float(asked["max_seconds"])
-    options = {name: asked.get(name) for name in prepared.kind.options if name != "hook_environment"}
     noted: Record = {
-        "version": 1,
         "id": fault_id,
         "kind": prepared.kind.name,
         "target": asked["target"],
         "words": plan.words,
-        "notes": list(plan.notes),
-        "options": {name: value for name, value in options.items() if value is not None},
+        "unit": asked.get("unit") or "",
+        "is_kept": asked.get("keep_record", True),
         "state": "armed",
         "instant": plan.instant,
         "max_seconds": seconds,
@@ -104,7 +81,7 @@ def start(prepared: Prepared, place: Place) -> Record:
         "start": list(plan.start),
         "heal": list(plan.heal),
         "check": list(plan.check),
-        "ends": [[kind, dict(arguments)] for kind, arguments in plan.ends],
+        "ends": [(kind, dict(arguments)) for kind, arguments in plan.ends],
         "switch": {},
     }
     with record.locked(place, fault_id):
@@ -160,17 +137,18 @@ def inject(place: Place, fault_id: str) -> Record:
     after = _now()
     t0, uncertainty_ns = _instant(noted, before, after, told)
     with record.locked(place, fault_id):
-        latest = record.load(place, fault_id) or noted
-        latest.update(t0=t0, done=after, uncertainty_ns=uncertainty_ns)
+        # Without its record, the switch has healed it meanwhile.
+        latest = record.load(place, fault_id) or {**noted, "state": "healed"}
+        latest.update({"t0": t0, "done": after, "uncertainty_ns": uncertainty_ns})
         overtaken = latest["state"] not in IN_FORCE
         if not overtaken:
             latest["state"] = "started" if noted["heal"] else "over"
         record.save(place, latest)
     if latest["state"] == "over":
-        _forget_program(place, fault_id)
+        _remove_files(place, latest)
     if failure or overtaken:
         # What the switch healed while it was still being broken is healed again: what is whole stays whole.
-        errors = _healed_by(latest)
+        errors = _healed_by(noted)
         latest["state"] = "healed"
         _finish(place, latest, by="failure", errors=errors)
         if failure is None:
@@ -181,7 +159,7 @@ def inject(place: Place, fault_id: str) -> Record:
 
 
 def _instant(
-    noted: Mapping[str, Any], before: Mapping[str, int], after: Mapping[str, int], told: Optional[int]
+    noted: Record, before: Mapping[str, int], after: Mapping[str, int], told: Optional[int]
 ) -> tuple[dict[str, int], int]:
     """When the fault began, and how much later that may have been (either way for a hook that does not tell)."""
     span = after["monotonic_ns"] - before["monotonic_ns"]
@@ -200,7 +178,7 @@ def _end_others(place: Place, noted: Record) -> None:
     """Take note that this fault undid earlier ones: their switches must not fire into what comes next."""
     for kind, arguments in noted["ends"]:
         for other in record.load_all(place):
-            values = {**other["options"], "target": other["target"]}
+            values = {"unit": other["unit"], "target": other["target"]}
             same = all(values.get(name) == value for name, value in arguments.items())
             if other["kind"] == kind and other["state"] in IN_FORCE and same:
                 with record.locked(place, other["id"]):
@@ -217,6 +195,8 @@ def heal(place: Place, fault_id: str, by: str) -> tuple[bool, Optional[Record]]:
         return False, None
     with record.locked(place, fault_id):
         noted = record.load(place, fault_id)
+        if noted is None:
+            record.remove(place, fault_id)  # the lock file
         if noted is None or noted["state"] not in IN_FORCE:
             return False, noted
         before = _now()
@@ -230,7 +210,7 @@ def heal(place: Place, fault_id: str, by: str) -> tuple[bool, Optional[Record]]:
         return True, noted
 
 
-def _healed_by(noted: Mapping[str, Any]) -> list[str]:
+def _healed_by(noted: Record) -> list[str]:
     errors = []
     steps: Sequence[Step] = noted["heal"]
     for step in steps:
@@ -248,30 +228,33 @@ def _finish(place: Place, noted: Record, *, by: str, errors: list[str]) -> None:
     noted["start"], noted["heal"] = [], []
     record.save(place, noted)
     switch.disarm(noted["switch"])
-    _forget_program(place, noted["id"])
+    _remove_files(place, noted)
 
 
-def _forget_program(place: Place, fault_id: str) -> None:
-    try:
-        os.unlink(place.program(fault_id))
-    except FileNotFoundError:
-        pass
+def _remove_files(place: Place, entry: Record) -> None:
+    with contextlib.suppress(FileNotFoundError):
+        os.unlink(place.program(entry["id"]))
+    if not entry["is_kept"]:
+        record.remove(place, entry["id"])
 
 
-def report(place: Place, fault_id: Optional[str] = None) -> list[dict[str, Any]]:
-    """Every fault that this machine knows of, or the one, with whether it is in force right now."""
-    found = []
-    for noted in record.load_all(place):
-        if fault_id and noted["id"] != fault_id:
-            continue
-        active = noted["state"] in IN_FORCE
-        shown = {name: noted.get(name) for name in ("id", "kind", "target", "words", "notes", "state", "max_seconds")}
-        shown["in_force"] = all(passes(step) for step in noted["check"]) if active and noted["check"] else active
-        shown["armed"] = active and switch.is_armed(noted["switch"])
-        left = (noted["deadline_ns"] - time.monotonic_ns()) / 10**9
-        shown["seconds_left"] = round(max(0.0, left), 3) if active else None
-        for name in ("t0", "done", "uncertainty_ns", "healing"):
-            if name in noted:
-                shown[name] = noted[name]
-        found.append(shown)
-    return found
+def report(place: Place, fault_id: Optional[str] = None) -> list[FaultStatus]:
+    """Return every fault that this machine knows of, or one of them."""
+    return [_describe(entry) for entry in record.load_all(place) if fault_id in (None, "", entry["id"])]
+
+
+def _describe(entry: Record) -> FaultStatus:
+    is_active = entry["state"] in IN_FORCE
+    seconds_left = max(0.0, (entry["deadline_ns"] - time.monotonic_ns()) / 10**9)
+    return {
+        "id": entry["id"],
+        "kind": entry["kind"],
+        "target": entry["target"],
+        "words": entry["words"],
+        "state": entry["state"],
+        "in_force": is_active and all(map(passes, entry["check"])),
+        "armed": is_active and switch.is_armed(entry["switch"]),
+        "seconds_left": round(seconds_left, 3) if is_active else None,
+        "t0": entry.get("t0"),
+        "healing": entry.get("healing"),
+    }

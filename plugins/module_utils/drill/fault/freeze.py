@@ -29,7 +29,7 @@ def plan(arguments: Arguments, facts: Facts) -> Plan:
             heal=(write(freezer, "0", may_be_gone=True),),
             check=(reads(freezer, "1"),),
         )
-    which = {**arguments, "processes": arguments.get("processes") or "all"}
+    which: Arguments = {**arguments, "processes": arguments.get("processes") or "all"}
     return Plan(
         words=f"stops {choose.described(which, processes)} by SIGSTOP",
         start=(send_signal(processes, "SIGSTOP", may_be_gone=len(processes) > 1),),

@@ -12,6 +12,7 @@ from .cut import CUT
 from .disk import DISK_FULL
 from .freeze import FREEZE
 from .icmp import ICMP_DROP
+from .isolate import ISOLATE
 from .kill import PROCESS_KILL
 from .loss import LOSS
 from .model import Kind
@@ -34,6 +35,7 @@ KINDS: Mapping[str, Kind] = {
         REBOOT,
         NIC_DOWN,
         CUT,
+        ISOLATE,
         ICMP_DROP,
         LOSS,
         CPU,

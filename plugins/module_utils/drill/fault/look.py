@@ -16,6 +16,7 @@ from typing import Any, Callable
 from . import procfs
 from .model import Question
 from .place import Place
+from .types import ClockFacts, Facts, InterfaceFacts, Process, SpaceFacts, UnitFacts
 
 __all__ = ["answers"]
 
@@ -26,11 +27,12 @@ EGRESS_TRIAL = (
 )
 
 
-def answers(questions: Mapping[str, Question], place: Place, fault_id: str) -> dict[str, Any]:
+def answers(questions: Mapping[str, Question], place: Place, fault_id: str) -> Facts:
     """The facts, by the names that the planner gave its questions."""
-    found: dict[str, Any] = {}
+    found = Facts()
     for name, (question, *about) in questions.items():
-        found[name] = place.facts(fault_id) if question == "place" else _QUESTIONS[question](place, *about)
+        answer = place.facts(fault_id) if question == "place" else _QUESTIONS[question](place, *about)
+        found[name] = answer  # type: ignore[literal-required]
     return found
 
 
@@ -51,7 +53,7 @@ def _read(path: str) -> str:
         return ""
 
 
-def _unit(_place: Place, unit: str) -> dict[str, Any]:
+def _unit(_place: Place, unit: str) -> UnitFacts:
     wanted = "LoadState,ActiveState,MainPID,ControlGroup"
     _code, text = _said("systemctl", "show", f"--property={wanted}", "--", unit)
     said = dict(line.split("=", 1) for line in text.splitlines() if "=" in line)
@@ -84,7 +86,7 @@ def _unit_environment(place: Place, unit: str) -> dict[str, str]:
     return {name: value} if value else {}
 
 
-def _processes(_place: Place, pattern: str) -> list[dict[str, Any]]:
+def _processes(_place: Place, pattern: str) -> list[Process]:
     ours = set(procfs.ancestors(os.getpid()))
     expression = re.compile(pattern)
     found = []
@@ -103,7 +105,7 @@ def _devices(_place: Place) -> list[str]:
     return [line.split(":")[1].split("@")[0].strip() for line in text.splitlines() if line.count(":") > 1]
 
 
-def _interface(_place: Place, name: str) -> dict[str, Any]:
+def _interface(_place: Place, name: str) -> InterfaceFacts:
     _code, text = _said("ip", "-o", "link", "show")
     everything = [line.split(":")[1].split("@")[0].strip() for line in text.splitlines() if line.count(":") > 1]
     if name not in everything:
@@ -120,12 +122,17 @@ def _interface(_place: Place, name: str) -> dict[str, Any]:
     }
 
 
+def _read_links(place: Place) -> dict[str, InterfaceFacts]:
+    links = {name: _interface(place, name) for name in _devices(place) if name != "lo"}
+    return {name: link for name, link in links.items() if link.get("addresses")}
+
+
 def _connection(_place: Place) -> dict[str, str]:
     # Under sudo the variable is gone from our own environment, but not from that of the parents.
     for pid in procfs.ancestors(os.getpid()):
         words = procfs.variable_of(pid, "SSH_CONNECTION").split()
         if len(words) == 4:
-            return {"client": words[0], "server": words[2]}
+            return {"client": words[0], "server": words[2], "port": words[3]}
     return {}
 
 
@@ -134,7 +141,7 @@ def _egress(place: Place) -> bool:
     return bool(devices) and _said("nft", "--check", "-f", "-", stdin=EGRESS_TRIAL % devices)[0] == 0
 
 
-def _space(place: Place, path: str) -> dict[str, Any]:
+def _space(place: Place, path: str) -> SpaceFacts:
     if not os.path.isdir(path):
         return {"directory": False, "holds_state": False, "is_root": False, "free": 0}
     device, free = os.stat(path).st_dev, os.statvfs(path)
@@ -149,7 +156,7 @@ def _space(place: Place, path: str) -> dict[str, Any]:
     }
 
 
-def _clock(_place: Place) -> dict[str, Any]:
+def _clock(_place: Place) -> ClockFacts:
     masks = [line.split()[1] for line in _read("/proc/self/status").splitlines() if line.startswith("CapEff:")]
     contained = os.path.exists("/run/.containerenv") or os.path.exists("/.dockerenv")
     return {
@@ -178,6 +185,7 @@ _QUESTIONS: Mapping[str, Callable[..., Any]] = {
     "processes": _processes,
     "devices": _devices,
     "interface": _interface,
+    "links": _read_links,
     "connection": _connection,
     "egress": _egress,
     "program": lambda _place, name: bool(shutil.which(name)),

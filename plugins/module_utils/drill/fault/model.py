@@ -10,13 +10,36 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Callable
+from typing import Callable, TypedDict
+
+from .types import Arguments, Facts, Process
 
 __all__ = ["Arguments", "Facts", "FaultError", "Kind", "Plan", "Refusal", "Step"]
 
-Step = dict[str, Any]
-Arguments = Mapping[str, Any]
-Facts = Mapping[str, Any]
+
+class Step(TypedDict, total=False):
+    """``do`` names the step. The function of that name in this file sets the other keys."""
+
+    do: str
+    argv: list[str]
+    stdin: str
+    ok: list[int]
+    seconds: float
+    environment: dict[str, str]
+    processes: list[Process]
+    name: str
+    states: str
+    may_be_gone: bool
+    path: str
+    text: str
+    size: int
+    reserve: int
+    milliseconds: int
+    wall_ns: int
+    boot_ns: int
+    note: str
+
+
 Question = tuple[str, ...]
 """Name of a question that ``look`` can answer, and what it is about."""
 
@@ -55,7 +78,7 @@ class Plan:
     shown: str = ""
     instant: bool = True
     needs_delay: str = ""
-    ends: tuple[tuple[str, Mapping[str, Any]], ...] = ()
+    ends: tuple[tuple[str, Mapping[str, str]], ...] = ()
 
 
 @dataclass(frozen=True)
@@ -86,16 +109,14 @@ def hook(argv: Sequence[str], environment: Mapping[str, str], seconds: float) ->
     return {"do": "hook", "argv": list(argv), "environment": dict(environment), "seconds": seconds}
 
 
-def send_signal(processes: Sequence[Mapping[str, Any]], name: str, *, may_be_gone: bool = False) -> Step:
+def send_signal(processes: Sequence[Process], name: str, *, may_be_gone: bool = False) -> Step:
     """Signal processes, each given by ``pid`` and ``started``, so that no later one of the same pid is hit."""
-    who = [{"pid": process["pid"], "started": process["started"]} for process in processes]
-    return {"do": "signal", "processes": who, "name": name, "may_be_gone": may_be_gone}
+    return {"do": "signal", "processes": list(processes), "name": name, "may_be_gone": may_be_gone}
 
 
-def in_state(processes: Sequence[Mapping[str, Any]], states: str) -> Step:
+def in_state(processes: Sequence[Process], states: str) -> Step:
     """Succeed when every process is in one of the states of proc(5), for example ``T``, or ``-`` for gone."""
-    who = [{"pid": process["pid"], "started": process["started"]} for process in processes]
-    return {"do": "in_state", "processes": who, "states": states}
+    return {"do": "in_state", "processes": list(processes), "states": states}
 
 
 def write(path: str, text: str, *, may_be_gone: bool = False) -> Step:

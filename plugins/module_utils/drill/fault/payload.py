@@ -17,8 +17,8 @@ __all__ = ["MODULES", "build_payload"]
 
 _ROOT = __name__.rsplit(".fault.", 1)[0]
 MODULES = tuple(
-    "carry_out choose clock cpu cut disk engine freeze icmp kill kinds look loss model nic packets payload place power "
-    "procfs reboot record safety service switch".split()
+    "carry_out choose clock cpu cut disk engine freeze icmp isolate kill kinds look loss model nic packets payload "
+    "place power procfs reboot record safety service switch types".split()
 )
 _MAIN = """from __future__ import annotations
 import sys

@@ -8,9 +8,9 @@ import os
 import stat
 import sys
 from dataclasses import dataclass
-from typing import Any
 
 from .model import FaultError
+from .types import PlaceFacts
 
 __all__ = ["Place", "default_directory", "manager_here"]
 
@@ -54,7 +54,7 @@ class Place:
         """The packed program of a fault."""
         return os.path.join(self.directory, f"{fault_id}.pyz")
 
-    def facts(self, fault_id: str) -> dict[str, Any]:
+    def facts(self, fault_id: str) -> PlaceFacts:
         """What planners may know of it."""
         return {
             "directory": self.directory,

@@ -9,21 +9,11 @@ node itself is off. A hook may print a JSON object with ``t0``, the instant from
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import Any
-
-from .model import Arguments, Facts, Kind, Plan, Refusal, hook
+from .model import Arguments, Facts, Kind, Plan, hook
 
 __all__ = ["POWER_OFF", "POWER_ON"]
 
 HOOK_SECONDS = 120.0
-
-
-def _command(arguments: Arguments, name: str) -> Sequence[str]:
-    argv: Any = arguments[name]
-    if not isinstance(argv, (list, tuple)) or not all(isinstance(word, str) and word for word in argv):
-        raise Refusal(f"{name} must be a list of words, the command and its arguments.")
-    return argv
 
 
 def plan_off(arguments: Arguments, facts: Facts) -> Plan:
@@ -31,10 +21,9 @@ def plan_off(arguments: Arguments, facts: Facts) -> Plan:
     environment = arguments.get("hook_environment") or {}
     return Plan(
         words=f"takes the power of {arguments['target']}",
-        start=(hook(_command(arguments, "off_command"), environment, HOOK_SECONDS),),
-        heal=(hook(_command(arguments, "on_command"), environment, HOOK_SECONDS),),
+        start=(hook(arguments["off_command"], environment, HOOK_SECONDS),),
+        heal=(hook(arguments["on_command"], environment, HOOK_SECONDS),),
         instant=False,
-        notes=("The dead man's switch lives on the host of the power hook; it does not survive that host's own end.",),
     )
 
 
@@ -43,7 +32,7 @@ def plan_on(arguments: Arguments, facts: Facts) -> Plan:
     environment = arguments.get("hook_environment") or {}
     return Plan(
         words=f"gives {arguments['target']} its power back",
-        start=(hook(_command(arguments, "on_command"), environment, HOOK_SECONDS),),
+        start=(hook(arguments["on_command"], environment, HOOK_SECONDS),),
         instant=False,
         ends=(("power_off", {"target": arguments["target"]}),),
     )

@@ -6,7 +6,9 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator
-from typing import Any, Optional
+from typing import Optional
+
+from .types import Process
 
 __all__ = ["ancestors", "command_of", "every", "identity", "state_of", "variable_of"]
 
@@ -22,7 +24,7 @@ def _fields(pid: int) -> list[str]:
         return []
 
 
-def identity(pid: int) -> Optional[dict[str, Any]]:
+def identity(pid: int) -> Optional[Process]:
     """``{"pid", "started", "command"}`` of a live process, or None."""
     fields = _fields(pid)
     if len(fields) <= START_TIME_FIELD or fields[0] in "ZX":

@@ -5,10 +5,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
-from typing import Any, Optional
+from collections.abc import Sequence
+from typing import Optional
 
-from .model import Kind
+from .model import Arguments, Kind
 
 __all__ = ["ACCEPT_QUORUM_LOSS", "quorum_of", "refusals"]
 
@@ -27,7 +27,7 @@ def quorum_of(members: Sequence[str], given: Optional[int]) -> int:
     return 1 if len(members) == 2 else len(members) // 2 + 1
 
 
-def refusals(kind: Kind, asked: Mapping[str, Any]) -> list[str]:
+def refusals(kind: Kind, asked: Arguments) -> list[str]:
     """Every reason not to start this fault that the request itself gives; empty when there is none.
 
     asked: ``id``, ``target``, ``confirm``, ``max_seconds``, ``members``, ``quorum``, ``faulted``,
@@ -52,7 +52,7 @@ def refusals(kind: Kind, asked: Mapping[str, Any]) -> list[str]:
     return found + _quorum_refusals(kind, asked)
 
 
-def _quorum_refusals(kind: Kind, asked: Mapping[str, Any]) -> list[str]:
+def _quorum_refusals(kind: Kind, asked: Arguments) -> list[str]:
     accepted = asked.get("accept_quorum_loss") or ""
     if accepted and accepted != ACCEPT_QUORUM_LOSS:
         return [f"accept_quorum_loss must read, in these words, {ACCEPT_QUORUM_LOSS!r}; it reads {accepted!r}."]

@@ -12,24 +12,32 @@ import os
 import select
 import signal
 import subprocess
-from collections.abc import Mapping
-from typing import Any
+from typing import TypedDict
 
 from . import procfs
 from .model import FaultError
 from .place import Place
 
-__all__ = ["ARMED", "arm", "disarm", "is_armed"]
+__all__ = ["ARMED", "Switch", "arm", "disarm", "is_armed"]
 
 ARMED = b"armed"
 START_SECONDS = 20.0
+
+
+class Switch(TypedDict, total=False):
+    """``by`` is systemd, with ``unit``; or process, with ``pid`` and ``started``."""
+
+    by: str
+    unit: str
+    pid: int
+    started: int
 
 
 def _unit(fault_id: str) -> str:
     return f"steadfast-fault-{fault_id}"
 
 
-def arm(place: Place, fault_id: str, seconds: float) -> dict[str, Any]:
+def arm(place: Place, fault_id: str, seconds: float) -> Switch:
     """Set the switch; returns what ``disarm`` needs. Raises FaultError unless it is provably set."""
     facts = place.facts(fault_id)
     program = [facts["python"], "-I", facts["program"]]
@@ -38,7 +46,7 @@ def arm(place: Place, fault_id: str, seconds: float) -> dict[str, Any]:
     return _arm_process(place, fault_id, seconds, program)
 
 
-def _arm_timer(place: Place, fault_id: str, seconds: float, program: list[str]) -> dict[str, Any]:
+def _arm_timer(place: Place, fault_id: str, seconds: float, program: list[str]) -> Switch:
     unit = _unit(fault_id)
     options = [f"--unit={unit}", "--collect", "--quiet", f"--on-active={seconds:g}s"]
     options += ["--timer-property=AccuracySec=10ms", f"--description=Heals fault {fault_id}"]
@@ -46,13 +54,13 @@ def _arm_timer(place: Place, fault_id: str, seconds: float, program: list[str]) 
     done = subprocess.run(command, capture_output=True, text=True, timeout=START_SECONDS, check=False)
     if done.returncode != 0:
         raise FaultError(f"the dead man's switch cannot be armed, so nothing was broken: {done.stderr.strip()}")
-    switch = {"by": "systemd", "unit": unit}
+    switch: Switch = {"by": "systemd", "unit": unit}
     if not is_armed(switch):
         raise FaultError("the dead man's switch does not stay armed, so nothing was broken")
     return switch
 
 
-def _arm_process(place: Place, fault_id: str, seconds: float, program: list[str]) -> dict[str, Any]:
+def _arm_process(place: Place, fault_id: str, seconds: float, program: list[str]) -> Switch:
     reader, writer = os.pipe()
     try:
         child = subprocess.Popen(
@@ -78,7 +86,7 @@ def _arm_process(place: Place, fault_id: str, seconds: float, program: list[str]
     return {"by": "process", "pid": known["pid"], "started": known["started"]}
 
 
-def is_armed(switch: Mapping[str, Any]) -> bool:
+def is_armed(switch: Switch) -> bool:
     """Whether it will still heal by itself."""
     if switch.get("by") == "systemd":
         command = ["systemctl", "is-active", "--quiet", f"{switch['unit']}.timer"]
@@ -86,7 +94,7 @@ def is_armed(switch: Mapping[str, Any]) -> bool:
     return bool(switch) and procfs.state_of(switch["pid"], switch["started"]) != "-"
 
 
-def disarm(switch: Mapping[str, Any]) -> None:
+def disarm(switch: Switch) -> None:
     """Take the switch back after healing. It is no error when it is gone: it may be who is asking."""
     if switch.get("by") == "systemd":
         command = ["systemctl", "stop", f"{switch['unit']}.timer"]

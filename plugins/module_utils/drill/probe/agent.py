@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The program that probes: detached on the client host, or in the foreground for people.
+"""The program that probes, detached on the client host.
 
 It lives in a run directory (see ``rundir``), writes its samples there, and ends by itself: at
 the run's deadline, on SIGTERM, when the file is full – and by the kernel's alarm should its own
@@ -9,27 +9,46 @@ loop ever fail to end.
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
+import shutil
 import signal
 import sys
-import time
 from collections.abc import Sequence
-from typing import Any
+from typing import TypedDict
 
 from .priority import raise_priority
+from .readback import read_back
 from .runner import Runner
 from .spec import parse_run
-
-__all__ = ["SAMPLES", "SPEC", "STATE", "main", "run_in", "write_state"]
 
 SPEC = "spec.json"
 SAMPLES = "samples.jsonl"
 STATE = "state.json"
 ALARM_GRACE_SECONDS = 15
+REMOVE_SECONDS = 30
 
 
-def write_state(directory: str, **values: Any) -> None:
+class RunState(TypedDict, total=False):
+    """The state of a run."""
+
+    #: absent, starting, running, ended, failed or killed
+    state: str
+    pid: int
+    #: why it has ended, or failed
+    reason: str
+    error: str
+
+
+def remove_directory(directory: str) -> None:
+    """Remove a run, and the directory of all runs if it was the last."""
+    shutil.rmtree(directory)
+    with contextlib.suppress(OSError):
+        os.rmdir(os.path.dirname(directory))
+
+
+def write_state(directory: str, values: RunState) -> None:
     """Replace the state file in one step, so that a reader never sees half of it."""
     path = os.path.join(directory, STATE)
     with open(f"{path}.new", "w", encoding="utf-8") as stream:
@@ -53,17 +72,21 @@ def run_in(directory: str) -> str:
             runner = Runner(
                 spec,
                 stream,
-                started=lambda: write_state(directory, state="running", pid=pid, since_ns=time.time_ns()),
+                started=lambda: write_state(directory, {"state": "running", "pid": pid}),
                 scheduling=raise_priority(),
             )
             runner.install_signals()
             reason = runner.run()
     except Exception as error:
-        write_state(directory, state="failed", pid=pid, error=f"{type(error).__name__}: {error}")
+        write_state(directory, {"state": "failed", "pid": pid, "error": str(error)})
         raise
     finally:
         signal.setitimer(signal.ITIMER_REAL, 0)
-    write_state(directory, state="ended", pid=pid, reason=reason)
+    write_state(directory, {"state": "ended", "pid": pid, "reason": reason})
+    if reason == "deadline":
+        # The controller is gone. Leave nothing behind, neither in the cluster nor here.
+        read_back(spec, os.path.join(directory, SAMPLES), REMOVE_SECONDS)
+        remove_directory(directory)
     return reason
 
 

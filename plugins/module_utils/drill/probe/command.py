@@ -18,8 +18,7 @@ from typing import Optional
 
 from ..model import Outcome
 from .prober import Answer
-from .spec import ProbeSpec
-from .writes import ReadError, WriteProber
+from .writes import ReadError, ReadRequest, WriteProber
 
 __all__ = ["CommandProber", "fill", "read_numbers"]
 
@@ -98,9 +97,9 @@ class CommandProber(WriteProber):
         os.close(descriptor)
 
 
-def read_numbers(spec: ProbeSpec, run_id: str) -> list[int]:
+def read_numbers(request: ReadRequest) -> list[int]:
     """Run ``read_command`` and take its numbers. Raises ReadError."""
-    command = fill(spec.options["read_command"], 0, run_id)
+    command = fill(request.spec.options["read_command"], 0, request.run_id)
     try:
         done = subprocess.run(
             command, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=READ_SECONDS, check=False

@@ -12,6 +12,7 @@ from collections.abc import Callable
 from queue import SimpleQueue
 from typing import Generic, Optional, TypeVar
 
+from .priority import raise_nice
 from .prober import Hub
 
 __all__ = ["Crew"]
@@ -62,6 +63,8 @@ class Crew(Generic[Job, Result]):
             self._told(self._results.popleft())
 
     def _work(self) -> None:
+        # A new thread does not inherit real time. If it waits for the processor with Python's lock, all probes wait.
+        raise_nice()
         while (job := self._jobs.get()) is not None:
             result = self._do(job)
             if result is None:

@@ -10,25 +10,24 @@ alone for a while, as client libraries do, unless all have failed.
 
 from __future__ import annotations
 
+import base64
 import http.client
 import itertools
 import json
+import ssl
 import time
-from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ..model import Outcome
+from ..model import Detail, Outcome
 from .crew import Crew
+from .http import create_tls_context
 from .prober import Answer
-from .spec import ProbeSpec
-from .writes import ReadError, WriteProber
-
-__all__ = ["DocumentProber", "ask", "places", "read_documents"]
+from .spec import Address, ProbeSpec, list_addresses, read_password
+from .writes import ReadError, ReadRequest, WriteProber
 
 PAUSE_SECONDS = 0.05
 PATIENCE_SECONDS = 2.0
 LEFT_ALONE_SECONDS = 5.0
-READ_SECONDS = 60.0
 READ_PATIENCE_SECONDS = 10.0
 """For one answer before and after the writing, after which another node is asked."""
 HAS_MASTER = "/_cluster/health?master_timeout=1s&filter_path=status"
@@ -41,16 +40,24 @@ PAGE = 5000
 class _Result(NamedTuple):
     seq: int
     outcome: Outcome
-    detail: Optional[Mapping[str, Any]]
+    detail: Optional[Detail]
 
 
-def places(spec: ProbeSpec) -> list[tuple[str, int]]:
-    """All nodes that may be asked, the target first."""
-    found = [(spec.target, spec.port or 0)]
-    for seed in spec.options.get("seeds", []):
-        host, _colon, port = str(seed).rpartition(":")
-        found.append((host.strip("[]"), int(port)))
-    return found
+class Server(NamedTuple):
+    """One node of Elasticsearch, and how to log in there."""
+
+    address: Address
+    tls: Optional[ssl.SSLContext]
+    #: the value of the header Authorization, or ''
+    authorization: str
+
+
+def list_servers(spec: ProbeSpec) -> list[Server]:
+    """Return all nodes that may be asked, the target first. Raises OSError if a file cannot be read."""
+    login = f"{spec.options.get('username', 'elastic')}:{read_password(spec.options)}"
+    authorization = f"Basic {base64.b64encode(login.encode()).decode()}" if "password_file" in spec.options else ""
+    tls = create_tls_context(spec.options, checks_name=False)
+    return [Server(address, tls, authorization) for address in list_addresses(spec)]
 
 
 def _index(spec: ProbeSpec, run_id: str) -> str:
@@ -58,12 +65,17 @@ def _index(spec: ProbeSpec, run_id: str) -> str:
     return f"steadfast-drill-{run_id}-{spec.name}".lower()
 
 
-def ask(place: tuple[str, int], method: str, path: str, body: Any = None, timeout: float = PATIENCE_SECONDS) -> Any:
+def ask(server: Server, method: str, path: str, body: Any = None, timeout: float = PATIENCE_SECONDS) -> Any:
     """The answer of one node as data. Raises OSError when there is none, ValueError with its words for an error."""
-    connection = http.client.HTTPConnection(place[0], place[1], timeout=timeout)
+    connection = (
+        http.client.HTTPSConnection(*server.address, timeout=timeout, context=server.tls)
+        if server.tls
+        else http.client.HTTPConnection(*server.address, timeout=timeout)
+    )
+    headers = {"Authorization": server.authorization} if server.authorization else {}
     try:
         text = None if body is None else json.dumps(body)
-        connection.request(method, path, text, {"Content-Type": "application/json"} if text else {})
+        connection.request(method, path, text, {**headers, "Content-Type": "application/json"} if text else headers)
         answer = connection.getresponse()
         data = answer.read().decode("utf-8", "replace")
     except http.client.HTTPException as error:
@@ -80,10 +92,10 @@ class DocumentProber(WriteProber):
 
     def open(self) -> None:
         """Make the index, so that the first document does not wait for it. Raises OSError."""
-        self._places = places(self.spec)
+        self._servers = list_servers(self.spec)
         self._turn = itertools.count()
         self._patience = min(PATIENCE_SECONDS, self.spec.timeout_us / 2_000_000)
-        self._failed_at: dict[tuple[str, int], float] = {}
+        self._failed_at: dict[Server, float] = {}
         self._index = _index(self.spec, self.run_id)
         self._make_index()
         self._waiting: set[int] = set()
@@ -113,10 +125,10 @@ class DocumentProber(WriteProber):
         settings = {"number_of_shards": options.get("shards", 1), "number_of_replicas": options.get("replicas", 1)}
         body = {"settings": settings, "mappings": {"properties": {"number": {"type": "long"}}}}
         problem = ""
-        for place in self._places:
+        for server in self._servers:
             try:
-                ask(place, "GET", HAS_MASTER)
-                ask(place, "PUT", f"/{self._index}", body, READ_PATIENCE_SECONDS)
+                ask(server, "GET", HAS_MASTER)
+                ask(server, "PUT", f"/{self._index}", body, READ_PATIENCE_SECONDS)
                 return
             except ValueError as error:
                 if "resource_already_exists" in str(error):
@@ -131,10 +143,10 @@ class DocumentProber(WriteProber):
         self._why.pop(result.seq, None)
         self.hub.done(result.seq, result.outcome, result.detail)
 
-    def _next_place(self) -> tuple[str, int]:
+    def _next_server(self) -> Server:
         """Nodes in turn; one that has failed only after a while, or when all have."""
         before = time.monotonic() - LEFT_ALONE_SECONDS
-        good = [place for place in self._places if self._failed_at.get(place, before) <= before] or self._places
+        good = [server for server in self._servers if self._failed_at.get(server, before) <= before] or self._servers
         return good[next(self._turn) % len(good)]
 
     def _write(self, seq: int) -> Optional[_Result]:
@@ -142,34 +154,33 @@ class DocumentProber(WriteProber):
         why = "unanswered"
         while seq in self._waiting:
             self._why[seq] = why
-            place = self._next_place()
+            server = self._next_server()
             path = f"/{self._index}/_doc/{seq}?timeout={round(self._patience * 1000)}ms"
             try:
-                ask(place, "PUT", path, {"number": seq}, self._patience)
-                return _Result(seq, Outcome.OK, {"by": place[0]})
+                ask(server, "PUT", path, {"number": seq}, self._patience)
+                return _Result(seq, Outcome.OK, {"by": server.address.host})
             except (OSError, ValueError) as error:
-                self._failed_at[place] = time.monotonic()
-                why = f"{place[0]}: {error}"[:200]
+                self._failed_at[server] = time.monotonic()
+                why = f"{server.address.host}: {error}"[:200]
             time.sleep(PAUSE_SECONDS)
         return None
 
 
-def read_documents(spec: ProbeSpec, run_id: str) -> list[int]:
+def read_documents(request: ReadRequest) -> list[int]:
     """Every number that is found afterwards, and the index removed. Raises ReadError."""
-    deadline = time.monotonic() + READ_SECONDS
-    nodes: Sequence[tuple[str, int]] = places(spec)
-    index = _index(spec, run_id)
-    for place in itertools.cycle(nodes):
+    deadline = time.monotonic() + request.patience_s
+    nodes, index = list_servers(request.spec), _index(request.spec, request.run_id)
+    for server in itertools.cycle(nodes):
         try:
-            ask(place, "GET", HAS_MASTER)
-            found = _read_from(place, index)
+            ask(server, "GET", HAS_MASTER)
+            found = _read_from(server, index)
         except (OSError, ValueError) as error:
             if time.monotonic() > deadline:
-                raise ReadError(f"{place[0]}: {error}") from None
+                raise ReadError(f"{server.address.host}: {error}") from None
             time.sleep(0.5)
             continue
         try:
-            ask(place, "DELETE", f"/{index}", timeout=READ_PATIENCE_SECONDS)
+            ask(server, "DELETE", f"/{index}", timeout=READ_PATIENCE_SECONDS)
         except (OSError, ValueError):
             # What was found counts; an index that stays is only in the way.
             pass
@@ -177,8 +188,8 @@ def read_documents(spec: ProbeSpec, run_id: str) -> list[int]:
     raise ReadError("there is no node to ask")
 
 
-def _read_from(place: tuple[str, int], index: str) -> list[int]:
-    ask(place, "POST", f"/{index}/_refresh", timeout=READ_PATIENCE_SECONDS)
+def _read_from(server: Server, index: str) -> list[int]:
+    ask(server, "POST", f"/{index}/_refresh", timeout=READ_PATIENCE_SECONDS)
     found: list[int] = []
     after: list[Any] = []
     while True:
@@ -186,7 +197,7 @@ def _read_from(place: tuple[str, int], index: str) -> list[int]:
         if after:
             query["search_after"] = after
         answer = ask(
-            place, "POST", f"/{index}/_search?allow_partial_search_results=false", query, READ_PATIENCE_SECONDS
+            server, "POST", f"/{index}/_search?allow_partial_search_results=false", query, READ_PATIENCE_SECONDS
         )
         hits = answer["hits"]["hits"]
         found += [int(hit["_id"]) for hit in hits]

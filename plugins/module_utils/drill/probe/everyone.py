@@ -11,9 +11,9 @@ from __future__ import annotations
 from abc import abstractmethod
 from typing import Any, NamedTuple, Optional
 
-from ..model import Outcome
+from ..model import Detail, Outcome
 from .crew import Crew
-from .documents import ask, places
+from .documents import Server, ask, list_servers
 from .prober import Answer, Prober
 
 __all__ = ["EveryoneProber"]
@@ -24,7 +24,7 @@ ROUNDS = 4
 
 class _Question(NamedTuple):
     seq: int
-    place: tuple[str, int]
+    server: Server
 
 
 class _Told(NamedTuple):
@@ -46,17 +46,17 @@ class EveryoneProber(Prober):
 
     def open(self) -> None:
         """Let threads wait."""
-        self._places = places(self.spec)
+        self._servers = list_servers(self.spec)
         self._waiting: set[int] = set()
         self._why: dict[int, str] = {}
         self._crew: Crew[_Question, _Told] = Crew(self.hub, self._ask, self._count)
-        self._crew.start(len(self._places) * ROUNDS)
+        self._crew.start(len(self._servers) * ROUNDS)
 
     def send(self, seq: int) -> None:
         """Ask every node."""
         self._waiting.add(seq)
-        for place in self._places:
-            self._crew.put(_Question(seq, place))
+        for server in self._servers:
+            self._crew.put(_Question(seq, server))
 
     def abandon(self, seq: int) -> Optional[Answer]:
         """Say what was told, or not."""
@@ -69,7 +69,7 @@ class EveryoneProber(Prober):
         self._waiting.clear()
         self._crew.close()
 
-    def end(self, seq: int, outcome: Outcome, detail: dict[str, Any]) -> None:
+    def end(self, seq: int, outcome: Outcome, detail: Detail) -> None:
         """It is enough."""
         self._waiting.discard(seq)
         self._why.pop(seq, None)
@@ -81,9 +81,9 @@ class EveryoneProber(Prober):
             return None
         seconds = self.spec.timeout_us / 1_000_000
         try:
-            return _Told(question.seq, ask(question.place, "GET", self.QUESTION, timeout=seconds) or {}, "")
+            return _Told(question.seq, ask(question.server, "GET", self.QUESTION, timeout=seconds) or {}, "")
         except (OSError, ValueError) as error:
-            return _Told(question.seq, None, f"{question.place[0]}: {error}"[:200])
+            return _Told(question.seq, None, f"{question.server.address.host}: {error}"[:200])
 
     def _count(self, told: _Told) -> None:
         if told.seq not in self._waiting:

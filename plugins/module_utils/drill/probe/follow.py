@@ -1,9 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Watches a run while it goes on: have all probes been answered without a gap for long enough?
-
-This is how a drill waits for recovery: for what the client sees, instead of for a time.
-"""
+"""Watches a run while it goes on. A drill waits for what the client sees, not for a time."""
 
 from __future__ import annotations
 
@@ -11,106 +8,154 @@ import json
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Any, Optional
+from typing import Optional
 
-from ..model import Outcome
-
-__all__ = ["Follower", "LaneStreak"]
+from ..model import Outcome, Sample, is_blind, is_lost
+from .samples import Header
+from .spec import ProbeOptions, format_target
 
 POLL_SECONDS = 0.05
 
+_CAUSES = {
+    Outcome.REFUSED: "connection refused at {}",
+    Outcome.RESET: "connection reset by {}",
+    Outcome.UNREACHABLE: "no route to {}",
+    Outcome.TIMEOUT: "no answer from {}",
+    Outcome.WRONG: "wrong answer from {}",
+}
+
 
 @dataclass
-class LaneStreak:
-    """The newest unbroken row of good answers of one probe, by sending time."""
+class Streak:
+    """The newest row of good answers of one probe. Times are microseconds on the axis of the run; -1 is never."""
 
-    name: str
-    interval_us: int
-    floor_us: int
-    """After so long, timeout and interval, an attempt that nothing is known of was never made."""
+    probe: ProbeOptions
     good_us: int = -1
-    bad_us: int = -1
+    last_lost: Optional[Sample] = None
+    #: how many attempts the client has really made, and the highest number among those that have ended
+    attempts: int = 0
     newest: int = -1
-    """The highest attempt that has ended."""
+    #: when attempt 0 was due
     first_us: int = 0
-    """When attempt 0 was due."""
+    #: Lower numbers that have not ended. They are under way, or the client has left them out.
     open: set[int] = field(default_factory=set)
-    """Attempts below it that have not: under way, or left out."""
 
-    def take(self, seq: int, sent_us: int, late_us: int, outcome: str) -> None:
-        """One attempt has ended."""
-        self.first_us = sent_us - late_us - seq * self.interval_us
-        self.open.update(range(self.newest + 1, seq))
-        self.open.discard(seq)
-        self.newest = max(self.newest, seq)
-        if outcome == Outcome.OK.value:
-            self.good_us = max(self.good_us, sent_us)
-        elif outcome != Outcome.PENDING.value:
-            self.bad_us = max(self.bad_us, sent_us)
+    @property
+    def interval_us(self) -> int:
+        """The time between two attempts."""
+        return round(self.probe["interval_ms"] * 1000)
 
-    def length_us(self, since_us: int) -> int:
-        """How long the streak has lasted since ``since_us`` at the earliest; what may still fail is not in it."""
-        oldest = (self.good_us - self.floor_us - self.first_us) / self.interval_us
+    @property
+    def lost_us(self) -> int:
+        """When the newest lost attempt was sent."""
+        return self.last_lost.sent_us if self.last_lost else -1
+
+    @property
+    def is_too_busy(self) -> bool:
+        """Whether the client has left out more attempts than it has made."""
+        self._forget_old_attempts()
+        return self.attempts < self.newest + 1 - self.attempts - len(self.open)
+
+    def add(self, sample: Sample) -> None:
+        """Take note of an attempt that has ended."""
+        self.first_us = sample.sent_us - sample.late_us - sample.seq * self.interval_us
+        self.open.update(range(self.newest + 1, sample.seq))
+        self.open.discard(sample.seq)
+        self.newest = max(self.newest, sample.seq)
+        self.attempts += not is_blind(sample)
+        if sample.outcome is Outcome.OK:
+            self.good_us = max(self.good_us, sample.sent_us)
+        elif is_lost(sample) and sample.sent_us >= self.lost_us:
+            self.last_lost = sample
+
+    def compute_length_us(self, since_us: int) -> int:
+        """Return how long no attempt was lost. An attempt that may still fail is not counted in."""
+        self._forget_old_attempts()
+        begin_us = max(self.lost_us, since_us)
+        undecided = [at_us for seq in self.open if (at_us := self.first_us + seq * self.interval_us) > begin_us]
+        if not undecided:
+            return self.good_us - begin_us
+        return max(min(undecided) - begin_us, self.good_us - max(undecided))
+
+    def describe_problem(self) -> str:
+        """Return why this probe is not steady, such as ``connection refused at 192.0.2.10:80``."""
+        if self.is_too_busy:
+            return f"the client is too busy for one probe every {self.probe['interval_ms']:g} ms"
+        if self.last_lost is None:
+            return f"no answer from {format_target(self.probe)} yet"
+        detail = self.last_lost.detail or {}
+        causes = [f"status {detail['status']}"] if "status" in detail else []
+        causes += [detail["why"]] if "why" in detail else []
+        message = _CAUSES[self.last_lost.outcome].format(format_target(self.probe))
+        message += f" ({', '.join(causes)})" if causes else ""
+        return f"again and again {message}" if self.good_us > self.lost_us else message
+
+    def _forget_old_attempts(self) -> None:
+        """After its timeout, an attempt without a result was never made."""
+        timeout_us = self.probe["timeout_ms"] * 1000 + self.interval_us
+        oldest = (max(self.good_us, self.lost_us) - timeout_us - self.first_us) / self.interval_us
         self.open = {seq for seq in self.open if seq > oldest}
-        undecided_us = self.first_us + max(self.open) * self.interval_us if self.open else -1
-        return self.good_us - max(self.bad_us, since_us, undecided_us)
+
+
+@dataclass(frozen=True)
+class Patience:
+    """How long to wait, in seconds."""
+
+    #: for a steady service
+    timeout_s: float
+    #: for the first good answer of each probe; None is as long as ``timeout_s``
+    first_answer_s: Optional[float] = None
+    #: for the first lost attempt. A fault may hurt late, for example when a node is fenced.
+    first_loss_s: float = 0
 
 
 class Follower:
-    """Reads what has been added to the samples file since the last look."""
+    """Reads what is added to a samples file."""
 
     def __init__(self, path: str) -> None:
         self._path = path
-        self._at = 0
+        self._position = 0
         self._rest = b""
-        self.header: Optional[dict[str, Any]] = None
-        self.lanes: list[LaneStreak] = []
+        self._header: Optional[Header] = None
+        self.streaks: list[Streak] = []
 
     def update(self) -> None:
-        """Take note of new samples."""
+        """Read the new samples."""
         with open(self._path, "rb") as stream:
-            stream.seek(self._at)
+            stream.seek(self._position)
             added = stream.read()
-        self._at += len(added)
+        self._position += len(added)
         *lines, self._rest = (self._rest + added).split(b"\n")
-        for line in lines:
-            self._take(json.loads(line))
+        for row in map(json.loads, lines):
+            if isinstance(row, list):
+                index, seq, sent_us, late_us, outcome, *rest = row
+                self.streaks[index].add(Sample(seq, sent_us, late_us, Outcome(outcome), *rest))
+            elif row["t"] == "header":
+                self._header, self.streaks = row, [Streak(probe) for probe in row["probes"]]
 
-    def unsteady(self, steady_us: int, since_us: int) -> list[str]:
-        """The probes without a streak of ``steady_us`` since ``since_us``."""
-        if self.header is None:
-            return ["(not started)"]
-        return [lane.name for lane in self.lanes if lane.length_us(since_us) < steady_us]
+    def list_unsteady(self, steady_us: int, since_us: int) -> list[Streak]:
+        """Return the probes that have not been answered for ``steady_us`` without a loss."""
+        return [streak for streak in self.streaks if streak.compute_length_us(since_us) < steady_us]
 
-    def now_us(self) -> int:
-        """This instant on the run's axis; only meaningful on the host that runs it."""
-        if self.header is None:
-            return 0
-        return (time.monotonic_ns() - int(self.header["mono_ns"])) // 1000
-
-    def wait(self, steady_us: int, timeout_s: float, alive: Callable[[], bool]) -> list[str]:
-        """Wait until every probe is steady, counted from now; returns the names of those that are not."""
+    def wait(self, steady_us: int, patience: Patience, is_alive: Callable[[], bool]) -> dict[str, str]:
+        """Wait until each probe is steady, counted from now. Return name -> cause for those that are not."""
         self.update()
-        since_us = self.now_us()
-        end = time.monotonic() + timeout_s
+        started = time.monotonic()
+        since_us = (time.monotonic_ns() - self._header["mono_ns"]) // 1000 if self._header else 0
         while True:
-            self.update()
-            left = self.unsteady(steady_us, since_us)
-            if not left or time.monotonic() > end or not alive():
-                return left
+            waited_s, unsteady = time.monotonic() - started, self.list_unsteady(steady_us, since_us)
+            has_lost = any(streak.last_lost for streak in self.streaks)
+            if not unsteady and (has_lost or waited_s >= patience.first_loss_s):
+                return {}
+            if patience.first_answer_s is not None and waited_s > patience.first_answer_s:
+                hopeless = [streak for streak in unsteady if streak.good_us < since_us and streak.last_lost]
+                if hopeless:
+                    return {streak.probe["name"]: streak.describe_problem() for streak in hopeless}
+            if waited_s > max(patience.timeout_s, patience.first_loss_s) or not is_alive():
+                return {streak.probe["name"]: streak.describe_problem() for streak in unsteady}
             time.sleep(POLL_SECONDS)
+            self.update()
 
-    def _take(self, value: Any) -> None:
-        if isinstance(value, dict):
-            if value.get("t") == "header":
-                self.header = value
-                self.lanes = [
-                    LaneStreak(
-                        probe["name"],
-                        int(probe["interval_ms"] * 1000),
-                        int((probe["timeout_ms"] + probe["interval_ms"]) * 1000),
-                    )
-                    for probe in value["probes"]
-                ]
-            return
-        self.lanes[value[0]].take(value[1], value[2], value[3], value[4])
+    def find_busy(self) -> dict[str, str]:
+        """Return name -> cause for the probes of which the client leaves out most attempts."""
+        return {streak.probe["name"]: streak.describe_problem() for streak in self.streaks if streak.is_too_busy}

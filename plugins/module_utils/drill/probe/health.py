@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..model import Outcome
+from ..model import Detail, Outcome
 from .everyone import EveryoneProber
 
 __all__ = ["HealthProber"]
@@ -28,6 +28,7 @@ class HealthProber(EveryoneProber):
             return f"no colour in {answer}"[:200]
         unassigned = answer.get("unassigned_shards")
         is_red = colour == "red"
-        detail = {"status": colour, "why": f"red, {unassigned} shards have no place"} if is_red else {"status": colour}
+        detail: Detail = {"status": colour}
+        detail.update({"why": f"red, {unassigned} shards have no place"} if is_red else {})
         self.end(seq, Outcome.WRONG if is_red else Outcome.OK, detail)
         return ""

@@ -8,35 +8,41 @@ import re
 import selectors
 import socket
 import ssl
-from collections.abc import Callable, Mapping
-from typing import Any, Optional
+from collections.abc import Callable
+from typing import Optional
 from urllib.parse import urlsplit
 
-from ..model import Outcome
+from ..model import Detail, Outcome
 from .connecting import Connection, open_connection
 from .http_wire import HttpError, Response, ResponseReader, request_bytes
 from .prober import Answer, Endpoint, Prober, outcome_of, resolve
+from .spec import ProbeOptions
 
-__all__ = ["HttpCheck", "HttpProber", "tls_context"]
+__all__ = ["HttpCheck", "HttpProber", "create_tls_context"]
 
 READ_BYTES = 65536
 
 
-def tls_context(options: Mapping[str, Any]) -> Optional[ssl.SSLContext]:
-    """The client side of TLS as the options ask for it; None for plain HTTP."""
+def create_tls_context(options: ProbeOptions, checks_name: bool = True) -> Optional[ssl.SSLContext]:
+    """Return the client side of TLS, or None without ``tls``. Raises OSError if a file cannot be read."""
     if not options.get("tls"):
         return None
     context = ssl.create_default_context(cafile=options.get("ca_file"))
-    if options.get("verify_tls") is False:
-        context.check_hostname = False
+    is_verified = options.get("verify_tls", True)
+    context.check_hostname = is_verified and checks_name
+    # Python 3.13 would refuse the certificates of many private CAs.
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+    if not is_verified:
         context.verify_mode = ssl.CERT_NONE
+    if "cert_file" in options:
+        context.load_cert_chain(options["cert_file"], options.get("key_file"))
     return context
 
 
 class HttpCheck:
     """What a good answer looks like, and the session that the answers build up. No I/O."""
 
-    def __init__(self, options: Mapping[str, Any], target: str, port: Optional[int]) -> None:
+    def __init__(self, options: ProbeOptions, target: str, port: Optional[int]) -> None:
         tls = bool(options.get("tls"))
         self.port = port or (443 if tls else 80)
         shown = f"[{target}]" if ":" in target else target
@@ -61,9 +67,9 @@ class HttpCheck:
             headers["Cookie"] = "; ".join(f"{name}={value}" for name, value in self.cookies.items())
         return request_bytes(self.host, self.path, headers, keep)
 
-    def judge(self, response: Response) -> tuple[Outcome, dict[str, Any]]:
+    def judge(self, response: Response) -> tuple[Outcome, Detail]:
         """Whether the answer is the expected one; the detail says who gave it and what is wrong."""
-        detail: dict[str, Any] = {}
+        detail: Detail = {}
         text = response.body.decode("utf-8", "replace")
         if self.identify is not None:
             head = "\n".join(f"{name}: {value}" for name, value in response.headers)
@@ -161,7 +167,7 @@ class HttpProber(Prober):
         """Resolve the target and get the shared parts ready."""
         self.check = HttpCheck(self.spec.options, self.spec.target, self.spec.port)
         self.check.request()
-        self.context = tls_context(self.spec.options)
+        self.context = create_tls_context(self.spec.options)
         family, address = resolve(self.spec, socket.SOCK_STREAM)
         self.endpoint = Endpoint(family, (address[0], self.check.port, *address[2:]))
         self.connections: dict[int, Connection] = {}
@@ -179,7 +185,7 @@ class HttpProber(Prober):
         if connection is not None:
             self.connections[seq] = connection
 
-    def end(self, seq: int, outcome: Outcome, detail: Optional[Mapping[str, Any]] = None) -> None:
+    def end(self, seq: int, outcome: Outcome, detail: Optional[Detail] = None) -> None:
         """An exchange is over."""
         self.abandon(seq)
         self.hub.done(seq, outcome, detail or None)

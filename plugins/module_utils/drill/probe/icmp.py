@@ -51,22 +51,26 @@ def parse_echo_reply(family: int, packet: bytes, token: bytes) -> Optional[int]:
     return int(struct.unpack_from("!Q", packet, 8 + TOKEN_BYTES)[0])
 
 
+def open_socket(family: socket.AddressFamily) -> socket.socket:
+    """Return a ping socket if ``net.ipv4.ping_group_range`` allows it, else a raw one. Raises PermissionError."""
+    try:
+        return socket.socket(family, socket.SOCK_DGRAM, PROTOCOL[family])
+    except PermissionError:
+        sock = socket.socket(family, socket.SOCK_RAW, PROTOCOL[family])
+    if family == socket.AF_INET6:
+        # Block every type but the reply; a set bit blocks (RFC 3542, 3.2).
+        blocked = [0xFFFFFFFF] * 8
+        blocked[129 >> 5] &= ~(1 << (129 & 31))
+        sock.setsockopt(socket.IPPROTO_ICMPV6, ICMP6_FILTER, struct.pack("8I", *blocked))
+    return sock
+
+
 class IcmpProber(DatagramProber):
-    """An unprivileged ping socket where ``net.ipv4.ping_group_range`` allows it, else a raw socket (CAP_NET_RAW)."""
+    """Sends echo requests."""
 
     def make_socket(self) -> socket.socket:
         """The socket, for ``self.family``."""
-        protocol = PROTOCOL[self.family]
-        try:
-            return socket.socket(self.family, socket.SOCK_DGRAM, protocol)
-        except PermissionError:
-            sock = socket.socket(self.family, socket.SOCK_RAW, protocol)
-        if self.family == socket.AF_INET6:
-            # Block every type but the reply; a set bit blocks (RFC 3542, 3.2).
-            blocked = [0xFFFFFFFF] * 8
-            blocked[129 >> 5] &= ~(1 << (129 & 31))
-            sock.setsockopt(socket.IPPROTO_ICMPV6, ICMP6_FILTER, struct.pack("8I", *blocked))
-        return sock
+        return open_socket(self.family)
 
     def packet(self, seq: int) -> bytes:
         """An echo request."""

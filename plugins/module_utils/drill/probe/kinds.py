@@ -18,7 +18,6 @@ from .prober import Prober
 from .redis_keys import RedisProber, read_keys
 from .session import SessionProber, read_session
 from .spec import ProbeSpec
-from .stream import StreamProber
 from .tcp import TcpProber
 from .udp import UdpProber
 from .writes import Reader
@@ -30,7 +29,6 @@ PROBERS: Mapping[str, type[Prober]] = {
     "udp": UdpProber,
     "tcp": TcpProber,
     "http": HttpProber,
-    "stream": StreamProber,
     "neighbour": NeighbourProber,
     "command": CommandProber,
     "redis": RedisProber,

@@ -5,10 +5,10 @@
 from __future__ import annotations
 
 import selectors
-from collections.abc import Callable, Mapping
-from typing import Any, Optional
+from collections.abc import Callable
+from typing import Optional
 
-from ..model import Outcome, Sample
+from ..model import Detail, Outcome, Sample
 from .kinds import PROBERS
 from .pace import Pace
 from .prober import Answer, Hub, Watched
@@ -122,7 +122,7 @@ class Lane(Hub):
         except (KeyError, ValueError):
             pass
 
-    def done(self, seq: int, outcome: Outcome, detail: Optional[Mapping[str, Any]] = None) -> None:
+    def done(self, seq: int, outcome: Outcome, detail: Optional[Detail] = None) -> None:
         """Turn an attempt into a sample; the first report wins."""
         age_us = self.age_us(seq)
         if outcome is Outcome.OK and age_us > self.spec.timeout_us:

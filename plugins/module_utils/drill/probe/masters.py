@@ -41,7 +41,7 @@ class MasterProber(EveryoneProber):
         said = self._said.setdefault(seq, Counter())
         if master:
             said[master] += 1
-            if said[master] * 2 > len(self._places):
+            if said[master] * 2 > len(self._servers):
                 del self._said[seq]
                 self.end(seq, Outcome.OK, {"who": master})
-        return ", ".join(f"{count} of {len(self._places)} follow {name}" for name, count in sorted(said.items()))
+        return ", ".join(f"{count} of {len(self._servers)} follow {name}" for name, count in sorted(said.items()))

@@ -18,7 +18,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, Optional
 
-from ..model import Outcome
+from ..model import Detail, Outcome
 from .neighbour_table import NeighbourTable
 from .neighbour_wire import (
     ETH_P_ARP,
@@ -79,7 +79,7 @@ class NeighbourProber(Prober):
     def abandon(self, seq: int) -> Optional[Answer]:
         """The time to listen is over: say who answered."""
         answers = self.heard.pop(seq, [])
-        detail: dict[str, Any] = {}
+        detail: Detail = {}
         if self.announced:
             detail["announced"] = list(dict.fromkeys(self.announced))
             self.announced.clear()

@@ -26,7 +26,7 @@ from {_PACKAGE}.probe.agent import main
 sys.exit(main(sys.argv[1:]))
 """
 # What starts runs and reads them stays on the starter's side.
-_NOT_PACKED = frozenset(f"{_ROOT}.probe.{name}" for name in ("payload", "rundir", "follow"))
+_NOT_PACKED = frozenset(f"{_ROOT}.probe.{name}" for name in ("actions", "payload", "rundir", "follow"))
 # The earliest date a zip archive can hold: fixed, so that the archive depends on the code alone.
 _DATE = (1980, 1, 1, 0, 0, 0)
 

@@ -15,7 +15,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple, Optional, Union
 
-from ..model import Outcome
+from ..model import Detail, Outcome
 from .spec import ProbeSpec
 
 __all__ = ["Answer", "Endpoint", "Hub", "Prober", "Watched", "outcome_of", "resolve"]
@@ -42,7 +42,7 @@ class Answer(NamedTuple):
     """How an attempt ended, for a prober that tells it late."""
 
     outcome: Outcome
-    detail: Optional[Mapping[str, Any]]
+    detail: Optional[Detail]
     latency_us: int
 
 
@@ -58,7 +58,7 @@ class Hub(ABC):
         """Stop watching; harmless for a socket that is not watched."""
 
     @abstractmethod
-    def done(self, seq: int, outcome: Outcome, detail: Optional[Mapping[str, Any]] = None) -> None:
+    def done(self, seq: int, outcome: Outcome, detail: Optional[Detail] = None) -> None:
         """Report the end of an attempt; ignored when the attempt has already timed out."""
 
     @abstractmethod

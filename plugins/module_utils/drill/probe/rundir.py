@@ -9,24 +9,20 @@ a lock the agent holds (flock(2)), handed over at birth: no pid file can lie abo
 from __future__ import annotations
 
 import fcntl
-import gzip
 import json
 import os
-import shutil
 import signal
 import stat
 import subprocess
 import sys
 import time
 from collections.abc import Mapping
-from typing import Any, Optional
+from typing import Optional
 
-from .agent import SAMPLES, SPEC, STATE
-from .kinds import reader_of
+from .agent import SAMPLES, SPEC, STATE, RunState, remove_directory
 from .payload import build_payload
-from .samples import to_ranges
-from .spec import RunSpec, parse_run
-from .writes import READBACK, read_back
+from .readback import read_back
+from .spec import RunOptions, RunSpec, parse_run
 
 __all__ = ["RunDirectory", "RunError", "default_base"]
 
@@ -54,8 +50,8 @@ class RunDirectory:
         self.path = os.path.join(base, run_id)
         self.run_id = run_id
 
-    def state(self) -> Mapping[str, Any]:
-        """``{"state": "absent" | "starting" | "running" | "ended" | "failed" | "killed", …}``."""
+    def read_state(self) -> RunState:
+        """Return the state of the run."""
         if not os.path.isdir(self.path):
             return {"state": "absent"}
         # The lock first: an agent that ends in between has written its last state by then.
@@ -65,20 +61,20 @@ class RunDirectory:
             return noted if noted.get("state") == "running" else {**noted, "state": "starting"}
         if noted.get("state") in ("ended", "failed"):
             return noted
-        return {**noted, "state": "killed", "log": self._log()}
+        return {**noted, "state": "killed", "error": self._log()}
 
-    def spec(self) -> Optional[Mapping[str, Any]]:
+    def spec(self) -> Optional[RunOptions]:
         """The specification the run was started with, or None."""
         try:
             with open(os.path.join(self.path, SPEC), encoding="utf-8") as stream:
-                found: Mapping[str, Any] = json.load(stream)
+                found: RunOptions = json.load(stream)
                 return found
         except OSError:
             return None
 
     def would_start(self, spec: RunSpec) -> bool:
         """Whether ``start`` has anything to do; raises RunError when it must refuse."""
-        found = self.state()["state"]
+        found = self.read_state()["state"]
         if found == "absent":
             return True
         if found not in ("starting", "running"):
@@ -89,15 +85,19 @@ class RunDirectory:
             raise RunError(f"run {self.run_id} is running with other probes: stop it or choose another id")
         return False
 
-    def start(self, spec: RunSpec) -> bool:
+    def start(self, spec: RunSpec, files: Optional[Mapping[str, str]] = None) -> bool:
         """Start the agent in a session of its own; returns once it probes. False: it did already.
 
+        ``files``: name -> text of the passwords and certificates that the probes need.
         Raises RunError when the run cannot start, with the agent's own words.
         """
         if not self.would_start(spec):
             return False
         self._make_base()
         os.mkdir(self.path, 0o700)
+        for name, text in (files or {}).items():
+            with open(os.path.join(self.path, os.path.basename(name)), "w", encoding="utf-8") as stream:
+                stream.write(text)
         with open(os.path.join(self.path, SPEC), "w", encoding="utf-8") as stream:
             json.dump(spec.as_dict(), stream)
         with open(os.path.join(self.path, PROGRAM), "wb") as program:
@@ -113,7 +113,7 @@ class RunDirectory:
 
     def stop(self, seconds: float = 20.0) -> bool:
         """End the run in order, by force after ``seconds``; False: it had ended already."""
-        found = self.state()
+        found = self.read_state()
         if found["state"] not in ("starting", "running"):
             return False
         end = time.monotonic() + seconds
@@ -132,39 +132,12 @@ class RunDirectory:
             time.sleep(POLL_SECONDS)
         return True
 
-    def read_back(self) -> None:
-        """Read the writes of an ended run back and add what is found to its samples, once.
-
-        What cannot be read back is noted with its reason; raises RunError for a run that is on.
-        """
+    def read_back(self, patience_s: float = 60) -> None:
+        """Read the writes of an ended run back, and add the result to its samples. Raises RunError while it runs."""
         spec = self.spec()
         if spec is None or self.is_alive():
-            raise RunError(f"run {self.run_id} is {self.state()['state']}: its writes are read back when it has ended")
-        if os.path.exists(os.path.join(self.path, READBACK)):
-            return
-        probes = [(probe, reader_of(probe)) for probe in parse_run(spec).probes]
-        found = read_back(self.path, self.run_id, probes)
-        with open(self.samples_path(), "r+b") as stream:
-            # A killed run leaves half a line, which must not run into what is added.
-            whole = stream.read()
-            stream.seek(whole.rfind(b"\n") + 1)
-            stream.truncate()
-            for record in found:
-                numbers = {"numbers": to_ranges(record["numbers"])} if "numbers" in record else {}
-                stream.write(json.dumps({"t": "readback", **record, **numbers}).encode() + b"\n")
-
-    def pack(self) -> str:
-        """Compress the samples of an ended run for the journey; returns the path."""
-        source = os.path.join(self.path, SAMPLES)
-        packed = f"{source}.gz"
-        if not os.path.exists(source):
-            raise RunError(f"run {self.run_id} has no samples on this host")
-        if not os.path.exists(packed) or os.path.getmtime(packed) < os.path.getmtime(source):
-            # Without a time inside, the same samples pack to the same bytes.
-            with open(source, "rb") as plain, gzip.GzipFile(f"{packed}.new", "wb", 6, mtime=0) as stream:
-                shutil.copyfileobj(plain, stream)
-            os.replace(f"{packed}.new", packed)
-        return packed
+            raise RunError(f"run {self.run_id} has not ended, so its writes cannot be read back")
+        read_back(parse_run(spec), self.samples_path(), patience_s)
 
     def samples_path(self) -> str:
         """The samples file, growing while the run is on."""
@@ -175,7 +148,7 @@ class RunDirectory:
         self.stop()
         if not os.path.isdir(self.path):
             return False
-        shutil.rmtree(self.path)
+        remove_directory(self.path)
         return True
 
     def _make_base(self) -> None:
@@ -203,11 +176,11 @@ class RunDirectory:
     def _await_start(self) -> None:
         end = time.monotonic() + START_SECONDS
         while time.monotonic() < end:
-            found = self.state()
+            found = self.read_state()
             if found["state"] in ("running", "ended"):
                 return
             if found["state"] != "starting":
-                raise RunError(f"the probes do not start: {found.get('error') or found.get('log') or found['state']}")
+                raise RunError(f"the probes do not start: {found.get('error') or found['state']}")
             time.sleep(POLL_SECONDS)
         raise RunError(f"the probes have not started within {START_SECONDS:g} s: see {self.path}/{LOG}")
 
@@ -225,10 +198,10 @@ class RunDirectory:
             os.close(lock)
         return False
 
-    def _noted(self) -> dict[str, Any]:
+    def _noted(self) -> RunState:
         try:
             with open(os.path.join(self.path, STATE), encoding="utf-8") as stream:
-                found: dict[str, Any] = json.load(stream)
+                found: RunState = json.load(stream)
                 return found
         except (OSError, ValueError):
             return {}

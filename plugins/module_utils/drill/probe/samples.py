@@ -16,11 +16,12 @@ from __future__ import annotations
 
 import gzip
 import json
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
-from typing import Any, BinaryIO, Optional
+from typing import Any, BinaryIO, Optional, TypedDict
 
 from ..model import Outcome, Sample
+from .spec import ProbeOptions
 
 __all__ = [
     "FORMAT",
@@ -36,6 +37,35 @@ FORMAT = 1
 FLUSH_BYTES = 32 * 1024
 RESERVE_BYTES = 1024
 """Kept free for the footer, so that a full file still says that it is full."""
+
+
+class Header(TypedDict):
+    """The first line of a samples file."""
+
+    run_id: str
+    version: str
+    #: the epoch of the run on both clocks of the client
+    mono_ns: int
+    wall_ns: int
+    host: str
+    kernel: str
+    python: str
+    probes: list[ProbeOptions]
+
+
+class ClockLine(TypedDict, total=False):
+    """Both clocks at one instant. The footer also says why the run has ended."""
+
+    mono_us: int
+    wall_ns: int
+    reason: str
+
+
+class Readback(TypedDict, total=False):
+    """What was found of the writes of one probe, with repetitions; or why they could not be read."""
+
+    numbers: list[int]
+    error: str
 
 
 class SampleWriter:
@@ -95,15 +125,15 @@ class SampleWriter:
 class Recording:
     """A samples file in memory: ``samples[i]`` belongs to ``probes[i]``, in order of ``seq``."""
 
-    header: Mapping[str, Any]
+    header: Header
     samples: list[list[Sample]]
-    clocks: list[Mapping[str, Any]] = field(default_factory=list)
-    footer: Optional[Mapping[str, Any]] = None
-    readbacks: dict[int, Mapping[str, Any]] = field(default_factory=dict)
+    clocks: list[ClockLine] = field(default_factory=list)
+    footer: Optional[ClockLine] = None
+    readbacks: dict[int, Readback] = field(default_factory=dict)
     """By index of the probe: what was read back of its writes, ``numbers`` with repetitions, or an ``error``."""
 
     @property
-    def probes(self) -> list[Mapping[str, Any]]:
+    def probes(self) -> list[ProbeOptions]:
         """The probes' specifications as written in the header."""
         return list(self.header["probes"])
 
@@ -126,9 +156,7 @@ def read_recording(lines: Iterable[str]) -> Recording:
                 raise ValueError(f"line {number + 1} of the samples is not JSON: {line[:60]!r}") from None
             break
         if recording is None:
-            if not isinstance(value, dict) or value.get("t") != "header" or value.get("format") != FORMAT:
-                raise ValueError(f"the samples do not begin with a header of format {FORMAT}")
-            recording = Recording(value, [[] for _probe in value["probes"]])
+            recording = _begin_recording(value)
         elif isinstance(value, list):
             lane, seq, sent_us, late_us, outcome, latency_us = value[:6]
             detail = value[6] if len(value) > 6 else None
@@ -146,6 +174,12 @@ def read_recording(lines: Iterable[str]) -> Recording:
     for samples in recording.samples:
         samples.sort(key=lambda sample: sample.seq)
     return recording
+
+
+def _begin_recording(header: Any) -> Recording:
+    if not hasattr(header, "get") or header.get("t") != "header" or header.get("format") != FORMAT:
+        raise ValueError(f"the samples do not begin with a header of format {FORMAT}")
+    return Recording(header, [[] for _probe in header["probes"]])
 
 
 def read_recording_file(path: str) -> Recording:

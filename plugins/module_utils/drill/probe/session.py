@@ -16,13 +16,12 @@ import http.client
 import json
 import os
 from collections.abc import Mapping
-from typing import Any
 
-from ..model import Outcome
-from .http import HttpCheck, HttpProber, tls_context
+from ..model import Detail, Outcome
+from .http import HttpCheck, HttpProber, create_tls_context
 from .http_wire import Response
 from .spec import ProbeSpec
-from .writes import ReadError, WriteProber
+from .writes import ReadError, ReadRequest, WriteProber
 
 __all__ = ["SessionProber", "cookie_file", "read_session"]
 
@@ -41,14 +40,15 @@ class SessionCheck(HttpCheck):
         super().__init__({**spec.options, "session": True}, spec.target, spec.port)
         self.name = str(spec.options.get("session_cookie") or "JSESSIONID")
         self.kept = path
+        self.is_read_back = "read_path" in spec.options
         self.known = ""
 
-    def judge(self, response: Response) -> tuple[Outcome, dict[str, Any]]:
+    def judge(self, response: Response) -> tuple[Outcome, Detail]:
         """As HttpCheck does, and whether it is still the same session."""
         before = dict(self.cookies)
         outcome, detail = super().judge(response)
         session = self.cookies.get(self.name, "").split(".", 1)[0]
-        if self.cookies != before:
+        if self.cookies != before and self.is_read_back:
             self._keep()
         if not session:
             return (
@@ -86,15 +86,16 @@ class SessionProber(HttpProber, WriteProber):
         super().send(seq)
 
 
-def read_session(spec: ProbeSpec, run_id: str) -> list[int]:
+def read_session(request: ReadRequest) -> list[int]:
     """Ask for ``read_path`` in the session of the probe and return its numbers. Raises ReadError."""
+    spec, run_id = request.spec, request.run_id
     try:
         with open(cookie_file(run_id, spec.name), encoding="utf-8") as file:
             cookies: Mapping[str, str] = json.load(file)
     except (OSError, ValueError) as error:
         raise ReadError(f"the session is not known: {error}") from None
     check = HttpCheck(spec.options, spec.target, spec.port)
-    context = tls_context(spec.options)
+    context = create_tls_context(spec.options)
     connection = (
         http.client.HTTPSConnection(spec.target, check.port, timeout=READ_SECONDS, context=context)
         if context

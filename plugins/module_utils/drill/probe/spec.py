@@ -8,9 +8,7 @@ import difflib
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Optional
-
-__all__ = ["DEFAULTS", "KINDS", "ProbeSpec", "RunSpec", "SpecError", "parse_probe", "parse_run"]
+from typing import Any, NamedTuple, Optional, TypedDict
 
 NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,63}\Z")
 RUN_ID = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,99}\Z")
@@ -22,6 +20,72 @@ MAX_INTERVAL_MS = 60_000
 MAX_TIMEOUT_MS = 60_000
 MAX_PROBES = 32
 MAX_SECONDS = 24 * 3600
+
+
+class ProbeOptions(TypedDict, total=False):
+    """One probe as plain data. The module drill_probe documents the keys."""
+
+    name: str
+    kind: str
+    target: str
+    port: int
+    interval_ms: float
+    timeout_ms: float
+    family: str
+    source: str
+    # tcp, neighbour, command
+    expect_banner: str
+    accept_refused: bool
+    interface: str
+    command: list[str]
+    read_command: list[str]
+    # http, session
+    path: str
+    host: str
+    expect_status: list[int]
+    expect_body: str
+    cookie: str
+    session: bool
+    identify: str
+    read_path: str
+    session_cookie: str
+    tcp_keepalive: bool
+    # TLS and login
+    tls: bool
+    verify_tls: bool
+    ca_file: str
+    cert_file: str
+    key_file: str
+    username: str
+    password_file: str
+    # Redis, Elasticsearch
+    seeds: list[str]
+    mode: str
+    slot: int
+    wait: int
+    wait_ms: float
+    workers: int
+    shards: int
+    replicas: int
+
+
+class RunOptions(TypedDict, total=False):
+    """One run as plain data."""
+
+    run_id: str
+    probes: list[ProbeOptions]
+    max_seconds: float
+    max_bytes: int
+
+
+class Address(NamedTuple):
+    """Where a server listens."""
+
+    host: str
+    port: int
+
+    def __str__(self) -> str:
+        return f"[{self.host}]:{self.port}" if ":" in self.host else f"{self.host}:{self.port}"
 
 
 @dataclass(frozen=True)
@@ -54,17 +118,8 @@ SESSION_OPTIONS: Mapping[str, type] = {
     "tcp_keepalive": bool,
 }
 
-# A TLS stream would need a handshake of its own in the middle of the pace; new connections cover TLS.
-STREAM_OPTIONS: Mapping[str, type] = {
-    **{name: kind for name, kind in HTTP_OPTIONS.items() if name not in ("tls", "verify_tls", "ca_file")},
-    "protocol": str,
-    "give_up_ms": float,
-}
-
-REDIS_OPTIONS: Mapping[str, type] = {
-    "mode": str,
+LOGIN_OPTIONS: Mapping[str, type] = {
     "seeds": list,
-    "slot": int,
     "username": str,
     "password_file": str,
     "tls": bool,
@@ -72,6 +127,12 @@ REDIS_OPTIONS: Mapping[str, type] = {
     "ca_file": str,
     "cert_file": str,
     "key_file": str,
+}
+
+REDIS_OPTIONS: Mapping[str, type] = {
+    **LOGIN_OPTIONS,
+    "mode": str,
+    "slot": int,
     "wait": int,
     "wait_ms": float,
     "workers": int,
@@ -82,24 +143,21 @@ KINDS: Mapping[str, KindRules] = {
     # that is answered only because it was repeated is a second too late for a client, too.
     "icmp": KindRules(5, 250, False, {}),
     "udp": KindRules(1, 250, True, {}),
-    "tcp": KindRules(10, 500, True, {"expect_banner": str}),
+    "tcp": KindRules(10, 500, True, {"expect_banner": str, "accept_refused": bool}),
     "http": KindRules(20, 800, False, HTTP_OPTIONS),
-    "stream": KindRules(20, 800, True, STREAM_OPTIONS),
     # The timeout is how long all who answer are listened to.
     "neighbour": KindRules(100, 50, False, {"interface": str}),
     # A user waits longer than a probe.
     "session": KindRules(100, 5000, False, SESSION_OPTIONS),
     "command": KindRules(100, 5000, False, {"command": list, "read_command": list}),
-    # The client library repeats what failed: the timeout is how long an application would let it.
+    # A client repeats what has failed: the timeout is how long an application would let it.
     "redis": KindRules(100, 1000, True, REDIS_OPTIONS),
     # An application tries again, too.
-    "elasticsearch": KindRules(100, 5000, True, {"seeds": list, "shards": int, "replicas": int}),
-    "elasticsearch_master": KindRules(100, 800, True, {"seeds": list}),
-    "elasticsearch_health": KindRules(500, 2000, True, {"seeds": list}),
+    "elasticsearch": KindRules(100, 5000, True, {**LOGIN_OPTIONS, "shards": int, "replicas": int}),
+    "elasticsearch_master": KindRules(100, 800, True, LOGIN_OPTIONS),
+    "elasticsearch_health": KindRules(500, 2000, True, LOGIN_OPTIONS),
 }
 
-DEFAULTS: Mapping[str, Any] = {"family": "any", "source": None}
-SECRETS = frozenset({"cookie"})
 COMMON = frozenset({"name", "kind", "target", "port", "interval_ms", "timeout_ms", "family", "source"})
 
 
@@ -123,28 +181,30 @@ class ProbeSpec:
     timeout_us: int
     family: str = "any"
     source: Optional[str] = None
-    options: Mapping[str, Any] = field(default_factory=dict)
+    options: ProbeOptions = field(default_factory=ProbeOptions)
 
-    def public(self) -> dict[str, Any]:
-        """The specification without what must not travel: a cookie may open a session."""
-        return {key: value for key, value in self.as_dict().items() if key not in SECRETS}
+    def public(self) -> ProbeOptions:
+        """Return the specification without its cookie, which may open a session."""
+        options = self.as_dict()
+        options.pop("cookie", None)
+        return options
 
-    def as_dict(self) -> dict[str, Any]:
-        """The specification as data; ``parse_probe`` reads it back."""
-        found: dict[str, Any] = {
+    def as_dict(self) -> ProbeOptions:
+        """Return the specification as data that ``parse_probe`` reads back."""
+        options: ProbeOptions = {
             "name": self.name,
             "kind": self.kind,
             "target": self.target,
             "interval_ms": _plain_ms(self.interval_us),
             "timeout_ms": _plain_ms(self.timeout_us),
             "family": self.family,
+            **self.options,
         }
         if self.port is not None:
-            found["port"] = self.port
+            options["port"] = self.port
         if self.source is not None:
-            found["source"] = self.source
-        found.update(self.options)
-        return found
+            options["source"] = self.source
+        return options
 
 
 @dataclass(frozen=True)
@@ -156,7 +216,7 @@ class RunSpec:
     max_seconds: float
     max_bytes: int
 
-    def as_dict(self) -> dict[str, Any]:
+    def as_dict(self) -> RunOptions:
         """The specification as JSON-ready data; ``parse_run`` reads it back."""
         return {
             "run_id": self.run_id,
@@ -164,6 +224,30 @@ class RunSpec:
             "max_seconds": self.max_seconds,
             "max_bytes": self.max_bytes,
         }
+
+
+def format_target(probe: ProbeOptions) -> str:
+    """Return where a probe asks: an address, with the port if it has one."""
+    default_port = (443 if probe.get("tls") else 80) if probe["kind"] in ("http", "session") else 0
+    port, target = probe.get("port") or default_port, probe.get("target") or probe["name"]
+    return str(Address(target, port)) if port else target
+
+
+def list_addresses(spec: ProbeSpec) -> list[Address]:
+    """Return the target and the seeds of a probe."""
+    seeds = [seed.rpartition(":") for seed in spec.options.get("seeds", [])]
+    return [
+        Address(spec.target, spec.port or 0),
+        *(Address(host.strip("[]"), int(port)) for host, _colon, port in seeds),
+    ]
+
+
+def read_password(options: ProbeOptions) -> str:
+    """Return the first line of ``password_file``, or ''. Raises OSError."""
+    if "password_file" not in options:
+        return ""
+    with open(options["password_file"], encoding="utf-8") as stream:
+        return stream.readline().rstrip("\n")
 
 
 def _plain_ms(value_us: int) -> float:
@@ -201,9 +285,9 @@ def _port(raw: Any, where: str, errors: list[str]) -> Optional[int]:
     return port
 
 
-def _options(raw: Mapping[str, Any], kind: str, where: str, errors: list[str]) -> dict[str, Any]:
+def _options(raw: ProbeOptions, kind: str, where: str, errors: list[str]) -> ProbeOptions:
     rules = KINDS[kind].options
-    found: dict[str, Any] = {}
+    found = ProbeOptions()
     for key, value in raw.items():
         if key in COMMON or value is None:
             continue
@@ -212,9 +296,7 @@ def _options(raw: Mapping[str, Any], kind: str, where: str, errors: list[str]) -
         elif not isinstance(value, (int, float) if rules[key] is float else rules[key]):
             errors.append(f"{where}: {key} must be a {rules[key].__name__}, not {value!r}")
         else:
-            found[key] = value
-    if found.get("protocol", "echo") not in ("echo", "http"):
-        errors.append(f"{where}: protocol must be echo or http, not {found['protocol']!r}")
+            found[key] = value  # type: ignore[literal-required]
     for key in ("identify", "expect_banner", "expect_body"):
         try:
             re.compile(str(found.get(key, "")))
@@ -223,34 +305,30 @@ def _options(raw: Mapping[str, Any], kind: str, where: str, errors: list[str]) -
     return found
 
 
-def _redis_mistakes(options: Mapping[str, Any], where: str) -> list[str]:
+def _redis_mistakes(options: ProbeOptions, where: str) -> list[str]:
     found = []
     if options.get("mode", "cluster") not in ("cluster", "standalone"):
         found.append(f"{where}: mode must be cluster or standalone, not {options['mode']!r}")
-    for key, low, high in (("slot", 0, 16383), ("wait", 0, 100), ("workers", 1, 256)):
-        if not low <= options.get(key, low) <= high:
-            found.append(f"{where}: {key} is {options[key]}, must be between {low} and {high}")
-    return found + _seed_mistakes(options, where)
+    return found + _check_ranges(options, where, {"slot": (0, 16383), "wait": (0, 100), "workers": (1, 256)})
 
 
-def _seed_mistakes(options: Mapping[str, Any], where: str) -> list[str]:
+def _check_ranges(options: ProbeOptions, where: str, ranges: Mapping[str, tuple[int, int]]) -> list[str]:
+    return [
+        f"{where}: {key} is {value}, must be between {low} and {high}"
+        for key, (low, high) in ranges.items()
+        if isinstance(value := options.get(key), int) and not low <= value <= high
+    ]
+
+
+def _seed_mistakes(options: ProbeOptions, where: str) -> list[str]:
     return [
         f"{where}: seeds must be a list of host:port, not {seed!r}"
         for seed in options.get("seeds", [])
-        if not isinstance(seed, str) or not SEED.match(seed)
+        if not SEED.match(str(seed))
     ]
 
 
-def _elasticsearch_mistakes(options: Mapping[str, Any], where: str) -> list[str]:
-    found = [
-        f"{where}: {key} is {options[key]}, must be between {low} and {high}"
-        for key, low, high in (("shards", 1, 100), ("replicas", 0, 10))
-        if not low <= options.get(key, low) <= high
-    ]
-    return found + _seed_mistakes(options, where)
-
-
-def parse_probe(raw: Mapping[str, Any], index: int = 0) -> ProbeSpec:
+def parse_probe(raw: ProbeOptions, index: int = 0) -> ProbeSpec:
     """Check one probe as the operator wrote it; raises SpecError naming every mistake."""
     errors: list[str] = []
     name = str(raw.get("name") or "")
@@ -267,7 +345,7 @@ def parse_probe(raw: Mapping[str, Any], index: int = 0) -> ProbeSpec:
     port = _port(raw.get("port"), where, errors)
     if rules.needs_port and port is None:
         errors.append(f"{where}: {kind} needs a port")
-    family = str(raw.get("family") or DEFAULTS["family"])
+    family = str(raw.get("family") or "any")
     if family not in ("any", "ipv4", "ipv6"):
         errors.append(f"{where}: family must be any, ipv4 or ipv6, not {family!r}")
     interval_raw = raw.get("interval_ms")
@@ -283,14 +361,14 @@ def parse_probe(raw: Mapping[str, Any], index: int = 0) -> ProbeSpec:
         rules.timeout_ms if timeout_raw is None else timeout_raw, f"{where}: timeout_ms", 1, MAX_TIMEOUT_MS, errors
     )
     options = _options(raw, kind, where, errors)
-    for key in ("command", "read_command"):
-        words = options.get(key)
+    for key, words in (("command", options.get("command")), ("read_command", options.get("read_command"))):
         if words is not None and (not words or not all(isinstance(word, str) for word in words)):
             errors.append(f"{where}: {key} must be a list of words, the program first")
     if kind == "redis":
         errors += _redis_mistakes(options, where)
     if kind.startswith("elasticsearch"):
-        errors += _elasticsearch_mistakes(options, where)
+        errors += _check_ranges(options, where, {"shards": (1, 100), "replicas": (0, 10)})
+    errors += _seed_mistakes(options, where)
     if kind == "session" and options.get("read_path") and "{number}" not in str(options.get("path")):
         errors.append(f"{where}: with read_path, path needs {{number}} where the number goes that is to be kept")
     if kind == "session" and not options.get("path"):
@@ -306,7 +384,7 @@ def parse_probe(raw: Mapping[str, Any], index: int = 0) -> ProbeSpec:
     return ProbeSpec(name, kind, target, port, interval_us, timeout_us, family, source, options)
 
 
-def parse_run(raw: Mapping[str, Any]) -> RunSpec:
+def parse_run(raw: RunOptions) -> RunSpec:
     """Check a whole run; raises SpecError naming every mistake in every probe."""
     errors: list[str] = []
     run_id = str(raw.get("run_id") or "")

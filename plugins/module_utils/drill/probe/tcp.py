@@ -7,10 +7,9 @@ from __future__ import annotations
 import re
 import selectors
 import socket
-from collections.abc import Mapping
-from typing import Any, Optional
+from typing import Optional
 
-from ..model import Outcome
+from ..model import Detail, Outcome
 from .connecting import Connection, open_connection
 from .prober import Answer, Prober, outcome_of, resolve
 
@@ -37,7 +36,10 @@ class TcpProber(Prober):
         """Start an attempt."""
 
         def failed(outcome: Outcome, why: str) -> None:
-            self._end(seq, outcome, {"why": why} if outcome is Outcome.LOCAL else None)
+            if outcome is Outcome.REFUSED and self.spec.options.get("accept_refused"):
+                self._end(seq, Outcome.OK)
+            else:
+                self._end(seq, outcome, {"why": why} if outcome is Outcome.LOCAL else None)
 
         def connected(connection: Connection) -> None:
             if self.banner is None:
@@ -61,7 +63,7 @@ class TcpProber(Prober):
         for seq in list(self.connections):
             self.abandon(seq)
 
-    def _end(self, seq: int, outcome: Outcome, detail: Optional[Mapping[str, Any]] = None) -> None:
+    def _end(self, seq: int, outcome: Outcome, detail: Optional[Detail] = None) -> None:
         self.abandon(seq)
         self.hub.done(seq, outcome, detail)
 

@@ -9,13 +9,14 @@ client's monotonic clock; ``fault.at_ns`` pins them to the controller's wall clo
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, field
-from typing import Any, Optional
+from dataclasses import dataclass, field
+from typing import Optional
 
 from ..events.clock import SAME_CLOCK, Offset
 from ..events.event import Event
 from ..model import Sample
 from ..probe.samples import Recording
+from ..probe.spec import ProbeOptions
 from ..timeline.accounting import account
 from ..timeline.analysis import ProbeAnalysis, analyse
 from ..timeline.strip import latency_bins, state_segments
@@ -24,6 +25,7 @@ from ..verdict.judge import Evidence, Result, judge, overall
 from ..verdict.measures import measures_of, measures_of_writes
 from .scale import focus_window
 from .schema import SCHEMA, SCHEMA_VERSION
+from .types import EventResult, ProbeResult, Report, Run, Span
 
 __all__ = ["Fault", "RunInput", "add_run", "build_run", "new_report"]
 
@@ -54,12 +56,11 @@ class RunInput:
     client_offset: Offset = SAME_CLOCK
     events: Sequence[Event] = ()
     budgets: Mapping[str, Budget] = field(default_factory=dict)
-    extra_measures: Mapping[str, Mapping[str, int]] = field(default_factory=dict)
-    """By probe: measures that only their own kind knows, such as lost writes."""
+    cause: str = ""
     notes: Sequence[str] = ()
 
 
-def new_report(title: str, now_ns: int, about: Optional[Mapping[str, Any]] = None) -> dict[str, Any]:
+def new_report(title: str, now_ns: int, about: Optional[Mapping[str, str]] = None) -> Report:
     """An empty report."""
     return {
         "schema": SCHEMA,
@@ -70,20 +71,19 @@ def new_report(title: str, now_ns: int, about: Optional[Mapping[str, Any]] = Non
         "about": dict(about or {}),
         "runs": [],
         "verdict": Result.MEASURED.value,
-        "comparison": None,
     }
 
 
-def add_run(report: Mapping[str, Any], run: Mapping[str, Any], now_ns: int) -> dict[str, Any]:
+def add_run(report: Report, run: Run, now_ns: int) -> Report:
     """The report with one more run; a run with the same id is replaced, so that a repeated step
     does not count twice."""
     runs = [old for old in report["runs"] if old["id"] != run["id"]]
-    runs.append(dict(run))
+    runs.append(run)
     verdict = overall(Result(item["verdict"]) for item in runs)
     return {**report, "runs": runs, "updated_ns": now_ns, "verdict": verdict.value}
 
 
-def build_run(given: RunInput) -> dict[str, Any]:
+def build_run(given: RunInput) -> Run:
     """One run of the report."""
     recording, header = given.recording, given.recording.header
     zero_us = (given.fault.at_ns + given.client_offset.ns - int(header["wall_ns"])) // 1000
@@ -97,12 +97,11 @@ def build_run(given: RunInput) -> dict[str, Any]:
         written, said = _writes(recording, index)
         notes += [f"{spec['name']}: {sentence}" for sentence in said]
         measures.update(written)
-        measures.update(given.extra_measures.get(spec["name"], {}))
         evidence = Evidence(measures, analysis.sent, analysis.ok, analysis.recovered, interval_us, analysis.hidden_us)
         rows += judge(spec["name"], evidence, budget_for(given.budgets, spec["name"], spec["kind"]))
         probes.append(_probe(spec, moved, analysis, measures))
     footer = recording.footer or {}
-    run = {
+    run: Run = {
         "id": given.run_id,
         "title": given.title,
         "fault": {
@@ -112,7 +111,12 @@ def build_run(given: RunInput) -> dict[str, Any]:
             "uncertainty_us": _us(given.fault.uncertainty_ns + given.client_offset.uncertainty_ns),
             "text": given.fault.text,
         },
-        "client": {key: header.get(key, "") for key in ("host", "kernel", "python", "version")},
+        "client": {
+            "host": header["host"],
+            "kernel": header["kernel"],
+            "python": header["python"],
+            "version": header["version"],
+        },
         "clock": {
             "client_ahead_us": _us(given.client_offset.ns),
             "uncertainty_us": _us(given.client_offset.uncertainty_ns),
@@ -128,6 +132,7 @@ def build_run(given: RunInput) -> dict[str, Any]:
         "verdicts": [row.as_dict() for row in rows],
         "verdict": overall(row.result for row in rows).value,
         "notes": notes,
+        "cause": given.cause,
     }
     run["events"] = _events(given, run["span"])
     window = focus_window(run)
@@ -163,8 +168,8 @@ def _writes(recording: Recording, index: int) -> tuple[dict[str, int], list[str]
 
 
 def _probe(
-    spec: Mapping[str, Any], samples: Sequence[Sample], analysis: ProbeAnalysis, measures: Mapping[str, int]
-) -> dict[str, Any]:
+    spec: ProbeOptions, samples: Sequence[Sample], analysis: ProbeAnalysis, measures: Mapping[str, int]
+) -> ProbeResult:
     return {
         "name": spec["name"],
         "kind": spec["kind"],
@@ -181,23 +186,47 @@ def _probe(
         "measures": dict(measures),
         "latency_us": dict(analysis.latency),
         "lateness_us": dict(analysis.lateness),
-        "outages": [{**asdict(outage), "us": outage.us} for outage in analysis.outages],
-        "blind": [[span.begin_us, span.end_us] for span in analysis.blind],
-        "holdings": [asdict(holding) for holding in analysis.holdings],
-        "segments": [list(row) for row in state_segments(samples, analysis.interval_us, analysis.blind)],
+        "outages": [
+            {
+                "begin_us": outage.begin_us,
+                "end_us": outage.end_us,
+                "us": outage.us,
+                "at_least_us": outage.at_least_us,
+                "at_most_us": outage.at_most_us,
+                "blind_us": outage.blind_us,
+                "lost": outage.lost,
+                "outcomes": dict(outage.outcomes),
+                "recovered": outage.recovered,
+                "answered_before": outage.answered_before,
+            }
+            for outage in analysis.outages
+        ],
+        "blind": [(span.begin_us, span.end_us) for span in analysis.blind],
+        "holdings": [
+            {"who": holding.who, "begin_us": holding.begin_us, "end_us": holding.end_us, "answers": holding.answers}
+            for holding in analysis.holdings
+        ],
+        "segments": state_segments(samples, analysis.interval_us, analysis.blind),
+        "latency_bins": {"begin_us": 0, "end_us": 0, "max_us": []},
     }
 
 
-def _events(given: RunInput, span: Mapping[str, int]) -> list[dict[str, Any]]:
-    """Those within the time that was probed: collectors bring whole seconds and more."""
-    found = []
-    for event in sorted(given.events, key=lambda event: event.at_ns):
-        row = event.as_dict()
-        row["at_us"] = _us(row.pop("at_ns") - given.fault.at_ns)
-        row["uncertainty_us"] = _us(row.pop("uncertainty_ns"))
-        if span["begin_us"] <= row["at_us"] <= span["end_us"] or row["source"] == "drill":
-            found.append(row)
-    return found
+def _events(given: RunInput, span: Span) -> list[EventResult]:
+    """Logs begin before the probes and end after them. Only the time between is of interest."""
+    events: list[EventResult] = [
+        {
+            "at_us": _us(event.at_ns - given.fault.at_ns),
+            "node": event.node,
+            "kind": event.kind,
+            "reason": event.reason,
+            "text": event.text,
+            "uncertainty_us": _us(event.uncertainty_ns),
+            "source": event.source,
+            "facts": dict(event.facts),
+        }
+        for event in sorted(given.events, key=lambda event: event.at_ns)
+    ]
+    return [row for row in events if span["begin_us"] <= row["at_us"] <= span["end_us"] or row["source"] == "drill"]
 
 
 def _stepped_us(recording: Recording) -> int:

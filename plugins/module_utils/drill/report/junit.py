@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
 from xml.sax.saxutils import escape, quoteattr
 
+from ..verdict.judge import Verdict
+from .types import Report, Run
 from .words import moment, shown
 
 __all__ = ["render_junit"]
@@ -22,7 +22,7 @@ def _attr(text: str) -> str:
     return quoteattr(_clean(text))
 
 
-def _case(run: Mapping[str, Any], row: Mapping[str, Any]) -> str:
+def _case(run: Run, row: Verdict) -> str:
     name = row["measure"].rsplit("_us", 1)[0].replace("_", " ")
     head = f"    <testcase classname={_attr(run['title'])} name={_attr(row['probe'] + ' ' + name)}"
     figures = f"{shown(row['measure'], row['value'])}, budget {shown(row['measure'], row['budget'])}"
@@ -37,7 +37,7 @@ def _case(run: Mapping[str, Any], row: Mapping[str, Any]) -> str:
     return f"{head}>\n      <system-out>{said}</system-out>\n    </testcase>"
 
 
-def _suite(run: Mapping[str, Any]) -> str:
+def _suite(run: Run) -> str:
     results = [row["result"] for row in run["verdicts"]]
     stamp = moment(run["fault"]["at_ns"])[:19].replace(" ", "T")
     seconds = (run["span"]["end_us"] - run["span"]["begin_us"]) / 1e6
@@ -50,7 +50,7 @@ def _suite(run: Mapping[str, Any]) -> str:
     return "\n".join([head, *(_case(run, row) for row in run["verdicts"]), "  </testsuite>"])
 
 
-def render_junit(report: Mapping[str, Any]) -> str:
+def render_junit(report: Report) -> str:
     """The whole report; ends with a newline."""
     suites = "\n".join(_suite(run) for run in report["runs"])
     name = _attr(report["title"])

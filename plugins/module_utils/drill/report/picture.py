@@ -4,12 +4,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from html import escape
-from typing import Any
 
 from ..verdict.measures import show_us
 from .scale import Window, focus_window, ticks
+from .types import ProbeResult, Run
 from .words import VERDICT_WORDS, outage_text
 
 __all__ = ["render_picture"]
@@ -37,7 +36,7 @@ def _x(window: Window, at_us: float) -> float:
     return LEFT + window.at(at_us) * (WIDTH - LEFT - RIGHT)
 
 
-def _lane(probe: Mapping[str, Any], window: Window, top: int) -> str:
+def _lane(probe: ProbeResult, window: Window, top: int) -> str:
     parts = []
     for begin_us, end_us, state in sorted(probe["segments"], key=lambda segment: segment[2] == "lost"):
         left, right = _x(window, begin_us), _x(window, end_us)
@@ -72,7 +71,7 @@ def _axis(window: Window, top: int) -> str:
     return "".join(parts)
 
 
-def render_picture(run: Mapping[str, Any]) -> str:
+def render_picture(run: Run) -> str:
     """The picture of one run."""
     window = focus_window(run)
     bottom = TOP + len(run["probes"]) * (LANE + GAP)

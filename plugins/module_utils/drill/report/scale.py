@@ -4,11 +4,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 
-__all__ = ["Window", "event_groups", "focus_window", "percent", "ticks", "whole_window"]
+from .types import Run
+
+__all__ = ["Window", "focus_window", "percent", "ticks", "whole_window"]
 
 SHORTEST_US = 240_000
 AFTERGLOW_US = 1_500_000
@@ -41,12 +41,12 @@ def percent(share: float) -> str:
     return f"{share * 100:.3f}".rstrip("0").rstrip(".") + "%"
 
 
-def whole_window(run: Mapping[str, Any]) -> Window:
+def whole_window(run: Run) -> Window:
     """The whole run."""
     return Window(run["span"]["begin_us"], run["span"]["end_us"])
 
 
-def focus_window(run: Mapping[str, Any]) -> Window:
+def focus_window(run: Run) -> Window:
     """The fault and what it cost, with calm on both sides; no more than the run itself."""
     begin_us = end_us = 0
     for probe in run["probes"]:
@@ -84,20 +84,3 @@ def _tick_label(at_us: int, step_us: int) -> str:
     if step_us >= 1_000_000:
         return f"{sign}{abs(at_us) // 1_000_000} s"
     return f"{sign}{abs(at_us) // 1000:,} ms".replace(",", "\u202f")
-
-
-def event_groups(events: Sequence[Mapping[str, Any]], window: Window, apart: float) -> list[tuple[float, int, int]]:
-    """Markers that do not overlap: (position 0-1, first event's index, last event's index).
-
-    Events closer together than ``apart`` (a share of the width) share one marker.
-    """
-    groups: list[tuple[float, int, int]] = []
-    for index, event in enumerate(events):
-        if not window.holds(event["at_us"]):
-            continue
-        place = window.at(event["at_us"])
-        if groups and place - groups[-1][0] < apart:
-            groups[-1] = (groups[-1][0], groups[-1][1], index)
-        else:
-            groups.append((place, index, index))
-    return groups

@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
-from .words import headline, shown, verdict_word
+from .types import Report, Run
+from .words import explain_outage, find_longest_outage_us, headline, shown, verdict_word
 
 __all__ = ["render_result", "render_text", "table"]
 
@@ -20,15 +20,17 @@ def table(head: Sequence[str], rows: Sequence[Sequence[str]], right: Sequence[in
         padded = [cell.rjust(widths[i]) if i in right else cell.ljust(widths[i]) for i, cell in enumerate(cells)]
         return "  ".join(padded).rstrip()
 
-    return "\n".join([line(head), line(["─" * width for width in widths]), *(line(row) for row in rows)])
+    return "\n".join([line(head), line(["-" * width for width in widths]), *(line(row) for row in rows)])
 
 
-def render_text(report: Mapping[str, Any]) -> str:
+def render_text(report: Report) -> str:
     """The whole report; ends with a newline."""
     rows = []
     for run in report["runs"]:
         fault = run["title"]
         for row in run["verdicts"]:
+            if row["measure"] != "outage_us" and row["result"] == "pass" and not row["value"]:
+                continue
             measure = "" if row["measure"] == "outage_us" else f" {row['measure'].rsplit('_us', 1)[0]}"
             rows.append(
                 [
@@ -42,25 +44,19 @@ def render_text(report: Mapping[str, Any]) -> str:
             fault = ""
     parts = [report["title"], ""]
     parts.append(table(["FAULT", "PROBE", "OUTAGE", "BUDGET", "VERDICT"], rows, right=(2, 3)))
-    reasons = [
-        f"  {run['title']}, {row['probe']}: {row['reason']}"
-        for run in report["runs"]
-        for row in run["verdicts"]
-        if row["result"] in ("fail", "inconclusive")
-    ]
+    reasons = []
+    for run in report["runs"]:
+        lines = [explain_outage(run)] if run.get("cause") and find_longest_outage_us(run) else []
+        reasons += [f"  {run['title']}: {line}" for line in [*lines, *_list_breaches(run)]]
     if reasons:
         parts += ["", "Why:", *reasons]
-    comparison = report.get("comparison")
-    if comparison:
-        parts += ["", f"Against {comparison['with']}: {comparison['headline']}"]
     return "\n".join([*parts, "", headline(report), ""])
 
 
-def render_result(run: Mapping[str, Any]) -> str:
-    """One drill in one line: its verdict, and the longest outage among the rows that led to this verdict."""
-    rows = [row for row in run["verdicts"] if row["result"] == run["verdict"]]
-    word = verdict_word(run["verdict"])
-    if not rows:
-        return f"{run['title']}: {word}"
-    worst = max(rows, key=lambda row: (row["value"] or 0) if row["measure"] == "outage_us" else -1)
-    return f"{run['title']}: {word}, {worst['probe']}: {worst['reason']}"
+def render_result(run: Run) -> str:
+    """Return one drill in one line: the verdict, the outage, its cause, and what is over the budget."""
+    return f"{verdict_word(run['verdict'])}  {run['title']}: {'; '.join([explain_outage(run), *_list_breaches(run)])}"
+
+
+def _list_breaches(run: Run) -> list[str]:
+    return [f"{row['probe']}: {row['reason']}" for row in run["verdicts"] if row["result"] in ("fail", "inconclusive")]

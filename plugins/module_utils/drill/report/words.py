@@ -6,11 +6,10 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
-from typing import Any, Optional
+from typing import Optional
 
 from ..verdict.measures import MEASURES, show_us
-
-__all__ = ["VERDICT_WORDS", "headline", "moment", "one_line", "outage_text", "probe_target", "shown", "verdict_word"]
+from .types import ProbeResult, Report, Run
 
 VERDICT_WORDS: Mapping[str, str] = {
     "pass": "within budget",
@@ -35,13 +34,13 @@ def shown(measure: str, value: Optional[int]) -> str:
     return "–" if value is None else MEASURES[measure].show(value)
 
 
-def probe_target(probe: Mapping[str, Any]) -> str:
+def probe_target(probe: ProbeResult) -> str:
     """Where the probe asked: an address, with the port where there is one."""
     host = f"[{probe['target']}]" if ":" in probe["target"] and probe["port"] else probe["target"]
     return f"{host}:{probe['port']}" if probe["port"] else str(host)
 
 
-def outage_text(probe: Mapping[str, Any]) -> str:
+def outage_text(probe: ProbeResult) -> str:
     """The probe's outage with what it is made of."""
     outages = probe["outages"]
     if not probe["sent"]:
@@ -55,7 +54,25 @@ def outage_text(probe: Mapping[str, Any]) -> str:
     return ", ".join(parts)
 
 
-def headline(report: Mapping[str, Any]) -> str:
+def format_seconds(milliseconds: float) -> str:
+    """Return a duration for a sentence: 150 ms, 4.7 s, 5 s."""
+    return f"{milliseconds:.0f} ms" if milliseconds < 1000 else f"{round(milliseconds / 1000, 1):g} s"
+
+
+def find_longest_outage_us(run: Run) -> int:
+    """Return the outage of the probe that has lost most."""
+    return max((probe["measures"]["outage_us"] for probe in run["probes"]), default=0)
+
+
+def explain_outage(run: Run) -> str:
+    """Return the outage with its cause, such as ``4.7 s: heartbeat_deadtime is 5 s``."""
+    outage_us = find_longest_outage_us(run)
+    if not outage_us:
+        return "no outage"
+    return ": ".join(filter(None, [format_seconds(outage_us / 1000), run.get("cause")]))
+
+
+def headline(report: Report) -> str:
     """The whole report in one sentence."""
     runs = report["runs"]
     count = f"{len(runs)} drill{'s' if len(runs) != 1 else ''}"

@@ -36,8 +36,6 @@ class ProbeAnalysis:
     holdings: Sequence[Holding]
     moves: int
     two_holders_us: int
-    breaks: int
-    """How often a stream broke."""
     lost_sessions: int
     """How often a server began another session than the one it was asked for."""
     stale_us: int
@@ -122,7 +120,6 @@ def analyse(samples: Sequence[Sample], interval_us: int, *, fault_us: int | None
         holdings=holdings,
         moves=moves(holdings),
         two_holders_us=two_holders_us(since, interval_us),
-        breaks=_noted(seen, "broke"),
         lost_sessions=_noted(ordered, "lost_session"),
         stale_us=_noted([sample for sample in since if not is_lost(sample)], "entry") * interval_us,
     )

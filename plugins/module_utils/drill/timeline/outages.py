@@ -41,11 +41,13 @@ class Outage:
     """False: there was no good answer before it in this run."""
     blind_us: int = 0
     """How much of ``at_most_us`` the probe was not run itself."""
+    unseen_us: int = 0
+    """How much of that lies between ``begin_us`` and ``end_us``."""
 
     @property
     def us(self) -> int:
-        """The estimated length."""
-        return self.end_us - self.begin_us
+        """The estimated length. Time in which the client did not look is not counted."""
+        return self.end_us - self.begin_us - self.unseen_us
 
 
 @dataclass
@@ -105,4 +107,5 @@ def _close(current: _Open, end_us: int, recovered: bool, blind: Sequence[Span]) 
         recovered=recovered,
         answered_before=current.good_before_us is not None,
         blind_us=overlap_us(blind, from_us, end_us),
+        unseen_us=overlap_us(blind, current.first_us, end_us),
     )

@@ -7,14 +7,17 @@ from __future__ import annotations
 import difflib
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Union
 
 from .measures import MEASURES
 
-__all__ = ["Budget", "BudgetError", "budget_for", "parse_budgets"]
+__all__ = ["Budget", "BudgetError", "Budgets", "budget_for", "parse_budgets"]
 
 BLIND_MS = 100.0
 EVERY_PROBE = "*"
+
+#: As operators write them: name or kind of a probe, or ``*`` -> the outage in milliseconds, or measure -> limit.
+Budgets = Mapping[str, Union[float, Mapping[str, float]]]
 
 
 class BudgetError(ValueError):
@@ -35,7 +38,7 @@ class Budget:
     where it could be a breach, makes the verdict inconclusive."""
 
 
-def parse_budgets(raw: Mapping[str, Any]) -> dict[str, Budget]:
+def parse_budgets(raw: Budgets) -> dict[str, Budget]:
     """Budgets as operators write them. Keys: a probe's name, a kind of probe, or ``*``.
 
     Values: a number, the outage in ms; or ``{outage_ms: …, errors: …, blind_ms: …}``.

@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from enum import Enum
-from typing import Any, Optional
+from typing import Optional, TypedDict
 
 from .budget import Budget
 from .measures import MEASURES, Measure, show_us
@@ -42,6 +42,17 @@ class Evidence:
     """How much outage may lie where the probe did not look."""
 
 
+class Verdict(TypedDict):
+    """A ``Row`` in a report. Durations are microseconds."""
+
+    probe: str
+    measure: str
+    value: Optional[int]
+    budget: Optional[int]
+    result: str
+    reason: str
+
+
 @dataclass(frozen=True)
 class Row:
     """One line of the verdict."""
@@ -53,7 +64,7 @@ class Row:
     result: Result
     reason: str
 
-    def as_dict(self) -> dict[str, Any]:
+    def as_dict(self) -> Verdict:
         """JSON-ready."""
         return {
             "probe": self.probe,
@@ -109,8 +120,9 @@ def _row(probe: str, measure: Measure, limit: Optional[int], evidence: Evidence,
         return Row(probe, measure.name, value, limit, Result.FAIL, said)
     if evidence.hidden_us > budget.blind_us and _could_hide(measure, value, limit, evidence):
         said = (
-            f"{measure.label} {shown} as far as seen, but the probe itself was not run for up to "
-            f"{show_us(evidence.hidden_us)} at a time: that could hide more than the budget of {measure.show(limit)}"
+            f"the client is too busy for one probe every {show_us(evidence.interval_us)}: it did not look for "
+            f"{show_us(evidence.hidden_us)}. With {measure.label} {shown}, that could hide more than the budget of "
+            f"{measure.show(limit)}"
         )
         return Row(probe, measure.name, value, limit, Result.INCONCLUSIVE, said)
     return Row(probe, measure.name, value, limit, Result.PASS, _within(measure, value, limit, evidence))
@@ -130,13 +142,3 @@ def _within(measure: Measure, value: int, limit: int, evidence: Evidence) -> str
         return f"{measure.label} {measure.show(value)}, exactly the budget"
     below = measure.show(limit - value)
     return f"{measure.label} {measure.show(value)}, {below} below the budget of {measure.show(limit)}"
-
-
-def exit_code(result: Result) -> int:
-    """For programs: 0 within budget (or none set), 1 over budget, 3 inconclusive."""
-    return {Result.FAIL: 1, Result.INCONCLUSIVE: 3}.get(result, 0)
-
-
-def results_of(rows: Sequence[Row]) -> list[Result]:
-    """The results alone."""
-    return [row.result for row in rows]

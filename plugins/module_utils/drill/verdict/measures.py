@@ -25,8 +25,6 @@ class Measure:
     budget_key: str
     label: str
     duration: bool
-    worse: str
-    """What it is called when there is more of it: "longer", "more"."""
     whole: bool = False
     """Blind time hides none. A write that was not sent in time is not missing; a session that is lost is missed by the
     next request."""
@@ -53,21 +51,20 @@ def show_us(value: int) -> str:
 
 
 _ROWS = (
-    Measure("outage_us", "outage_ms", "outage", True, "longer"),
-    Measure("longest_outage_us", "longest_outage_ms", "longest outage", True, "longer"),
-    Measure("errors", "errors", "attempts lost", False, "more"),
-    Measure("wrong", "wrong", "wrong answers", False, "more"),
-    Measure("broken_streams", "broken_streams", "broken streams", False, "more"),
-    Measure("lost_sessions", "lost_sessions", "sessions lost", False, "more", whole=True),
-    Measure("lost_writes", "lost_writes", "acknowledged writes lost", False, "more", whole=True),
-    Measure("lost_protected_writes", "lost_protected_writes", "protected writes lost", False, "more", whole=True),
-    Measure("duplicates", "duplicates", "writes that are there twice", False, "more", whole=True),
-    Measure("unpromised_writes", "unpromised_writes", "writes kept without acknowledgement", False, "more", whole=True),
-    Measure("two_holders_us", "two_holders_ms", "time with two holders", True, "longer"),
-    Measure("stale_us", "stale_ms", "time with a stale neighbour entry", True, "longer"),
-    Measure("moves", "moves", "moves", False, "more"),
-    Measure("latency_p99_us", "latency_p99_ms", "latency, 99th percentile", True, "slower"),
-    Measure("silence_us", "silence_ms", "longest time between two answers", True, "longer"),
+    Measure("outage_us", "outage_ms", "outage", True),
+    Measure("longest_outage_us", "longest_outage_ms", "longest outage", True),
+    Measure("errors", "errors", "attempts lost", False),
+    Measure("wrong", "wrong", "wrong answers", False),
+    Measure("lost_sessions", "lost_sessions", "sessions lost", False, whole=True),
+    Measure("lost_writes", "lost_writes", "acknowledged writes lost", False, whole=True),
+    Measure("lost_protected_writes", "lost_protected_writes", "protected writes lost", False, whole=True),
+    Measure("duplicates", "duplicates", "writes that are there twice", False, whole=True),
+    Measure("unpromised_writes", "unpromised_writes", "writes kept without acknowledgement", False, whole=True),
+    Measure("two_holders_us", "two_holders_ms", "time with two holders", True),
+    Measure("stale_us", "stale_ms", "time with a stale neighbour entry", True),
+    Measure("moves", "moves", "moves", False),
+    Measure("latency_p99_us", "latency_p99_ms", "latency, 99th percentile", True),
+    Measure("silence_us", "silence_ms", "longest time between two answers", True),
 )
 
 MEASURES: Mapping[str, Measure] = {measure.name: measure for measure in _ROWS}
@@ -97,8 +94,6 @@ def measures_of(analysis: ProbeAnalysis, kind: str = "") -> dict[str, int]:
     if analysis.holdings:
         found["moves"] = analysis.moves
         found["two_holders_us"] = analysis.two_holders_us
-    if kind == "stream":
-        found["broken_streams"] = analysis.breaks
     if kind == "session":
         found["lost_sessions"] = analysis.lost_sessions
     if kind == "neighbour":

@@ -159,6 +159,12 @@ class Node:
         """The port for HTTP."""
         return get_http_port(self.settings)
 
+    @property
+    def ca_file(self) -> str:
+        """The certificate authority for HTTP, or ''."""
+        authorities = to_list(self.settings.get(HTTP_CA))
+        return os.path.join(self.config_dir, authorities[0]) if authorities else ""
+
     @cached_property
     def sockets(self) -> list[Listener]:
         """The TCP sockets of all programs on this machine that wait for clients."""
@@ -181,9 +187,7 @@ class Node:
         host = to_list(get_first(self.settings, HTTP_HOSTS, "_local_"))[0]
         host = "localhost" if host.startswith("_") or host in ("0.0.0.0", "::") else host
         is_tls = self.settings.get(HTTP_TLS) == "true"
-        authorities = to_list(self.settings.get(HTTP_CA))
-        ca_file = os.path.join(self.config_dir, authorities[0]) if authorities else ""
-        client = Client(host, self.port, Credentials(is_tls, ca_file, self.user, self.password))
+        client = Client(host, self.port, Credentials(is_tls, self.ca_file, self.user, self.password))
         try:
             client.call("GET", LOCAL_NODE)
         except Untrusted as error:

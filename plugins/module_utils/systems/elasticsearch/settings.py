@@ -56,20 +56,25 @@ def get_roles(settings: Settings) -> list[str]:
     return [role for role in ("master", "data", "ingest") if settings.get(f"node.{role}") != "false"]
 
 
+def compute_fault_detection_ms(settings: Settings) -> int:
+    """Return how long the other nodes need to notice that the master is silent."""
+    check = "cluster.fault_detection.leader_check"
+    retries = str(settings.get(f"{check}.retry_count", ""))
+    check_ms = _get_ms(settings, f"{check}.interval", 1000) + _get_ms(settings, f"{check}.timeout", 10000)
+    return (int(retries) if retries.isdigit() else 3) * check_ms
+
+
 def compute_longest_election_ms(settings: Settings) -> int:
     """Return how long the cluster can be without a master after that node has lost its power."""
-
-    def get_ms(name: str, default: int) -> int:
-        match = re.fullmatch(r"([0-9]+)(ms|s|m)", str(settings.get(f"cluster.{name}", "")))
-        return int(match.group(1)) * _MILLISECONDS[match.group(2)] if match else default
-
-    check = "fault_detection.leader_check"
-    retries = str(settings.get(f"cluster.{check}.retry_count", ""))
-    check_ms = get_ms(f"{check}.interval", 1000) + get_ms(f"{check}.timeout", 10000)
     # Checks have to fail, an election takes 5 s, and the new master waits for the dead one; 2 s of that overlap.
     return (
-        (int(retries) if retries.isdigit() else 3) * check_ms + 5000 + max(0, get_ms("publish.timeout", 30000) - 2000)
+        compute_fault_detection_ms(settings) + 5000 + max(0, _get_ms(settings, "cluster.publish.timeout", 30000) - 2000)
     )
+
+
+def _get_ms(settings: Settings, name: str, default: int) -> int:
+    match = re.fullmatch(r"([0-9]+)(ms|s|m)", str(settings.get(name, "")))
+    return int(match.group(1)) * _MILLISECONDS[match.group(2)] if match else default
 
 
 def isolate_settings(settings: Settings) -> Settings:

@@ -18,7 +18,7 @@ from ...pipeline.types import Arguments, StateQuery
 from . import allocation, disk, health, shards
 from .api import ApiError, Client, Unreachable
 from .local import LOCAL_NODE, PACKAGE_DATA, ROLE_MARK, Node, read_version
-from .settings import FOR_CLIENTS, SHARED, compute_longest_election_ms
+from .settings import FOR_CLIENTS, SHARED, compute_fault_detection_ms, compute_longest_election_ms
 from .types import NodeView, Params, State, View
 
 _FILTER = (
@@ -98,6 +98,8 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         "version": read_version(node.home),
         "settings": {name: node.settings[name] for name in (*SHARED, *FOR_CLIENTS) if name in node.settings},
         "longest_election_ms": compute_longest_election_ms(node.settings),
+        "fault_detection_ms": compute_fault_detection_ms(node.settings),
+        "ca_file": node.ca_file,
         "is_foreign": bool(data and node.settings) and ROLE_MARK not in node.unit_text and not node.is_masked,
         "data": data,
         "joined": service.joined_file if os.path.exists(service.joined_file) else joined_unit,

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from ...pipeline.system import System
-from . import config, health, params, plan, rules, state, values
+from . import config, drill, health, params, plan, rules, state, values
 from .types import Config, Params, State, Validation, Values
 
 ELASTICSEARCH: System[Params, State, Values, Config, Validation] = System(
@@ -20,6 +20,7 @@ ELASTICSEARCH: System[Params, State, Values, Config, Validation] = System(
     check_health=health.check_health,
     list_served=health.list_served,
     list_secrets=config.list_secrets,
+    describe_drill=drill.describe_drill,
     logs="'journalctl -u elasticsearch'",
     list_client_ports=health.list_client_ports,
     facts=("network",),

@@ -170,6 +170,10 @@ class State(View, CommonState):
     #: only those of settings.SHARED and settings.FOR_CLIENTS
     settings: Settings
     longest_election_ms: int
+    #: the part of it until the others notice
+    fault_detection_ms: int
+    #: the certificate authority for clients, or ''
+    ca_file: str
     is_foreign: bool
     data: dict[str, Identity]
     #: the file that shows that the node has been in a cluster, or ''

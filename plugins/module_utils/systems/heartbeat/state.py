@@ -15,7 +15,7 @@ from ...host.process import Run, poll
 from ...pipeline.types import StateQuery
 from .config import MARK
 from .health import Expected, find_node_problems
-from .status import Ask, get_holders, get_peer_states, list_addresses, list_held_groups, read_status
+from .status import Ask, get_holders, get_peer_states, list_addresses, list_held_groups, read_status, read_timers
 from .types import Params, RunningState, State
 
 LINUX_HA_RUNS = (
@@ -76,6 +76,7 @@ def read_state(
             )
             for group in groups
         ],
+        "timers_ms": read_timers(ask) if groups else {},
         "interfaces": network.read_interfaces(run),
         "default_interface": network.read_default_interface(run),
     }

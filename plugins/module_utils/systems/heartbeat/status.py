@@ -98,6 +98,14 @@ def read_status(ask: Ask) -> Status:
     return status
 
 
+def read_timers(ask: Ask) -> dict[str, int]:
+    """Return keepalive, warntime and deadtime in milliseconds; nothing if the daemon does not report them."""
+    try:
+        return dict(ask({"command": "metrics"}).get("times_ms", {}))
+    except (OSError, ValueError):
+        return {}
+
+
 def get_holders(status: Status) -> dict[str, Optional[str]]:
     """Return group key -> the node that holds it, as this daemon sees it; None for a group without a holder."""
     return {group["key"]: group.get("holder") for group in status["groups"]}

@@ -92,6 +92,8 @@ class State(RunningState):
     """The result of the module heartbeat_info."""
 
     offers: list[Offer]
+    #: keepalive, warntime and deadtime of a daemon that holds a group; otherwise empty
+    timers_ms: dict[str, int]
     interfaces: Interfaces
     default_interface: str
 

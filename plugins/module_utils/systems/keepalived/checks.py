@@ -77,6 +77,22 @@ def find_direct_routing(document: Document) -> list[str]:
     ]
 
 
+def compute_check_s(document: Document, instance: str) -> float:
+    """Return how long the slowest script of an instance takes to fail: its runs, and its timeout. 0 without one."""
+
+    def get_number(script: Statement, keyword: str, default: float) -> float:
+        text = get_value(script.block, keyword)
+        return float(text) if text.replace(".", "", 1).isdecimal() else default
+
+    sections = list_sections(document, instance)
+    tracked = {entry.keyword for section in sections for entry in merge_blocks(section.block, "track_script")}
+    seconds = [0.0]
+    for script in (entry for entry in find_all(document.statements, "vrrp_script") if entry.value in tracked):
+        interval = get_number(script, "interval", 1)
+        seconds.append(interval * get_number(script, "fall", 1) + get_number(script, "timeout", interval))
+    return max(seconds)
+
+
 def list_checked_names(document: Document, instance: str) -> list[str]:
     """Return the arguments of the checks that decide about an instance, or their programs if they have none.
 

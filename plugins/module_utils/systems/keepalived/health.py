@@ -57,24 +57,24 @@ def _check_nodes(states: Mapping[str, State]) -> Health:
             nodes_by_hash.setdefault(state["shared_hash"], []).append(node)
     if len(nodes_by_hash) > 1:
         problems.append("the configurations differ: " + "; ".join(", ".join(nodes) for nodes in nodes_by_hash.values()))
-    not_checked = [f"{node}: not checked: {entry}" for node, state in states.items() for entry in state["not_checked"]]
+    warnings = [f"{node}: not checked: {entry}" for node, state in states.items() for entry in state["not_checked"]]
     if len(running) > 1 and set(nodes_by_hash) == {""}:
-        not_checked.append(
+        warnings.append(
             "not checked: this role did not write keepalived.conf, so the files were not compared. Of the running "
             "instances, router id, addresses, version and advert interval were compared"
         )
     if running and not names:
-        not_checked.append("not checked: keepalived runs no VRRP instance, and virtual servers are not examined")
-        return Health(problems, "keepalived runs, but no node holds an address.", not_checked)
+        warnings.append("not checked: keepalived runs no VRRP instance, and virtual servers are not examined")
+        return Health(problems, "keepalived runs, but no node holds an address.", warnings)
     held = {node: [_describe_instance(state, name) for name in state["held_here"]] for node, state in states.items()}
     drained = [node for node, state in states.items() if state["is_in_maintenance"]]
-    not_checked += vips.list_missing_standbys(held, drained)
-    not_checked += [
+    warnings += vips.list_missing_standbys(held, drained)
+    warnings += [
         f"{node}: keepalived does not start at boot. Set keepalived_enabled to true, or start it after each boot"
         for node, state in running.items()
         if not state["is_enabled"] and any(other["is_enabled"] for other in running.values())
     ]
-    return Health(problems, vips.describe_holders(held, drained), not_checked)
+    return Health(problems, vips.describe_holders(held, drained), warnings)
 
 
 def list_ready_nodes(states: Mapping[str, State]) -> list[str]:

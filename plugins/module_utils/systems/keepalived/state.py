@@ -16,7 +16,7 @@ from ...host.listeners import build_offer, read_listeners
 from ...host.packages import detect_os_family
 from ...host.process import HostError, Run, poll, read_arguments
 from ...pipeline.types import StateQuery
-from .checks import find_maintenance_file, list_checked_names
+from .checks import compute_check_s, find_maintenance_file, list_checked_names
 from .dump import request_dump
 from .header import parse_header
 from .health import find_node_problems
@@ -126,6 +126,7 @@ def _read_once(run: Run, arguments: StateArguments, holds: Sequence[str]) -> Sta
         "held_here": [],
         "offers": [],
         "standby_offers": [],
+        "check_seconds": {router["name"]: compute_check_s(document, router["name"]) for router in routers},
         "vips": sorted(set(list_vips(routers))),
         "config_file": options.config_file,
         "is_foreign": bool(document.statements or unreadable) and not header.shared_hash and (pid > 0 or is_enabled),

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from ...pipeline.system import System
-from . import config, health, params, plan, rules, state, values
+from . import config, drill, health, params, plan, rules, state, values
 from .types import Config, Params, State, Validation, Values
 
 KEEPALIVED: System[Params, State, Values, Config, Validation] = System(
@@ -21,5 +21,6 @@ KEEPALIVED: System[Params, State, Values, Config, Validation] = System(
     list_served=health.list_served,
     list_secrets=config.list_secrets,
     list_offers=lambda state: state["offers"],
+    describe_drill=drill.describe_drill,
     logs="'journalctl -u keepalived'",
 )

@@ -100,6 +100,7 @@ class State(DaemonState):
     held_here: list[str]
     offers: list[Offer]
     standby_offers: list[Offer]
+    check_seconds: dict[str, float]
     vips: list[str]
     config_file: str
     is_foreign: bool

@@ -20,6 +20,7 @@ from .cib.describe import format_configuration
 from .cib.elements import get_id, is_move_constraint, make_empty_cib
 from .cib.existing import find_unfenced_members, is_in_run_maintenance, read_member_names, read_properties
 from .cib.schema import parse_boolean
+from .cib.timers import may_fail_back, read_fence_delays, read_timers
 from .cli import Cli, read_cib_from_disk
 from .corosync import qdevice
 from .corosync.changes import COMPARED_SECTIONS, find_secret_keys
@@ -108,6 +109,9 @@ def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
         resources=list(map(get_id, cib.findall("configuration/resources/*"))),
         addresses=[pair.get("value", "") for pair in cib.findall(".//primitive[@class='ocf']/*/nvpair[@name='ip']")],
         moves={get_id(entry): entry.get("rsc", "") for entry in cib.iter("rsc_location") if is_move_constraint(entry)},
+        timers_ms=read_timers(cib),
+        fence_delays_ms=read_fence_delays(cib),
+        may_fail_back=may_fail_back(cib),
         has_probes=parse_boolean(properties.get("enable-startup-probes")) is not False,
         stops_all=bool(parse_boolean(properties.get("stop-all-resources"))),
         paused_monitors=[

@@ -8,6 +8,7 @@ from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
 from .checks import check_configs
 from .config import COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, list_secrets, render_config
+from .drill import describe_drill
 from .health import check_health, list_served_addresses
 from .params import parse_params
 from .plan import plan_change
@@ -43,6 +44,7 @@ PACEMAKER = System(
     list_served=list_served_addresses,
     list_secrets=list_secrets,
     list_offers=lambda state: state["offers"],
+    describe_drill=describe_drill,
     logs="'journalctl -u corosync -u pacemaker'",
     facts=("distribution", "network", "platform"),
 )

@@ -183,6 +183,10 @@ class CibSummary(TypedDict):
     #: constraint that a move has left -> its resource
     moves: dict[str, str]
     has_probes: bool
+    #: see ``cib/timers.py``
+    timers_ms: dict[str, float]
+    fence_delays_ms: dict[str, float]
+    may_fail_back: bool
     #: the property stop-all-resources
     stops_all: bool
     #: the resources with a monitor that is disabled

@@ -89,6 +89,9 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
         slots=0,
         ranges="",
         has_slot_0=False,
+        unit="",
+        node_timeout_ms=0,
+        client_files={},
         has_keys=False,
     )
 
@@ -104,9 +107,12 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
             is_member = info["cluster_enabled"] == "1"
             lines = parse_nodes(client.call("CLUSTER", "NODES")) if is_member else ()
             state = _describe_running(info, lines, int(local.started.config.get("tls-port", "0")))
+            timeout_ms = local.started.config.get("cluster-node-timeout", "15000")
             if client.credentials.renamed.get("CONFIG") != "":
+                timeout_ms = client.call("CONFIG", "GET", "cluster-node-timeout")[-1]
                 # A server that was built without TLS returns nothing.
                 state["tls_port"] = int([0, *client.call("CONFIG", "GET", "tls-port")][-1])
+            state.update({"unit": local.unit, "node_timeout_ms": int(timeout_ms), "client_files": local.client_files})
             if write_test and not is_member and state["is_master"]:
                 _write_as_client(local, client.credentials, state["tls_port"])
             if write_test and client.credentials.renamed.get("ACL") != "":
@@ -159,6 +165,9 @@ def _describe_running(info: dict[str, str], lines: tuple[NodeLine, ...], tls_por
         slots=len(slots),
         ranges=format_ranges(slots),
         has_slot_0=0 in slots,
+        unit="",
+        node_timeout_ms=0,
+        client_files={},
         has_keys="db0" in info,
     )
 

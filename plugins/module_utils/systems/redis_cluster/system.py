@@ -7,6 +7,7 @@ from __future__ import annotations
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
 from . import config
+from .drill import describe_drill
 from .health import check_health, list_served
 from .params import parse_params
 from .plan import plan_change
@@ -36,6 +37,7 @@ REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
     check_health=check_health,
     list_served=list_served,
     list_secrets=config.list_secrets,
+    describe_drill=describe_drill,
     logs="the journal of the instances (by default: journalctl -u 'steadfast-redis@*')",
     facts=["network"],
 )

@@ -227,6 +227,11 @@ class InstanceState(TypedDict):
     slots: int
     ranges: str
     has_slot_0: bool
+    unit: str
+    #: ``cluster-node-timeout`` as it runs; 0 unless it runs
+    node_timeout_ms: int
+    #: what a client needs on this node: password_file, and with TLS ca_file, cert_file and key_file
+    client_files: dict[str, str]
     has_keys: bool
 
 

@@ -74,7 +74,7 @@ def check_health(states: Mapping[str, State]) -> Health:
     return Health(
         problems=problems,
         summary=" ".join(f"{title}: {', '.join(names) or 'none'}." for title, names in parts.items()),
-        not_checked=[f"{host}: {message}" for host, state in states.items() for message in state["not_checked"]]
+        warnings=[f"{host}: {message}" for host, state in states.items() for message in state["not_checked"]]
         + _check_redundancy(states),
     )
 

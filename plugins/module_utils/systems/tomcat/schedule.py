@@ -75,6 +75,7 @@ def _predict_state(instance: TomcatInstance, backend: Backend) -> InstanceState:
         secret_mark=mark_secret(backend["secret"]),
         ports=[port for port in opened if port > 0],
         attribute_pattern="",
+        peer_timeout_ms=0,
         replication=[],
         receiver="",
         membership=None,

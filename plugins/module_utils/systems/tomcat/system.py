@@ -7,6 +7,7 @@ from __future__ import annotations
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
 from .config import TEMPLATES, list_secrets, render_config
+from .drill import describe_drill
 from .health import check_health, list_client_ports, list_served
 from .params import parse_params
 from .plan import plan_change
@@ -43,6 +44,7 @@ TOMCAT = System[Params, State, Values, Config, Validation](
     check_health=check_health,
     list_served=list_served,
     list_secrets=list_secrets,
+    describe_drill=describe_drill,
     logs="'journalctl -u steadfast-tomcat@NAME', mod_jk.log and Apache's error log",
     list_client_ports=list_client_ports,
     other_roles=("mod_jk",),

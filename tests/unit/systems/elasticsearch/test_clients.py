@@ -51,7 +51,7 @@ def test_the_plan_names_what_clients_have_to_change(before: dict[str, Any], afte
 def test_green_is_not_enough(view: dict[str, Any], problem: str, warning: str) -> None:
     verdict = health.check_health({host: state(host, **view) for host in HOSTS})
     assert [problem in message for message in verdict.problems] == [True] * bool(problem)
-    assert [warning in message for message in verdict.not_checked] == [True] * bool(warning)
+    assert [warning in message for message in verdict.warnings] == [True] * bool(warning)
 
 
 def test_two_data_nodes_on_one_machine_get_a_warning() -> None:

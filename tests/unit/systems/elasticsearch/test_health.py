@@ -108,7 +108,7 @@ def test_a_node_that_was_stopped_by_hand_is_a_warning_while_clients_are_served()
     assert health.check_health(states).problems, "in a drill, the node reports that it does not run"
     states["es3"]["problems"] = []
     verdict = health.check_health(states)
-    assert (verdict.problems, verdict.not_checked[0]) == ([], "es3: by hand")
+    assert (verdict.problems, verdict.warnings[0]) == ([], "es3: by hand")
     states["es1"] = state("es1", unassigned=[{**shard, "holders": []}])
     assert health.check_health(states).problems[-1] == "es3: by hand"
     assert "clients are not served" in health.check_health({"es3": states["es3"]}).problems[0]
@@ -116,4 +116,4 @@ def test_a_node_that_was_stopped_by_hand_is_a_warning_while_clients_are_served()
 
 def test_a_vote_that_an_operator_has_taken_is_a_warning() -> None:
     verdict = health.check_health(World().seeing(voting=["es1"], excluded_voters=["es3"]).states)
-    assert (verdict.problems, "es3 may not vote" in str(verdict.not_checked)) == ([], True)
+    assert (verdict.problems, "es3 may not vote" in str(verdict.warnings)) == ([], True)

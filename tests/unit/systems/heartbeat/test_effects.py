@@ -237,7 +237,7 @@ def test_a_node_that_was_stopped_by_hand_gets_only_its_files(tmp_path: Path) -> 
     pair.stop("n2", STOP)
     verdict = health.check_health(pair.states)
     assert (pair.describe_plan(), pair.plan().warnings, verdict.problems) == ("", [f"n2: {STOP}"], [])
-    assert f"n2: {STOP}" in verdict.not_checked
+    assert f"n2: {STOP}" in verdict.warnings
     pair.change(deadtime="9")
     assert pair.describe_plan() == "n1 reload: nothing; n2 write: nothing"
     assert (pair.plan().turns[-1].tasks, pair.plan().expected["n1"]) == (["apply", "load"], {"absent": ["n2"]})

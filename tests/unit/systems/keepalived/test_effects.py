@@ -268,7 +268,7 @@ def test_a_node_that_was_stopped_by_hand_gets_only_its_files(group: ServingGroup
     group.stop("n2", STOP)
     verdict = health.check_health(group.states)
     assert (group.describe_plan(), group.plan().warnings, verdict.problems) == ("", [f"n2: {STOP}"], [])
-    assert {f"n2: {STOP}", "no node can take over if n1 fails"} <= set(verdict.not_checked)
+    assert {f"n2: {STOP}", "no node can take over if n1 fails"} <= set(verdict.warnings)
     group.change(priority_step=5)
     assert group.describe_plan() == "n1 reload: nothing; n2 write: nothing"
     assert group.plan().turns[-1].tasks == ["apply", "load"]

@@ -104,7 +104,7 @@ def test_a_healthy_group_ends_with_who_holds_what() -> None:
         }
     )
     assert verdict.problems == []
-    assert verdict.not_checked == ["n3 is drained, and takes no address if another node fails"]
+    assert verdict.warnings == ["n3 is drained, and takes no address if another node fails"]
     assert verdict.summary == "n1 holds web (192.0.2.100); n2 is ready to take over; n3 is drained."
 
 
@@ -112,7 +112,7 @@ def test_files_that_the_role_did_not_write_are_not_called_equal() -> None:
     verdict = health.check_health(
         {"n1": make_state("master", shared_hash=""), "n2": make_state("backup", shared_hash="")}
     )
-    assert ["the files were not compared" in message for message in verdict.not_checked] == [True]
+    assert ["the files were not compared" in message for message in verdict.warnings] == [True]
 
 
 @pytest.mark.parametrize(
@@ -142,7 +142,7 @@ def test_a_group_without_a_master_is_not_healthy() -> None:
 def test_a_group_without_instances_is_not_called_ready() -> None:
     verdict = health.check_health({"n1": make_state("backup", instances={})})
     assert "ready" not in verdict.summary
-    assert verdict.not_checked
+    assert verdict.warnings
 
 
 @pytest.mark.parametrize(

@@ -36,7 +36,7 @@ def test_it_is_a_warning_unless_it_is_unclean() -> None:
     cluster = stop_nodes(3)
     plan, states = cluster.plan(), cluster.check().states
     assert (plan.steps, plan.expected["db1"]) == ([], {"expected_nodes": ["db1", "db2"]})
-    assert f"db3: {STOP}" in set(plan.warnings) & set(PACEMAKER.check_health(states).not_checked)
+    assert f"db3: {STOP}" in set(plan.warnings) & set(PACEMAKER.check_health(states).warnings)
     assert "db3" not in "".join(PACEMAKER.check_health(states).problems)
     assert "db3 is unclean" in "".join(PACEMAKER.check_health(cluster.check({"nodes/db3": UNCLEAN}).states).problems)
 

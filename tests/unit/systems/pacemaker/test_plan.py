@@ -287,7 +287,7 @@ def test_a_file_that_cannot_be_parsed_is_never_fine() -> None:
     for machine in cluster.machines:
         machine.conf += "}\n"
     assert "corosync.conf is damaged" in health.check_health(cluster.check().states).problems[0]
-    assert "cannot be parsed" in health.check_health(cluster.check(FOREIGN).states).not_checked[0]
+    assert "cannot be parsed" in health.check_health(cluster.check(FOREIGN).states).warnings[0]
     with pytest.raises(ValidationError, match="pacemaker_replace_config"):
         cluster.plan(FOREIGN)
 

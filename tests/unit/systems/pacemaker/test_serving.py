@@ -110,11 +110,11 @@ def test_an_address_that_a_crash_has_left_is_named(judge: Any) -> None:
 def test_redundancy_that_was_given_up_is_a_warning(facts: dict[str, Any], words: str, judge: Any) -> None:
     verdict = health.check_health({"db1": judge("db1", facts)})
     assert verdict.problems == []
-    assert words in verdict.not_checked[0]
+    assert words in verdict.warnings[0]
 
 
 def test_one_node_is_a_warning() -> None:
-    assert "one node" in health.check_health(Simulator(1).check().states).not_checked[0]
+    assert "one node" in health.check_health(Simulator(1).check().states).warnings[0]
 
 
 def test_wait_for_all_is_named_in_place_of_its_symptoms(judge: Any) -> None:

@@ -205,7 +205,7 @@ def test_consent_that_is_not_needed_gets_a_warning() -> None:
 def test_a_problem_of_the_cluster_is_listed_once() -> None:
     report = {"problems": ["shared"], "warnings": ["no replicas"], "nodes": {}}
     states: Any = {host: make_state(problems=["own", "shared"], cluster=report) for host in HOSTS}
-    assert check_health(states).not_checked == ["no replicas"]
+    assert check_health(states).warnings == ["no replicas"]
     assert check_health(states).problems == ["n1: own", "n2: own", "n3: own", "shared"]
 
 
@@ -242,7 +242,7 @@ def test_a_stop_by_hand_is_a_warning_while_clients_are_served(silent_id: str, re
     report = {"problems": ["refused"], "warnings": [], "nodes": {"x": {"id": silent_id, "reachable": False}}}
     states["n1"].update(cluster=report, problems=["refused"], problems_of_reachable=remaining)
     health = check_health(states)
-    first, *others = health.problems if problems else health.not_checked
+    first, *others = health.problems if problems else health.warnings
     assert first.startswith("n2:7001 was stopped by hand")
     assert (others, bool(health.problems)) == (problems, bool(problems))
 

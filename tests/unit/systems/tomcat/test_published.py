@@ -18,7 +18,7 @@ DEMO = yaml.safe_load((SETS / "demo.yml").read_text(encoding="utf-8"))
 GAMEDAY = yaml.safe_load((SETS / "gameday.yml").read_text(encoding="utf-8"))
 STEPS = {
     "tomcat": DEMO["drill_series"],
-    "tomcat-gameday": [step for drill in GAMEDAY["gameday_drills"] for step in drill["steps"]],
+    "tomcat-gameday": [step for drill in GAMEDAY["drill_gameday"] for step in drill["steps"]],
 }
 #: Promised by the keepalived group, whose own reports are held to it.
 OF_THE_ADDRESS = {"apache_broken", "address"}

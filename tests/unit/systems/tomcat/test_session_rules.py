@@ -139,7 +139,7 @@ def test_verify_warns_of_given_up_redundancy_and_fails_without_service(world: Wo
     states["lb"]["balancer"]["workers"] = {}
     health = check_health(states)
     assert health.problems == []
-    assert [text.partition(".")[0] for text in health.not_checked] == [
+    assert [text.partition(".")[0] for text in health.warnings] == [
         "Tomcat runs on app1 only",
         "Apache runs on lb only",
     ]

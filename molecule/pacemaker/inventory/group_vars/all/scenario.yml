@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Beside this file: the demo's drill set and the game day.
-drill_lead_ms: 1000
+drill_baseline_ms: 1000
 drill_steady_ms: 1500
 
 # Where records of runs and drills are kept.

@@ -4,7 +4,7 @@
 
 # Beside this file: the demo's drill set, which this scenario runs. Files are read in the order of their names.
 drill_title: "Pacemaker pair with a third party: what a failover costs, fencing included"
-drill_lead_ms: 1000
+drill_baseline_ms: 1000
 drill_steady_ms: 1500
 
 # Where records of runs and drills are kept.

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-drill_lead_ms: 1000
+drill_baseline_ms: 1000
 drill_steady_ms: 1500
 
 # the lab's connection is root already

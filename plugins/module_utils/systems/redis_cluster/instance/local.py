@@ -101,6 +101,20 @@ class LocalInstance:
         """Tell whether the run enables or disables its unit. It does so once for each change of the variable."""
         return self.is_enabled != is_wanted and not self.written.unit_text.endswith(BOOT_MARKS[is_wanted])
 
+    @property
+    def client_files(self) -> dict[str, str]:
+        """The files with which a client on this node reaches the cluster."""
+        config = self.started.config
+        names = {"ca_file": "tls-ca-cert-file", "cert_file": "tls-cert-file", "key_file": "tls-key-file"}
+        uses_tls, needs_certificate = config.get("tls-cluster") == "yes", config.get("tls-auth-clients", "yes") == "yes"
+        paths = {
+            name: config.get(key)
+            for name, key in names.items()
+            if uses_tls and (needs_certificate or name == "ca_file")
+        }
+        paths["password_file"] = f"{os.path.dirname(self.config_path)}/password"
+        return {name: path for name, path in paths.items() if os.path.exists(path)}
+
     def connect(self) -> Client:
         """Log in with the first password that is accepted. Raises CommandError, Unreachable."""
         for password in self._passwords:

@@ -60,6 +60,7 @@ class Server:
     listeners: list[tuple[Listener, int]]
     #: see ``InstanceState.replication``
     replication: list[str]
+    peer_timeout_ms: int
 
     @property
     def receiver(self) -> Optional[Listener]:
@@ -169,7 +170,19 @@ def parse_server(text: str, environment_text: str = "") -> Server:
         engine_line=document.lines[engine],
         listeners=_list_listeners(document, reader),
         replication=_describe_replication(engine, reader),
+        peer_timeout_ms=_compute_peer_timeout_ms(engine, reader),
     )
+
+
+def _compute_peer_timeout_ms(engine: Element, reader: _AttributeReader) -> int:
+    """The sender gives up on a silent peer, and then TcpFailureDetector tries to connect. The defaults are Tomcat's."""
+    if engine.find(".//Cluster") is None:
+        return 0
+    detectors = [
+        entry for entry in engine.iter("Interceptor") if entry.get("className", "").endswith("FailureDetector")
+    ]
+    sender_ms = max((reader.get_number(entry, "timeout", 3000) for entry in engine.iter("Transport")), default=3000)
+    return sender_ms + max((reader.get_number(entry, "connectTimeout", 1000) for entry in detectors), default=0)
 
 
 def _describe_replication(engine: Element, reader: _AttributeReader) -> list[str]:

@@ -241,6 +241,8 @@ class InstanceState(TypedDict):
     ports: list[int]
     #: Instances share sessions only if this is equal. Empty without a cluster.
     replication: list[str]
+    #: milliseconds that a request may wait for a peer that is silent; 0 without a cluster
+    peer_timeout_ms: int
     #: ``ADDRESS:PORT`` at which it receives sessions, or ''
     receiver: str
     #: None without a cluster, and if the instance does not report it

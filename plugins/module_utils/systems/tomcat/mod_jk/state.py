@@ -12,6 +12,7 @@ from ....pipeline.types import Findings
 from .. import ajp, ports
 from ..catalina.instances import is_absent
 from . import drains, sessions, status
+from .failover_rules import get_number
 from .parser import read_live
 from .types import BalancerState, ExpectedBalancer, Page, WorkerState
 from .workers_parser import WorkersFile
@@ -94,6 +95,7 @@ def read_balancer(
             packet_size=worker.packet_size,
             secret_mark=ajp.mark_secret(parsed.workers.get_secret(name)),
             is_member=any(member.name == name for member in members),
+            timeout_ms=get_number(worker, "ping_timeout") + get_number(worker, "socket_connect_timeout"),
             answers=name not in unreachable,
         )
         for name, worker in checked.items()

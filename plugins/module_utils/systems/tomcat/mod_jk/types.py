@@ -266,6 +266,8 @@ class WorkerState(TypedDict):
     secret_mark: str
     #: whether it is in a balancer; otherwise its route has no effect
     is_member: bool
+    #: milliseconds until mod_jk gives up on a Tomcat that is silent
+    timeout_ms: int
     answers: bool
 
 

@@ -1,0 +1,174 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Builds the first example of a page of the documentation in the lab, from the text of that page.
+
+Only addresses, fence devices, sources of packages and applications, and limits of the lab are replaced. No timer is.
+Ansible runs with its default settings, in the network of the lab's client: so the controller reaches the service.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+from collections.abc import Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import yaml
+from steadfast_lab import Lab
+
+HERE = Path(__file__).resolve().parent
+ROOT = HERE.parents[1]
+_WEB = ("web1", "web2")
+#: example -> the page that has it, its system, and its groups
+EXAMPLES: Mapping[str, tuple[str, str, Mapping[str, tuple[str, ...]]]] = {
+    "readme": ("README.md", "heartbeat", {"heartbeat": _WEB}),
+    "heartbeat": ("docs/roles/heartbeat.md", "heartbeat", {"heartbeat": _WEB}),
+    "keepalived": ("docs/roles/keepalived.md", "keepalived", {"keepalived": _WEB}),
+    "pacemaker": ("docs/roles/pacemaker.md", "pacemaker", {"pacemaker": (*_WEB, "web3")}),
+    "redis_cluster": ("docs/roles/redis_cluster.md", "redis_cluster", {"redis_cluster": ("db1", "db2", "db3")}),
+    "elasticsearch": ("docs/roles/elasticsearch.md", "elasticsearch", {"elasticsearch": ("es1", "es2", "es3")}),
+    "tomcat": ("docs/roles/tomcat.md", "tomcat", {"tomcat": ("app1", "app2", "app3"), "mod_jk": ("lb1", "lb2")}),
+}
+
+
+@dataclass(frozen=True)
+class Example:
+    """One example in a lab of its own."""
+
+    name: str
+
+    @property
+    def system(self) -> str:
+        """The system, and the name of its playbook."""
+        return EXAMPLES[self.name][1]
+
+    @property
+    def directory(self) -> Path:
+        """The operator's directory: inventory, logs and reports."""
+        return ROOT / "build" / "examples" / self.name
+
+    @property
+    def lab(self) -> Lab:
+        """The lab. Raises LabError unless it is up."""
+        return Lab.open(self._lab_name)
+
+    @property
+    def _lab_name(self) -> str:
+        return f"example-{self.name.replace('_', '-')}"
+
+    def build(self) -> None:
+        """Boot the machines, and run the playbook of the system. Raises RuntimeError."""
+        self.remove()
+        shutil.rmtree(self.directory, ignore_errors=True)
+        self.directory.mkdir(parents=True)
+        nodes = {host: {"groups": [group]} for group, hosts in EXAMPLES[self.name][2].items() for host in hosts}
+        topology = {
+            "lab": self._lab_name,
+            "release": "bookworm",
+            "nodes": {**nodes, "client": {"groups": ["lab_clients"]}},
+        }
+        (self.directory / "lab.yml").write_text(yaml.safe_dump(topology, sort_keys=False), encoding="utf-8")
+        subprocess.run([HERE / "lab", "up", self.directory / "lab.yml"], check=True, capture_output=True)
+        self._write_inventory()
+        if self.name == "readme":
+            subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", self.directory / "key"], check=True)
+        if self.system == "elasticsearch":
+            (self.directory / "elasticsearch.json").write_bytes(
+                subprocess.check_output([HERE / "lab", "archive", self.system])
+            )
+        variables = json.dumps({"example": self.name, "example_dir": str(self.directory), "ansible_pipelining": True})
+        self.check_playbook(str(HERE / "examples" / "prepare.yml"), "-e", variables, by_lab=True)
+        self.check_playbook(f"steadfast.ha.{self.system}")
+
+    def remove(self) -> None:
+        """Remove the lab, if there is one."""
+        subprocess.run([HERE / "lab", "down", "--lab", self._lab_name], check=False, capture_output=True)
+
+    def start_playbook(self, *arguments: str, by_lab: bool = False) -> subprocess.Popen[str]:
+        """Start ansible-playbook as the operator would; or ``by_lab``, from outside and with all machines."""
+        inventories = [self._lab_inventory] if by_lab else ["inventory.yml", "lab-inventory.yml"]
+        network = [] if by_lab else ["nsenter", "--net", f"--target={self.lab.state.nodes['client'].pid}"]
+        replacements = HERE / "examples" / f"{self.system}.yml"
+        options = (
+            ["-e", "ansible_connection=steadfast_lab"] if by_lab else ["-e", f"@{replacements}"] * replacements.exists()
+        )
+        environment = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
+        environment.update(
+            ANSIBLE_COLLECTIONS_PATH=os.environ.get("STEADFAST_COLLECTIONS_PATH", str(ROOT / "build" / "collections")),
+            ANSIBLE_CONNECTION_PLUGINS=str(HERE / "connection"),
+            ANSIBLE_SSH_CONTROL_PATH_DIR=f"/tmp/steadfast-ssh-{os.getpid()}",
+            PYTHONPATH=str(HERE),
+        )
+        program = Path(sys.executable).with_name("ansible-playbook")
+        return subprocess.Popen(
+            [*network, str(program), *(f"--inventory={path}" for path in inventories), *arguments, *options],
+            cwd=self.directory,
+            env=environment,
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            start_new_session=True,
+        )
+
+    def run_playbook(self, *arguments: str, by_lab: bool = False) -> tuple[int, str]:
+        """Return the exit code and the output, which is also added to the file ``log``."""
+        process = self.start_playbook(*arguments, by_lab=by_lab)
+        output = process.communicate()[0]
+        with (self.directory / "log").open("a", encoding="utf-8") as log:
+            log.write(f"$ ansible-playbook {' '.join(arguments)}\n{output}\n")
+        return process.returncode, output
+
+    def check_playbook(self, *arguments: str, by_lab: bool = False) -> str:
+        """Return the output. Raises RuntimeError if the run fails."""
+        code, output = self.run_playbook(*arguments, by_lab=by_lab)
+        if code:
+            raise RuntimeError(f"ansible-playbook {arguments[0]} ended with {code}:\n{output[-6000:]}")
+        return output
+
+    @property
+    def _lab_inventory(self) -> Path:
+        return ROOT / "build" / "lab" / self._lab_name / "inventory.yml"
+
+    def _write_inventory(self) -> None:
+        lab = yaml.safe_load(self._lab_inventory.read_text(encoding="utf-8"))["all"]
+        page = (ROOT / EXAMPLES[self.name][0]).read_text(encoding="utf-8")
+        example = yaml.safe_load(_replace_addresses(re.findall(r"(?s)```yaml\n(.*?)```", page)[0], lab))
+        if "all" not in example:
+            hosts = dict.fromkeys(EXAMPLES[self.name][2][self.system])
+            example = {"all": {"children": {self.system: {"hosts": hosts, "vars": example}}}}
+        (self.directory / "inventory.yml").write_text(yaml.safe_dump(example, sort_keys=False), encoding="utf-8")
+        # How the machines are reached. The README names their addresses, and is played over SSH with sudo.
+        variables = {**lab["vars"], "ansible_connection": "steadfast_lab", "ansible_pipelining": True}
+        variables["ansible_become"] = False  # The lab connects as root.
+        hosts = {name: {"ansible_host": own["ansible_host"]} for name, own in lab["hosts"].items() if name != "client"}
+        if self.name == "readme":
+            hosts, variables = (
+                {},
+                {
+                    "ansible_user": "admin",
+                    "ansible_ssh_private_key_file": str(self.directory / "key"),
+                    "ansible_ssh_common_args": "-q -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null",
+                },
+            )
+        text = json.dumps({"all": {"hosts": hosts, "vars": {**variables, "example_dir": str(self.directory)}}})
+        (self.directory / "lab-inventory.yml").write_text(text, encoding="utf-8")
+
+
+def _replace_addresses(text: str, lab: Any) -> str:
+    service = lab["vars"]["lab_networks"]["service"]
+    own = [host["lab_addresses"]["service"] for host in lab["hosts"].values()]
+    addresses = {
+        "192.0.2.0/24": service["ipv4"],
+        "192.0.2.10": service["vips"][0],
+        "192.0.2.11": own[0],
+        "192.0.2.12": own[1],
+        "2001:db8::10": service["vips6"][0],
+    }
+    return re.sub("|".join(map(re.escape, addresses)), lambda match: addresses[match[0]], text)

@@ -1,0 +1,173 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action drill_step: carry out what the state machine of a drill asks for, on one host."""
+
+from __future__ import annotations
+
+import os
+import socket
+import time
+from collections.abc import Mapping
+from typing import Any, NoReturn, Optional, TypedDict
+
+from ansible.errors import AnsibleConnectionFailure, AnsibleError
+from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
+
+from ..module_utils.drill.engine.course import find_failure
+from ..module_utils.drill.engine.machine import begin_series, build_request, take_reply
+from ..module_utils.drill.engine.state import Machine, Phase
+from ..module_utils.drill.engine.types import CONTROLLER, Assessment, DrillError, NodeFacts, Reply, Request
+from ..module_utils.pipeline import clients
+from ..module_utils.pipeline.drill import DrillQuery
+from ..module_utils.pipeline.errors import ValidationError
+from ..module_utils.pipeline.types import StateQuery
+from ..plugin_utils.drill_clock import measure_clock
+from ..plugin_utils.drill_health import assess_states
+from ..plugin_utils.drill_settings import DrillVariables
+from ..plugin_utils.drill_store import load_machine, save_machine
+from ..plugin_utils.no_log import run_hidden
+from ..plugin_utils.systems import SYSTEMS
+from ..plugin_utils.variables import to_builtin
+from .cluster_stop import StopError
+
+#: These begin a series. The other values of the argument are phases.
+_BEGINNINGS = ("series", "gameday")
+#: The tasks of these phases have no loop, so they can fail with a message that stands alone.
+_MAY_FAIL = (Phase.PLAN, Phase.JUDGE, Phase.END)
+_RETRY_S = 1
+
+
+class _Result(TypedDict, total=False):
+    changed: bool
+    skipped: bool
+    verdicts: dict[str, str]
+    report_dir: str
+    #: the Python that Ansible has found on the host, so that it does not search again
+    ansible_facts: object
+
+
+class ActionModule(ActionBase):
+    def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> _Result:
+        """Raises AnsibleActionFail if the drill is refused or has failed."""
+        super().run(tmp, task_vars)
+        choices = [*_BEGINNINGS, *(phase.value for phase in Phase)]
+        name = self.validate_argument_spec({"phase": {"type": "str", "required": True, "choices": choices}})[1]["phase"]
+        self._variables, self._task_vars, self._result = DrillVariables(self._templar, task_vars), task_vars, _Result()
+        if name in _BEGINNINGS:
+            return self._begin(is_gameday=name == "gameday")
+        self._machine, phase = load_machine(), Phase(name)
+        host = str(self._task.delegate_to or CONTROLLER)
+        if self._machine.phase is phase and self._machine.pending[:1] == [host]:
+            take_reply(self._machine, self._carry_out(build_request(self._machine), host), self._assess)
+            for message in self._machine.messages:
+                Display().display(message)
+            self._machine.messages = []
+            save_machine(self._machine)
+        elif phase not in _MAY_FAIL:
+            return {"skipped": True}
+        if phase is Phase.END or (phase in _MAY_FAIL and self._machine.phase is Phase.END and self._machine.error):
+            return self._end(self._machine)
+        return self._result
+
+    def _begin(self, is_gameday: bool) -> _Result:
+        try:
+            settings = self._variables.read_settings(is_gameday=is_gameday, is_check_mode=self._is_check_mode())
+            save_machine(begin_series(settings))
+        except (ValidationError, DrillError) as error:
+            _stop(str(error))
+        return {}
+
+    def _end(self, machine: Machine) -> _Result:
+        if machine.verdicts:
+            # Only here and in the phase JUDGE: Jinja and the templates take time to load.
+            from ..plugin_utils.drill_report import render_summary  # noqa: PLC0415
+
+            Display().display(render_summary(machine.report_dir, None if machine.progress else machine.verdicts))
+        if failure := find_failure(machine):
+            _stop(failure)
+        if not machine.settings.may_break and not self._is_check_mode():
+            _stop("Nothing was broken, and nothing is proven. To hold these drills, add -e drill_confirm=yes.")
+        return {"verdicts": machine.verdicts, "report_dir": machine.report_dir}
+
+    def _is_check_mode(self) -> bool:
+        return bool(self._task.check_mode or self._task_vars["ansible_check_mode"])
+
+    def _carry_out(self, request: Request, host: str) -> Reply:
+        """An error is a reply, too: the state machine has to heal and to clean up."""
+        time.sleep(request.pause_s)
+        deadline = time.monotonic() + request.patience_s
+        while True:
+            reply = Reply(at_ns=time.time_ns())
+            try:
+                self._fill_reply(request, host, reply)
+            except AnsibleConnectionFailure as error:
+                reply.error = f"it cannot be reached ({_format_error(error)})"
+            except (AnsibleError, ValidationError, OSError, ValueError) as error:
+                reply.error = _format_error(error)
+            reply.done_ns = time.time_ns()
+            if not reply.error or time.monotonic() >= deadline:
+                return reply
+            time.sleep(_RETRY_S)
+            self._connection._shell.tmpdir = None  # It is gone if the host has booted.
+
+    def _fill_reply(self, request: Request, host: str, reply: Reply) -> None:
+        if request.reads_clock:
+            reply.clock = measure_clock(self)
+        if request.restore:
+            self._run_module(request.restore.module, request.restore.arguments)
+        if request.node is not None:
+            reply.node = self._run_module("drill_node", request.node)
+            reply.node["is_controller"] = _is_this_machine(reply.node)
+        if request.state:
+            system = SYSTEMS[self._machine.settings.system]()
+            query: StateQuery[None] = StateQuery(None, self._variables.get_host_variable, host, request.state.absent)
+            arguments, started = {**system.build_state_arguments(query), "wait": request.state.wait_s}, time.time()
+            reply.state = {**self._run_module(f"{system.name}_info", arguments), "read_between": [started, time.time()]}
+        if request.probe:
+            reply.probe = self._run_module("drill_probe", request.probe)
+        if request.fault:
+            reply.fault = self._run_module("drill_fault", request.fault)
+        if request.report:
+            from ..plugin_utils.drill_report import add_to_report  # noqa: PLC0415
+
+            reply.report = add_to_report(request.report)
+
+    def _run_module(self, name: str, arguments: object) -> Any:
+        """Raises OSError if the module fails. Its arguments and its result may contain secrets."""
+        result = run_hidden(self, f"steadfast.ha.{name}", to_builtin(arguments), self._task_vars)
+        if facts := result.pop("ansible_facts", None):
+            self._result["ansible_facts"] = facts
+        if result.get("failed") or result.get("unreachable"):
+            raise OSError(f"{result.get('msg', '')} {str(result.get('module_stderr', ''))[-300:]}".strip())
+        if result.get("changed") and name != "drill_probe":
+            self._result["changed"] = True
+        return to_builtin(result)
+
+    def _assess(self, states: Mapping[str, object], facts: Mapping[str, NodeFacts]) -> Assessment:
+        settings, get_variable = self._machine.settings, self._variables.get_host_variable
+        try:
+            ports = clients.parse_client_ports(get_variable(settings.nodes[0], clients.VARIABLE))
+        except ValidationError as error:
+            return Assessment(node_problems=error.messages)
+        open_ports = {node: entry["ports"] for node, entry in facts.items()}
+        query = DrillQuery(states, open_ports, settings.vip, ports, get_variable)
+        return assess_states(SYSTEMS[settings.system](), query, is_whole=bool(facts))
+
+
+def _is_this_machine(facts: NodeFacts) -> bool:
+    if facts["host_name"] != os.uname().nodename:
+        return False
+    try:
+        socket.create_server((next((address for address in facts["addresses"] if "." in address), ""), 0)).close()
+    except OSError:
+        return False
+    return True
+
+
+def _format_error(error: Exception) -> str:
+    return " ".join(str(error).split())
+
+
+def _stop(message: str) -> NoReturn:
+    raise StopError(message) from None

@@ -1,0 +1,198 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The phases on the client: CLIENT chooses it, PROBE starts the probes there, COLLECT takes their samples."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ..probe.spec import ProbeOptions, SpecError, parse_run
+from .state import Machine, Phase
+from .types import CONTROLLER, Assess, DrillError, Reply, Request
+
+#: to find out whether a host reaches the service
+_TRY_STEADY_MS, _TRY_TIMEOUT_S = 300, 4
+#: seconds to wait for a steady service before a fault
+_BASELINE_TIMEOUT_S = 30
+#: These kinds write. Before the drill is confirmed, a connection has to do.
+_WRITING_KINDS = ("redis", "session", "elasticsearch", "elasticsearch_master", "elasticsearch_health")
+
+
+def list_probes(machine: Machine) -> list[ProbeOptions]:
+    """Return the user's probes, or those of the system that the client can use. Raises DrillError."""
+    settings, profile = machine.settings, machine.cluster.profile
+    probes = list(settings.probes or (profile.probes if profile else ()))
+    if not probes and settings.vip:
+        probes = [{"name": "ping", "kind": "icmp", "target": settings.vip}]
+    if not probes:
+        raise DrillError(f"{machine.cluster.profile_error or 'What clients ask is not known'}. Set drill_probes.")
+    try:
+        parse_run({"run_id": settings.id, "probes": probes})
+    except SpecError as error:
+        raise DrillError(f"drill_probes: {error}.") from None
+    return [probe for probe in probes if probe["name"] not in machine.dropped_probes]
+
+
+def describe_client(machine: Machine) -> str:
+    """Return who the client is, and why."""
+    if machine.settings.client:
+        return f"{machine.client} (drill_client)"
+    return "the controller" if machine.client == CONTROLLER else f"{machine.client}, which cannot become the holder"
+
+
+def list_candidates(machine: Machine) -> list[str]:
+    """Return the hosts that are tried as the client, in this order. Raises DrillError."""
+    settings, cluster = machine.settings, machine.cluster
+    probes = _make_harmless(list_probes(machine))
+    if settings.client and (settings.probes or not probes):
+        machine.client = settings.client
+        return []
+    if settings.client:
+        return [settings.client]
+    bystanders = list(cluster.profile.bystanders[:1]) if cluster.profile else []
+    if any(facts.get("is_controller") for facts in cluster.facts.values()):
+        machine.rejected_clients["the controller"] = "it is a node of the cluster"
+        return bystanders
+    if not probes:
+        machine.client = CONTROLLER
+        return []
+    return [CONTROLLER, *bystanders]
+
+
+def request_try(machine: Machine, _host: str) -> Request:
+    """Ask the service for a moment, without writing."""
+    return Request(
+        probe={
+            "state": "tried",
+            "run_id": f"{machine.settings.id}-try",
+            "probes": _make_harmless(list_probes(machine)),
+            "max_seconds": 30,
+            "steady_ms": _TRY_STEADY_MS,
+            "timeout": _TRY_TIMEOUT_S,
+        }
+    )
+
+
+def take_try(machine: Machine, host: str, reply: Reply) -> None:
+    """The first host that reaches the service is the client."""
+    profile, problems = machine.cluster.profile, reply.probe.get("problems", {})
+    optional = profile.optional_probes if profile and not machine.settings.probes else ()
+    if reply.error or set(problems) - set(optional) or len(problems) == len(list_probes(machine)):
+        machine.rejected_clients["the controller" if host == CONTROLLER else host] = reply.error or _join(problems)
+        return
+    machine.client, machine.dropped_probes, machine.pending = host, list(problems), []
+    machine.messages += [f"Left out: {_join(problems)}."] if problems else []
+
+
+def finish_choice(machine: Machine, _assess: Assess) -> Phase:
+    """Without a client there is no drill. Raises DrillError."""
+    if machine.client:
+        return Phase.PLAN
+    reasons = " ".join(f"From {host}: {reason}." for host, reason in machine.rejected_clients.items())
+    raise DrillError(
+        f"No client is served, so nothing was broken. {reasons} If the service works for other hosts, add one of "
+        "them to the inventory, and name it: -e drill_client=HOST. It needs only Python."
+    )
+
+
+def list_probe_hosts(machine: Machine) -> list[str]:
+    """Return the nodes that have files for the probes, and then the client."""
+    return [*dict.fromkeys(node for node, _path in _list_missing_files(machine).values()), machine.client]
+
+
+def request_probes(machine: Machine, host: str) -> Request:
+    """Read passwords and certificates on a node, or start the probes."""
+    settings, profile = machine.settings, machine.cluster.profile
+    if missing := _list_missing_files(machine):
+        return Request(node={"files": {name: path for name, (node, path) in missing.items() if node == host}})
+    files = profile.files if profile and not settings.probes else {}
+    return Request(
+        reads_clock=host not in machine.clocks,
+        probe={
+            "state": "started",
+            "run_id": machine.current.id,
+            "probes": machine.probes,
+            "files": {name: machine.client_files.get(name, file.text) for name, file in files.items()},
+            "max_seconds": 2 * _BASELINE_TIMEOUT_S + 2 * max(settings.timeout_seconds, _compute_timeout_s(machine)),
+            "steady_ms": settings.baseline_ms,
+            "timeout": min(settings.timeout_seconds, _BASELINE_TIMEOUT_S) + settings.baseline_ms / 1000,
+        },
+    )
+
+
+def take_probes(machine: Machine, host: str, reply: Reply) -> None:
+    """Only a service that is steady is broken."""
+    machine.client_files.update(reply.node.get("files", {}))
+    machine.current.began_ns = reply.at_ns
+    if reply.error:
+        where = "the controller" if host == CONTROLLER else host
+        machine.fail(f"'{machine.current.planned.title}' was not started. On {where}: {reply.error}")
+        machine.pending = []
+
+
+def finish_probes(machine: Machine, _assess: Assess) -> Phase:
+    """An earlier step may have left something to heal."""
+    if not machine.error:
+        return Phase.BREAK
+    return Phase.HEAL if machine.faults else Phase.END
+
+
+def request_samples(machine: Machine, _host: str) -> Request:
+    """Wait until the service is steady again. If nothing was broken, only remove the probes."""
+    measurement = machine.current
+    if measurement.fault is None:
+        return Request(probe={"state": "absent", "run_id": measurement.id})
+    return Request(
+        probe={
+            "state": "collected",
+            "run_id": measurement.id,
+            "steady_ms": machine.settings.steady_ms,
+            "timeout": _compute_timeout_s(machine),
+            "watch_seconds": measurement.planned.watch_s,
+        }
+    )
+
+
+def take_samples(machine: Machine, host: str, reply: Reply) -> None:
+    """A service that does not come back is a result, and no error."""
+    measurement = machine.current
+    measurement.samples = reply.probe.get("samples", "")
+    if reply.error:
+        machine.fail(f"The samples of '{measurement.planned.title}' are lost. On {host}: {reply.error}")
+    if any(0 < fault.deadline_ns < reply.done_ns for fault in machine.faults):
+        measurement.notes.append("The dead man's switch healed the fault while it was being measured.")
+    if problems := reply.probe.get("problems"):
+        measurement.notes.append(f"The service was not steady again. {_join(problems)}.")
+
+
+def _compute_timeout_s(machine: Machine) -> float:
+    """At twice the budget the verdict is certain. To wait longer would only keep the cluster broken."""
+    planned, settings = machine.current.planned, machine.settings
+    if planned.bound is None:
+        return settings.timeout_seconds
+    return 2 * max(planned.watch_s, planned.bound.outage_ms / 1000) + settings.steady_ms / 1000 + 15
+
+
+def _list_missing_files(machine: Machine) -> dict[str, tuple[str, str]]:
+    profile = machine.cluster.profile
+    files = profile.files if profile and not machine.settings.probes else {}
+    return {
+        name: (file.node, file.path) for name, file in files.items() if file.path and name not in machine.client_files
+    }
+
+
+def _make_harmless(probes: Sequence[ProbeOptions]) -> list[ProbeOptions]:
+    harmless: list[ProbeOptions] = []
+    for probe in probes:
+        if probe["kind"] in _WRITING_KINDS:
+            port = probe.get("port") or (443 if probe.get("tls") else 80)
+            harmless.append(
+                {"name": probe["name"], "kind": "tcp", "target": probe["target"], "port": port, "interval_ms": 50}
+            )
+        elif probe["kind"] != "command":
+            harmless.append(probe)
+    return harmless
+
+
+def _join(problems: dict[str, str]) -> str:
+    return "; ".join(f"{name}: {cause}" for name, cause in problems.items())

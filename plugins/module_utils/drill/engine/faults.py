@@ -1,0 +1,108 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The phases that change the cluster: BREAK and HEAL."""
+
+from __future__ import annotations
+
+from .series import RETURNS
+from .state import ActiveFault, Machine, Phase
+from .types import Assess, Reply, Request
+
+#: a return -> the fault that it ends
+_ENDS = {"power_on": "power_off", "service_start": "service_stop"}
+_UNKNOWN_NS = 10**9
+
+
+def list_fault_host(machine: Machine) -> list[str]:
+    """Return where the fault is started, or where the one of the step before is healed."""
+    planned = machine.current.planned
+    return [machine.faults[-1].planned.host if planned.fault == "heal" and machine.faults else planned.host]
+
+
+def request_fault(machine: Machine, host: str) -> Request:
+    """Start the fault. Its module arms the dead man's switch first."""
+    settings, planned = machine.settings, machine.current.planned
+    if planned.fault == "heal":
+        return _request_end(machine, machine.faults[-1]) if machine.faults else Request()
+    return Request(
+        reads_clock=host not in machine.clocks,
+        fault={
+            "state": "started",
+            "id": machine.current.id,
+            "kind": planned.fault,
+            "target": planned.target,
+            "confirm": True,
+            "members": list(settings.nodes),
+            "quorum": settings.quorum,
+            "faulted": machine.broken_nodes,
+            "accept_quorum_loss": planned.step.get("accept_quorum_loss") or settings.accept_quorum_loss,
+            "max_seconds": planned.max_seconds,
+            "keep_record": False,
+            "options": planned.options,
+        },
+    )
+
+
+def take_fault(machine: Machine, host: str, reply: Reply) -> None:
+    """Take note of when the fault began, and of what is broken now."""
+    measurement, planned, fault = machine.current, machine.current.planned, reply.fault
+    if reply.error:
+        machine.fail(f"'{planned.title}' could not be started on {host}: {reply.error}")
+        # The answer may have been lost after the fault began.
+        machine.faults += [] if planned.fault in RETURNS else [ActiveFault(measurement.id, planned, 0)]
+        return
+    at_ns, uncertainty_ns = reply.at_ns, _UNKNOWN_NS
+    if "t0" in fault:
+        clock = machine.clocks[host]
+        at_ns = fault["t0"]["wall_ns"] - clock["offset_ns"]
+        uncertainty_ns = fault["uncertainty_ns"] + clock["uncertainty_ns"]
+    else:
+        measurement.notes.append("The fault had ended before: the node was restarted, or its time was over.")
+    text = ". ".join([fault.get("words", "ends the fault"), *fault.get("notes", ())])
+    measurement.fault = {
+        "kind": planned.fault,
+        "target": planned.target,
+        "at_ns": at_ns,
+        "uncertainty_ns": uncertainty_ns,
+        "text": text,
+    }
+    if planned.fault == "heal":
+        del machine.faults[-1:]
+    ended = _ENDS.get(planned.fault), planned.target
+    machine.faults = [other for other in machine.faults if (other.planned.fault, other.planned.target) != ended]
+    if fault.get("heals"):
+        machine.faults.append(ActiveFault(measurement.id, planned, at_ns + round(planned.max_seconds * 10**9)))
+        text += f". If this run is interrupted, that ends by itself after {planned.max_seconds:g} s"
+    machine.messages.append(f"{planned.target}: {text.rstrip('.')}.")
+
+
+def finish_fault(machine: Machine, _assess: Assess) -> Phase:
+    """If nothing was broken, the probes are only removed."""
+    return Phase.COLLECT if machine.error else Phase.SETTLE
+
+
+def list_healing_hosts(machine: Machine) -> list[str]:
+    """Return the host of each fault that ends now, the newest first."""
+    is_due = machine.error or machine.current.planned.is_healed
+    return [fault.planned.host for fault in reversed(machine.faults)] if is_due else []
+
+
+def request_healing(machine: Machine, _host: str) -> Request:
+    """Heal the newest fault."""
+    return _request_end(machine, machine.faults[-1])
+
+
+def take_healing(machine: Machine, host: str, reply: Reply) -> None:
+    """A fault that does not heal ends the series. Its dead man's switch goes on trying."""
+    fault = machine.faults.pop()
+    if reply.error and fault.deadline_ns:
+        machine.fail(
+            f"'{fault.planned.title}' could not be healed on {host}: {reply.error.rstrip('.')}. "
+            f"Look at {fault.planned.target}. If it was fenced and is off, switch it on"
+        )
+
+
+def _request_end(machine: Machine, fault: ActiveFault) -> Request:
+    """A node that is cut off answers when its dead man's switch has healed it, or when it has booted."""
+    patience_s = max(machine.settings.timeout_seconds, min(fault.planned.max_seconds, 300)) if fault.deadline_ns else 0
+    return Request(fault={"state": "healed", "id": fault.id}, patience_s=patience_s)

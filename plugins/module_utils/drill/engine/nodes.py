@@ -1,0 +1,160 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The phases that read the nodes: SETTLE while a fault is measured, CHECK before the first step and after each."""
+
+from __future__ import annotations
+
+from .series import RETURNS
+from .state import Machine, Phase, Round
+from .steps import Cluster
+from .types import Assess, Assessment, NodeArguments, NodeFacts, Reply, Request, StateRequest
+
+#: Nodes are read one after the other, and an address may just be moving. So a disagreement is checked again.
+_ROUNDS, _PAUSE_S = 8, 1.0
+#: seconds that a cluster gets before the first fault
+_FIRST_WAIT_S = 10
+_JOURNAL = (
+    'journalctl --unit "$UNIT" --since "@$SINCE" --lines 2000 --no-pager --quiet '
+    "--output json --output-fields MESSAGE,_SOURCE_REALTIME_TIMESTAMP"
+)
+#: After these faults, the daemon of the node may be stopped. A node that was cut off may have been fenced.
+_LEAVE_STOPPED = ("process_kill", "power_off", "power_on", "reboot", "heal", "isolate", "cut", "freeze", "nic_down")
+
+
+def list_whole_nodes(machine: Machine) -> list[str]:
+    """Return the nodes without a fault."""
+    return [node for node in machine.settings.nodes if node not in machine.broken_nodes]
+
+
+def list_settling_nodes(machine: Machine) -> list[str]:
+    """Return the nodes that have to come to rest while the probes run."""
+    planned = machine.current.planned
+    nodes = [node for node in list_whole_nodes(machine) if node != planned.target or planned.fault in RETURNS]
+    return [node for node in nodes if machine.settings.system or _get_settled_command(machine, node)]
+
+
+def request_settling(machine: Machine, node: str) -> Request:
+    """Wait until a node has no problem of its own."""
+    settings = machine.settings
+    timeout_s = max(settings.timeout_seconds, 2 * machine.current.planned.watch_s)
+    arguments = _build_arguments(machine, node, _get_settled_command(machine, node), timeout_s)
+    absent = [other for other in settings.nodes if other not in list_settling_nodes(machine)]
+    return Request(
+        node=arguments if arguments["wait_command"] or "start_unit" in arguments else None,
+        state=StateRequest(timeout_s, absent) if settings.system else None,
+        patience_s=timeout_s,
+    )
+
+
+def request_check(machine: Machine, node: str) -> Request:
+    """Wait until a node is healthy, and read what the next drill and the report need."""
+    settings, commands, measurement = machine.settings, machine.settings.get_commands(node), machine.measurement
+    timeout_s = settings.timeout_seconds if measurement else min(settings.timeout_seconds, _FIRST_WAIT_S)
+    is_whole_again = measurement is not None and not machine.faults
+    arguments = _build_arguments(machine, node, commands.healthy or commands.settled * is_whole_again, timeout_s)
+    wanted = {"holder": commands.holder, "about": "" if node in machine.about else commands.about}
+    if measurement and node not in measurement.visited:
+        wanted["log"] = commands.log or (_JOURNAL if arguments["environment"]["UNIT"] else "")
+        if is_whole_again and node == measurement.planned.target:
+            arguments["heal_command"] = measurement.planned.step.get("heal_command", "")
+    arguments["commands"] = {name: command for name, command in wanted.items() if command}
+    restore = machine.round.restore
+    return Request(
+        pause_s=_PAUSE_S if machine.round.number > 1 and not machine.round.facts else 0,
+        reads_clock=settings.may_break and node not in machine.clocks,
+        restore=restore if restore and restore.node == node else None,
+        node=arguments,
+        state=StateRequest(timeout_s, machine.broken_nodes) if settings.system else None,
+        patience_s=timeout_s if measurement else 0,
+    )
+
+
+def take_reading(machine: Machine, node: str, reply: Reply) -> None:
+    """Take note of what a node says."""
+    facts, measurement = reply.node, machine.measurement
+    if reply.error or facts.get("problem"):
+        machine.round.problems.append(f"{node}: {reply.error or facts['problem']}")
+    machine.round.facts[node] = facts
+    if reply.state is not None:
+        machine.round.states[node] = reply.state
+    outputs = {name: output["text"].strip() for name, output in facts.get("outputs", {}).items()}
+    if outputs.get("about"):
+        machine.about[node] = outputs["about"]
+    if measurement and facts.get("has_started"):
+        measurement.notes.append(f"{_get_unit(machine, node)} did not start by itself on {node}. The drill started it.")
+    if measurement and machine.phase is Phase.CHECK:
+        measurement.visited.add(node)
+        measurement.logs.update({node: outputs["log"]} if outputs.get("log") else {})
+
+
+def finish_settling(machine: Machine, assess: Assess) -> Phase:
+    """The samples are collected in any case: they show what clients saw."""
+    reading, machine.round = machine.round, Round()
+    problems = reading.problems or (assess(reading.states, {}).node_problems if reading.states else ())
+    if problems:
+        machine.fail(f"The cluster did not settle after '{machine.current.planned.title}': {'; '.join(problems)}")
+    return Phase.COLLECT
+
+
+def finish_check(machine: Machine, assess: Assess) -> Phase:
+    """Read the nodes again, or go on with what they say."""
+    reading, machine.round = machine.round, Round()
+    is_whole = not machine.faults
+    can_assess = reading.states and not reading.problems
+    assessment = assess(reading.states, reading.facts if is_whole else {}) if can_assess else Assessment()
+    problems = reading.problems or assessment.node_problems
+    is_moving = assessment.cluster_problems or any(facts.get("has_waited") for facts in reading.facts.values())
+    if not problems and is_whole and is_moving and reading.number < _ROUNDS:
+        machine.round = Round(reading.number + 1, has_restored=reading.has_restored)
+        return Phase.CHECK
+    if problems := problems or assessment.cluster_problems:
+        when = f"after '{machine.current.planned.title}'" if machine.measurement else "now, so nothing was broken"
+        machine.fail(f"The cluster is not healthy {when}: {'; '.join(problem.rstrip('.') for problem in problems)}")
+    elif is_whole:
+        before = machine.cluster_before.profile if machine.cluster_before else None
+        if before and assessment.profile and before.restore != assessment.profile.restore and not reading.has_restored:
+            machine.round = Round(restore=before.restore, has_restored=True)
+            return Phase.CHECK
+        holders = _find_holders(machine, reading.facts, assessment)
+        machine.cluster = Cluster(reading.facts, holders, assessment.profile, assessment.profile_error)
+    if machine.measurement:
+        return Phase.JUDGE
+    return Phase.END if machine.error else Phase.CLIENT
+
+
+def _find_holders(machine: Machine, facts: dict[str, NodeFacts], assessment: Assessment) -> list[str]:
+    settings = machine.settings
+    if any(settings.get_commands(node).holder for node in facts):
+        return [
+            node
+            for node in facts
+            if "holder" in facts[node]["outputs"] and not facts[node]["outputs"]["holder"]["code"]
+        ]
+    # With an address and probes of the user, the holder is the node that has this address.
+    if assessment.profile and not (settings.vip and settings.probes):
+        return [assessment.profile.holder]
+    if settings.system:
+        return list(assessment.holders)
+    return [node for node in facts if settings.vip in facts[node]["addresses"]]
+
+
+def _get_settled_command(machine: Machine, node: str) -> str:
+    return machine.current.planned.step.get("settled_command") or machine.settings.get_commands(node).settled
+
+
+def _get_unit(machine: Machine, node: str) -> str:
+    profile = machine.cluster.profile
+    return machine.settings.service or (profile.units.get(node, "") if profile else "")
+
+
+def _build_arguments(machine: Machine, node: str, wait_command: str, timeout_s: float) -> NodeArguments:
+    measurement, unit = machine.measurement, _get_unit(machine, node)
+    environment = {"NODE": node, "UNIT": unit, "TARGET": measurement.planned.target if measurement else node}
+    arguments: NodeArguments = {"wait_command": wait_command, "timeout": timeout_s, "environment": environment}
+    if measurement:
+        offset_ns = machine.clocks[node]["offset_ns"] if node in machine.clocks else 0
+        environment["SINCE"] = str((measurement.began_ns + offset_ns) // 10**9)
+        planned = measurement.planned
+        if machine.settings.system and unit and node == planned.target and planned.fault in _LEAVE_STOPPED:
+            arguments["start_unit"] = unit
+    return arguments

@@ -1,0 +1,118 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which drills are held, and in which order. Everything here is checked before the first node is read."""
+
+from __future__ import annotations
+
+import difflib
+import hashlib
+import json
+import random
+import re
+from collections.abc import Collection, Iterator, Sequence
+
+from ..fault.kinds import KINDS
+from ..verdict.budget import BudgetError, parse_budgets
+from .types import Drill, DrillError, Progress, Settings, Step
+
+#: the steps that end the fault of the step before
+RETURNS = ("heal", "power_on", "service_start")
+#: options that the drill fills in
+_FILLED_IN = {"unit", "off_command", "on_command"}
+_ROLES = ("holder", "other", "last")
+
+
+def build_standard_series(has_power_switch: bool) -> list[Drill]:
+    """Return the drills for any system, the gentlest first."""
+    loss: Step = {"title": "Power loss of the serving node", "fault": "power_off", "target": "holder"}
+    if not has_power_switch:
+        loss = {"title": "The serving node is cut off", "fault": "isolate", "target": "holder"}
+    return group_steps(
+        [
+            {"title": "Clean stop on a standby node", "fault": "service_stop", "target": "other"},
+            {"title": "Clean stop on the serving node", "fault": "service_stop", "target": "holder"},
+            {"title": "Start of the stopped service", "fault": "service_start", "target": "last"},
+            loss,
+            {"title": "Return of the lost node", "fault": "power_on" if has_power_switch else "heal", "target": "last"},
+        ]
+    )
+
+
+def group_steps(steps: Sequence[Step]) -> list[Drill]:
+    """Return a series as drills. A step stays with the one before if that has left something broken."""
+    drills: list[Drill] = []
+    for number, step in enumerate(steps, 1):
+        if drills and (step.get("fault") in RETURNS or drills[-1]["steps"][-1].get("heal") is False):
+            drills[-1]["steps"].append(step)
+        else:
+            drills.append({"name": f"{number}-{step.get('fault')}", "steps": [step]})
+    return drills
+
+
+def list_drills(settings: Settings) -> list[Drill]:
+    """Return the user's drills, or the standard series. Raises DrillError with every mistake in them."""
+    has_power_switch = all(
+        commands.power_off and commands.power_on for commands in map(settings.get_commands, settings.nodes)
+    )
+    drills = list(settings.drills) or build_standard_series(has_power_switch)
+    names = [drill["name"] for drill in drills]
+    errors = [
+        f"drill_gameday: give '{name}' a name of its own, with at most 32 letters, digits, - and _"
+        for name in dict.fromkeys(names)
+        if names.count(name) > 1 or not re.fullmatch(r"[\w-]{1,32}", name, re.ASCII)
+    ]
+    errors += [f"drill_gameday: '{drill['name']}' has no steps" for drill in drills if not drill["steps"]]
+    for drill in drills:
+        for index, step in enumerate(drill["steps"]):
+            mistakes = list(_check_step(settings, step, is_first=index == 0, has_power_switch=has_power_switch))
+            errors += [f"'{format_title(step)}': {mistake}" for mistake in mistakes]
+    if drills[0]["steps"] and drills[0]["steps"][0].get("target") == "last":
+        errors.append("the target of the first drill cannot be 'last'")
+    if errors:
+        raise DrillError(f"{'. '.join(error.rstrip('.') for error in errors)}.")
+    return drills
+
+
+def format_title(step: Step) -> str:
+    """Return the title of a step."""
+    return step.get("title") or f"{step['fault'].replace('_', ' ').capitalize()}, {step['target']}"
+
+
+def begin_gameday(settings: Settings, drills: Sequence[Drill]) -> Progress:
+    """Return the last day if it was not finished and has the same drills. Otherwise draw a new order."""
+    checksum = hashlib.sha256(json.dumps([settings.nodes, drills], sort_keys=True).encode()).hexdigest()
+    last = settings.progress
+    if last and last["checksum"] == checksum and last["done"] != last["order"] and settings.seed in ("", last["seed"]):
+        return last
+    seed = settings.seed or str(random.Random(settings.id).randrange(10**9))
+    order = random.Random(seed).sample([drill["name"] for drill in drills], len(drills))
+    return {"id": settings.id, "seed": seed, "checksum": checksum, "order": order, "done": []}
+
+
+def _check_step(settings: Settings, step: Step, *, is_first: bool, has_power_switch: bool) -> Iterator[str]:
+    fault, options = step["fault"], step.get("options", {})
+    if step["target"] not in (*_ROLES, *settings.nodes):
+        yield f"unknown target {_suggest(step['target'], (*_ROLES, *settings.nodes))}"
+    for peer in set(step.get("from", ())) - {"others", *settings.nodes}:
+        yield f"unknown node in 'from': {_suggest(peer, ('others', *settings.nodes))}"
+    try:
+        parse_budgets({**settings.budgets, **step.get("budgets", {})})
+    except BudgetError as error:
+        yield from error.errors
+    if fault == "heal":
+        yield from ["there is no fault before it that it could heal"] if is_first else []
+        return
+    if fault not in KINDS:
+        yield f"unknown fault {_suggest(fault, ('heal', *KINDS))}"
+        return
+    known = (*KINDS[fault].options, "delay_ms")
+    yield from (f"unknown option {_suggest(name, known)}" for name in options if name not in known)
+    missing = set(KINDS[fault].needs) - {*options, *_FILLED_IN, *(["peers"] if step.get("from") else [])}
+    yield from (f"{fault} needs the option {name}" for name in sorted(missing))
+    if fault.startswith("power_") and not has_power_switch:
+        yield "set drill_power_off_command and drill_power_on_command, or use the fault 'isolate'"
+
+
+def _suggest(word: str, known: Collection[str]) -> str:
+    nearest = difflib.get_close_matches(word, list(known), n=1)
+    return f"'{word}'; did you mean '{nearest[0]}'" if nearest else f"'{word}'; use one of {', '.join(known)}"

@@ -1,0 +1,140 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The state of a series of drills."""
+
+from __future__ import annotations
+
+import os
+from dataclasses import dataclass, field
+from enum import Enum
+from typing import Optional
+
+from ..events.clock import Clock
+from ..probe.spec import ProbeOptions
+from ..profile import ModuleCall
+from ..report.arguments import FaultTime
+from .series import format_title
+from .steps import Cluster, PlannedStep
+from .types import CONTROLLER, Assessment, Drill, NodeFacts, Progress, Settings
+
+
+class Phase(Enum):
+    """Each phase is one task of the role."""
+
+    CHECK = "check"
+    CLIENT = "client"
+    PLAN = "plan"
+    PROBE = "probe"
+    BREAK = "break"
+    SETTLE = "settle"
+    COLLECT = "collect"
+    HEAL = "heal"
+    JUDGE = "judge"
+    END = "end"
+
+
+@dataclass(frozen=True)
+class ActiveFault:
+    """A fault that is in force."""
+
+    id: str
+    planned: PlannedStep
+    #: when the dead man's switch heals it, on the wall clock of the controller
+    deadline_ns: int
+
+
+@dataclass
+class Measurement:
+    """The step that is being held."""
+
+    #: of its probes and its fault; a repetition has another one
+    id: str
+    planned: PlannedStep
+    fault: Optional[FaultTime] = None
+    samples: str = ""
+    logs: dict[str, str] = field(default_factory=dict)
+    notes: list[str] = field(default_factory=list)
+    began_ns: int = 0
+    #: the nodes that were asked for their logs, and to start what the fault has left stopped
+    visited: set[str] = field(default_factory=set)
+
+
+@dataclass
+class Round:
+    """One reading of the nodes."""
+
+    number: int = 1
+    facts: dict[str, NodeFacts] = field(default_factory=dict)
+    states: dict[str, object] = field(default_factory=dict)
+    problems: list[str] = field(default_factory=list)
+    #: runs first, on its node
+    restore: Optional[ModuleCall] = None
+    has_restored: bool = False
+
+
+@dataclass
+class Machine:
+    """Everything that is kept between two tasks."""
+
+    settings: Settings
+    #: the drills that are left; the first is being held
+    queue: list[Drill]
+    progress: Optional[Progress] = None
+    phase: Phase = Phase.CHECK
+    #: the hosts that have yet to answer in this phase
+    pending: list[str] = field(default_factory=list)
+    round: Round = field(default_factory=Round)
+    assessment: Assessment = field(default_factory=Assessment)
+    clocks: dict[str, Clock] = field(default_factory=lambda: {CONTROLLER: Clock(offset_ns=0, uncertainty_ns=0)})
+    about: dict[str, str] = field(default_factory=dict)
+    #: the cluster when it was last whole, and when the present drill began
+    cluster: Cluster = field(default_factory=lambda: Cluster({}, [], None))
+    cluster_before: Optional[Cluster] = None
+    client: str = ""
+    #: candidate -> why it is not the client
+    rejected_clients: dict[str, str] = field(default_factory=dict)
+    dropped_probes: list[str] = field(default_factory=list)
+    client_files: dict[str, str] = field(default_factory=dict, repr=False)
+    #: of the present drill: its probes, its steps, the verdicts of those that are done, and the number of this try
+    probes: list[ProbeOptions] = field(default_factory=list)
+    steps: list[PlannedStep] = field(default_factory=list)
+    step_verdicts: list[str] = field(default_factory=list)
+    attempt: int = 1
+    measurement: Optional[Measurement] = None
+    measurement_count: int = 0
+    last_target: str = ""
+    faults: list[ActiveFault] = field(default_factory=list)
+    #: id of a run in the report -> its verdict
+    verdicts: dict[str, str] = field(default_factory=dict)
+    #: Why the series ends early. What is broken is healed first.
+    error: str = ""
+    #: for the screen; the action takes them out
+    messages: list[str] = field(default_factory=list)
+
+    @property
+    def current(self) -> Measurement:
+        """The step that is being held."""
+        if self.measurement is None:
+            raise RuntimeError(f"no step is being held in the phase {self.phase.value}")
+        return self.measurement
+
+    @property
+    def broken_nodes(self) -> list[str]:
+        """The nodes that have a fault now."""
+        return sorted({fault.planned.target for fault in self.faults})
+
+    @property
+    def titles_left(self) -> list[str]:
+        """The steps that are still to be judged, without later repetitions."""
+        titles = [format_title(step) for drill in self.queue for step in drill["steps"]]
+        return [] if self.phase is Phase.END else titles[len(self.step_verdicts) :]
+
+    @property
+    def report_dir(self) -> str:
+        """Each game day has a directory of its own."""
+        base = self.settings.report_dir
+        return os.path.join(base, self.progress["id"]) if self.progress else base
+
+    def fail(self, message: str) -> None:
+        """Let the series end. Later errors are added, because a fault that does not heal has to be told."""
+        self.error = f"{self.error} {message.rstrip('.')}.".strip()

@@ -1,0 +1,206 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Makes a step concrete: which node, which unit, what it may cost, and when it heals by itself."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Optional, Union
+
+from ..fault.types import FaultOptions
+from ..probe.spec import ProbeOptions
+from ..profile import NO_OUTAGE, Bound, Effect, Profile
+from ..verdict.budget import BLIND_MS, EVERY_PROBE, Budgets
+from .series import RETURNS, format_title
+from .types import DrillError, NodeFacts, Settings, Step
+
+#: faults that take the system's unit unless they name another one
+_OF_A_UNIT = ("service_stop", "service_start", "process_kill", "freeze", "clock_prepare")
+_EFFECTS = {
+    "service_stop": Effect.STOP,
+    "reboot": Effect.STOP,
+    "process_kill": Effect.CRASH,
+    **dict.fromkeys(("freeze", "power_off", "isolate", "cut", "nic_down", "disk_full"), Effect.SILENCE),
+}
+#: After these faults, a node has gone on alone.
+_SPLITS = ("isolate", "cut", "freeze", "nic_down")
+#: Seconds until the dead man's switch heals, beside twice the expected outage; and what a later step needs to begin.
+_SPARE_S, _NEXT_STEP_S = 40, 20
+#: The same with budgets of the user, if this step heals and if a later one does.
+_DEFAULT_S, _UNTIL_RETURN_S = 60, 600
+
+
+@dataclass(frozen=True)
+class Cluster:
+    """What is known when a drill begins."""
+
+    facts: Mapping[str, NodeFacts]
+    holders: Sequence[str]
+    profile: Optional[Profile]
+    #: why there is no profile
+    profile_error: str = ""
+
+
+@dataclass(frozen=True)
+class PlannedStep:
+    """A step with everything filled in."""
+
+    step: Step
+    title: str
+    target: str
+    #: where the module drill_fault runs
+    host: str
+    options: FaultOptions
+    #: whether its fault is healed directly after the measurement
+    is_healed: bool
+    budgets: Budgets
+    #: Set if a budget follows from the timers of the cluster. It includes ``drill_budget_factor``.
+    bound: Optional[Bound]
+    #: the timers that explain an outage
+    cause: str
+    #: seconds to go on measuring while no attempt is lost
+    watch_s: float
+    #: seconds until the dead man's switch heals
+    max_seconds: float
+
+    @property
+    def fault(self) -> str:
+        """The kind of fault, or ``heal``."""
+        return self.step["fault"]
+
+
+def plan_steps(
+    settings: Settings, cluster: Cluster, steps: Sequence[Step], probes: Sequence[ProbeOptions], last_target: str
+) -> list[PlannedStep]:
+    """Return the steps of one drill. Raises DrillError if a target or a unit is not known."""
+    planned: list[PlannedStep] = []
+    for step, following in zip(steps, [*steps[1:], None]):
+        before = planned[-1] if planned else None
+        target = _choose_target(settings, cluster, step, before.target if before else last_target)
+        options = _fill_options(settings, cluster, step, target, before)
+        effect = _classify(step, options, _get_unit(settings, cluster, target), before)
+        bound = _find_bound(cluster.profile, target, effect)
+        bound = bound and Bound(bound.outage_ms * settings.budget_factor, bound.cause)
+        budgets, is_derived = _merge_budgets(settings, cluster, step, probes, bound)
+        is_healed = following is None or step.get("heal", following["fault"] not in RETURNS)
+        watch_s = _compute_watch_s(cluster.profile, effect, bound)
+        seconds = (
+            _SPARE_S + (0 if is_healed else _NEXT_STEP_S) + 2 * max(watch_s, bound.outage_ms / 1000 if bound else 0)
+        )
+        if not is_derived:
+            seconds = max(seconds, _DEFAULT_S if is_healed else _UNTIL_RETURN_S)
+        planned.append(
+            PlannedStep(
+                step=step,
+                title=format_title(step),
+                target=target,
+                host=settings.power_host if step["fault"].startswith("power_") else target,
+                options=options,
+                is_healed=is_healed,
+                budgets=budgets,
+                bound=bound if is_derived else None,
+                cause=bound.cause if bound else "",
+                watch_s=watch_s if is_derived else 0,
+                max_seconds=step.get("max_seconds") or settings.max_downtime or round(seconds),
+            )
+        )
+    return planned
+
+
+def find_data_risk(planned: PlannedStep, cluster: Cluster) -> str:
+    """Return how a step can destroy stored data, or ''."""
+    if planned.fault == "disk_full":
+        return "programs that cannot write may damage their files"
+    if planned.fault == "reboot" and planned.options.get("method") == "forced":
+        return "what is not yet on the disk is lost"
+    if planned.fault == "clock":
+        return "data that expires is deleted early"
+    return cluster.profile.data_risk if cluster.profile and planned.fault in _SPLITS else ""
+
+
+def _get_unit(settings: Settings, cluster: Cluster, node: str) -> str:
+    return settings.service or (cluster.profile.units.get(node, "") if cluster.profile else "")
+
+
+def _choose_target(settings: Settings, cluster: Cluster, step: Step, last_target: str) -> str:
+    target = step["target"]
+    if target not in ("holder", "other"):
+        return last_target if target == "last" else target
+    if len(cluster.holders) != 1:
+        holders = f"{len(cluster.holders)} nodes hold the service ({', '.join(cluster.holders) or 'none'})"
+        cause = cluster.profile_error or "Set drill_vip or drill_holder_command"
+        raise DrillError(f"'{format_title(step)}': {holders}, but it must be one. {cause}.")
+    if target == "holder":
+        return cluster.holders[0]
+    candidates = cluster.profile.standbys if cluster.profile else settings.nodes
+    others = [node for node in candidates if node not in (*cluster.holders, settings.client)]
+    if not others:
+        raise DrillError(
+            f"'{format_title(step)}': no node could take over from {cluster.holders[0]}"
+            f"{', except for the client' if settings.client in candidates else ''}. "
+            "Add a node, end its drain or standby, or set drill_series."
+        )
+    return others[0]
+
+
+def _fill_options(
+    settings: Settings, cluster: Cluster, step: Step, target: str, before: Optional[PlannedStep]
+) -> FaultOptions:
+    options, fault, commands = step.get("options", {}).copy(), step["fault"], settings.get_commands(target)
+    if fault in _OF_A_UNIT and "pattern" not in options and "unit" not in options:
+        stopped = before.options.get("unit") if before and fault in RETURNS else ""
+        options["unit"] = stopped or _get_unit(settings, cluster, target)
+        if not options["unit"]:
+            raise DrillError(f"'{format_title(step)}': the unit on {target} is not known. Set drill_service.")
+    if fault == "power_off":
+        options["off_command"] = list(commands.power_off)
+    if fault.startswith("power_"):
+        options["on_command"] = list(commands.power_on)
+        options["hook_environment"] = dict(settings.power_environment)
+    if peers := step.get("from"):
+        # A VIP moves, and a bridge of Docker has the same address on every node.
+        shared = {settings.vip, *(cluster.profile.vips if cluster.profile else ()), *cluster.facts[target]["addresses"]}
+        nodes = settings.nodes if "others" in peers else peers
+        addresses = [address for node in nodes for address in cluster.facts[node]["addresses"] if address not in shared]
+        options["peers"] = [*options.get("peers", ()), *addresses]
+    return options
+
+
+def _classify(step: Step, options: FaultOptions, own_unit: str, before: Optional[PlannedStep]) -> Optional[Effect]:
+    if step["fault"] in RETURNS:
+        return Effect.REJOIN if before and before.fault in _SPLITS else Effect.RETURN
+    is_own_unit = options.get("unit", "").removesuffix(".service") == own_unit.removesuffix(".service")
+    if step["fault"] in ("service_stop", "process_kill", "freeze") and not is_own_unit:
+        return Effect.SERVICE
+    return Effect.SILENCE if options.get("method") == "forced" else _EFFECTS.get(step["fault"])
+
+
+def _find_bound(profile: Optional[Profile], target: str, effect: Optional[Effect]) -> Optional[Bound]:
+    if profile is None or effect is None:
+        return None
+    return profile.bounds[target].get(effect) if target in profile.bounds else NO_OUTAGE
+
+
+def _compute_watch_s(profile: Optional[Profile], effect: Optional[Effect], bound: Optional[Bound]) -> float:
+    """The loss of a standby node can hurt only when the others notice it. That takes as long as for the holder."""
+    of_holder = profile.bounds.get(profile.holder, {}).get(effect) if profile and effect else None
+    return max(entry.outage_ms for entry in (of_holder, bound, NO_OUTAGE) if entry) / 1000
+
+
+def _merge_budgets(
+    settings: Settings, cluster: Cluster, step: Step, probes: Sequence[ProbeOptions], bound: Optional[Bound]
+) -> tuple[Budgets, bool]:
+    """Return the budget of each probe, and whether ``bound`` is in one of them."""
+    given = {**settings.budgets, **step.get("budgets", {})}
+    limits = cluster.profile.limits if cluster.profile and not settings.probes else {}
+    budgets: dict[str, Union[float, Mapping[str, float]]] = {}
+    is_derived = False
+    for probe in probes:
+        own = next((given[key] for key in (probe["name"], probe["kind"], EVERY_PROBE) if key in given), None)
+        if own is None:
+            is_derived |= bound is not None
+            own = {"outage_ms": bound.outage_ms, "blind_ms": BLIND_MS * settings.budget_factor} if bound else {}
+        own = own if isinstance(own, Mapping) else {"outage_ms": own}
+        budgets[probe["name"]] = {**limits.get(probe["name"], {}), **own}
+    return budgets, is_derived

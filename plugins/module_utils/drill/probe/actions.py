@@ -1,0 +1,129 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the module drill_probe does, for each value of ``state``."""
+
+from __future__ import annotations
+
+import base64
+import gzip
+import os
+import socket
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from pathlib import Path
+from typing import Optional, TypedDict
+
+from .follow import Follower, Patience
+from .icmp import open_socket
+from .rundir import RunDirectory, RunError
+from .spec import ProbeOptions, ProbeSpec, RunSpec, parse_run
+
+#: seconds until a probe without a single good answer is given up
+_FIRST_ANSWER_S = 4.0
+#: seconds to wait for a cluster when the writes are only to be removed
+_REMOVE_S = 2.0
+_READ_S = 60.0
+#: Discard (RFC 863). Nothing listens there, and the kernel of the holder answers with a reset.
+_CLOSED_PORT = 9
+_FILE_OPTIONS = ("password_file", "ca_file", "cert_file", "key_file")
+
+
+class ProbeArguments(TypedDict, total=False):
+    """The options of the module drill_probe."""
+
+    state: str
+    run_id: str
+    probes: list[ProbeOptions]
+    files: dict[str, str]
+    max_seconds: float
+    steady_ms: float
+    timeout: float
+    watch_seconds: float
+
+
+class ProbeReply(TypedDict, total=False):
+    """The result of the module drill_probe."""
+
+    changed: bool
+    #: name of a probe -> why it is not steady
+    problems: dict[str, str]
+    #: the samples file, compressed with gzip, in base64
+    samples: str
+
+
+def start_probes(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
+    """Start the probes, and wait until they are steady. If they are not, remove them. Raises RunError, SpecError."""
+    spec = parse_run(
+        {"run_id": run.run_id, "probes": arguments["probes"], "max_seconds": arguments["max_seconds"]},
+    )
+    files = arguments.get("files") or {}
+    try:
+        run.start(_adapt_to_client(spec, run.path, files), files)
+    except RunError:
+        if run.read_state()["state"] == "failed":
+            run.remove()
+        raise
+    follower = Follower(run.samples_path())
+    patience = Patience(arguments["timeout"], first_answer_s=_FIRST_ANSWER_S)
+    problems = follower.wait(round(arguments["steady_ms"] * 1000), patience, run.is_alive) or follower.find_busy()
+    if problems:
+        remove_probes(run, arguments)
+    return {"changed": not problems, "problems": problems}
+
+
+def try_probes(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
+    """Find out whether this host can be the client. Nothing stays."""
+    problems = start_probes(run, arguments)["problems"]
+    remove_probes(run, arguments)
+    return {"changed": False, "problems": problems}
+
+
+def collect_samples(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
+    """Wait until the probes are steady, stop them, read their writes back, and remove the run. Raises RunError."""
+    if not os.path.exists(run.samples_path()):
+        raise RunError(f"the probes {run.run_id} have ended and removed themselves, or this host was restarted")
+    patience = Patience(arguments["timeout"], first_loss_s=arguments["watch_seconds"])
+    problems = Follower(run.samples_path()).wait(round(arguments["steady_ms"] * 1000), patience, run.is_alive)
+    run.stop()
+    run.read_back(_REMOVE_S if problems else _READ_S)
+    samples = gzip.compress(Path(run.samples_path()).read_bytes(), 6, mtime=0)
+    run.remove()
+    return {"changed": True, "problems": problems, "samples": base64.b64encode(samples).decode()}
+
+
+def remove_probes(run: RunDirectory, _arguments: Optional[ProbeArguments] = None) -> ProbeReply:
+    """Stop the probes, and remove their writes and their files."""
+    run.stop()
+    if os.path.exists(run.samples_path()):
+        run.read_back(_REMOVE_S)
+    return {"changed": run.remove()}
+
+
+ACTIONS: Mapping[str, Callable[[RunDirectory, ProbeArguments], ProbeReply]] = {
+    "started": start_probes,
+    "tried": try_probes,
+    "collected": collect_samples,
+    "absent": remove_probes,
+}
+
+
+def _adapt_to_client(spec: RunSpec, directory: str, files: Mapping[str, str]) -> RunSpec:
+    probes = []
+    for probe in spec.probes:
+        options = probe.options.copy()
+        for name in _FILE_OPTIONS:
+            if (value := str(options.get(name))) in files:
+                options[name] = os.path.join(directory, value)  # type: ignore[literal-required]
+        probes.append(_replace_ping(replace(probe, options=options)))
+    return replace(spec, probes=probes)
+
+
+def _replace_ping(probe: ProbeSpec) -> ProbeSpec:
+    """A user without root may not be allowed to ping. A reset shows as well that a node has the address."""
+    if probe.kind != "icmp":
+        return probe
+    try:
+        open_socket(socket.AF_INET).close()
+    except PermissionError:
+        return replace(probe, kind="tcp", port=_CLOSED_PORT, options={"accept_refused": True})
+    return probe

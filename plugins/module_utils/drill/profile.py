@@ -1,0 +1,96 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a drill has to know about a running cluster. Each system works it out from the states of its nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from enum import Enum
+from typing import Optional
+
+from .probe.spec import ProbeOptions
+
+#: Milliseconds that kernel, network and the pace of a probe add to any timer.
+REACTION_MS = 200
+
+
+class Effect(Enum):
+    """How a cluster learns of a fault. That decides which timers it has to wait for."""
+
+    #: the daemon says goodbye
+    STOP = "stop"
+    #: its process ends, and the kernel closes its connections
+    CRASH = "crash"
+    #: the node is silent: power loss, cut, frozen daemon
+    SILENCE = "silence"
+    #: a service fails that the cluster watches
+    SERVICE = "service"
+    #: a node that was stopped or off comes back
+    RETURN = "return"
+    #: a node comes back that has gone on alone
+    REJOIN = "rejoin"
+
+
+@dataclass(frozen=True)
+class Bound:
+    """The longest outage that a fault should cause."""
+
+    outage_ms: float
+    #: the timers behind it, such as ``heartbeat_deadtime is 5 s``; empty if clients should notice nothing
+    cause: str = ""
+
+
+NO_OUTAGE = Bound(REACTION_MS)
+
+
+@dataclass(frozen=True)
+class ClientFile:
+    """A password or a certificate that the probes need: a file on a node, or a text."""
+
+    node: str = ""
+    path: str = ""
+    text: str = field(default="", repr=False)
+
+
+@dataclass(frozen=True)
+class ModuleCall:
+    """A module that runs on a node."""
+
+    node: str
+    module: str
+    arguments: Mapping[str, object]
+
+
+@dataclass(frozen=True)
+class Profile:
+    """One service of a healthy cluster."""
+
+    #: one sentence: who serves what
+    summary: str
+    #: the node that serves what the probes ask, and those that would take over, the next one first
+    holder: str
+    standbys: Sequence[str]
+    #: node -> the unit that a fault stops, kills or freezes there
+    units: Mapping[str, str]
+    #: how that unit logs; see ``events.interpret``
+    log_reader: str
+    probes: Sequence[ProbeOptions]
+    #: Node -> what its faults may cost. A node that is not listed serves no client, and may cost nothing.
+    bounds: Mapping[str, Mapping[Effect, Bound]]
+    #: probes that are left out if they are not answered, for example because of a firewall
+    optional_probes: Sequence[str] = ()
+    #: name of a probe -> its limits beside the outage, such as ``lost_writes: 0``
+    limits: Mapping[str, Mapping[str, float]] = field(default_factory=dict)
+    #: by the names that the probes use in options such as ``password_file``
+    files: Mapping[str, ClientFile] = field(default_factory=dict)
+    #: addresses that move between the nodes
+    vips: Sequence[str] = ()
+    #: nodes that cannot become the holder, so that one of them can be the client
+    bystanders: Sequence[str] = ()
+    #: why it can destroy stored data to cut the holder off, or ''
+    data_risk: str = ""
+    #: what else clients may notice, or ''
+    warning: str = ""
+    #: brings back the present roles, if the cluster would not survive the next fault without that
+    restore: Optional[ModuleCall] = None

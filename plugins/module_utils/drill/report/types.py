@@ -1,0 +1,138 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A report as plain data. ``schema.py`` checks a file against these types.
+
+All times inside a run are microseconds from its fault, on the clock of the client.
+"""
+
+from __future__ import annotations
+
+from typing import Literal, Optional, TypedDict
+
+from ..verdict.judge import Verdict
+
+
+class OutageResult(TypedDict):
+    """See ``timeline.outages.Outage``."""
+
+    begin_us: int
+    end_us: int
+    us: int
+    at_least_us: int
+    at_most_us: int
+    blind_us: int
+    lost: int
+    outcomes: dict[str, int]
+    recovered: bool
+    answered_before: bool
+
+
+class HoldingResult(TypedDict):
+    """See ``timeline.holders.Holding``."""
+
+    who: str
+    begin_us: int
+    end_us: int
+    answers: int
+
+
+class LatencyBins(TypedDict):
+    """The slowest good answer in each of some equal parts of a time span; -1 for a part without one."""
+
+    begin_us: int
+    end_us: int
+    max_us: list[int]
+
+
+class ProbeResult(TypedDict):
+    """What one probe has seen."""
+
+    name: str
+    kind: str
+    target: str
+    port: Optional[int]
+    interval_us: int
+    timeout_us: int
+    begin_us: int
+    end_us: int
+    sent: int
+    ok: int
+    availability: float
+    outcomes: dict[str, int]
+    measures: dict[str, int]
+    latency_us: dict[str, int]
+    lateness_us: dict[str, int]
+    outages: list[OutageResult]
+    #: begin and end of each time in which the client did not look
+    blind: list[tuple[int, int]]
+    holdings: list[HoldingResult]
+    #: begin, end, and ok, lost or blind
+    segments: list[tuple[int, int, str]]
+    latency_bins: LatencyBins
+
+
+class EventResult(TypedDict):
+    """See ``events.event.Event``."""
+
+    at_us: int
+    node: str
+    kind: str
+    reason: str
+    text: str
+    uncertainty_us: int
+    source: str
+    facts: dict[str, str]
+
+
+class FaultResult(TypedDict):
+    """``at_ns`` is on the wall clock of the controller."""
+
+    kind: str
+    target: str
+    at_ns: int
+    uncertainty_us: int
+    text: str
+
+
+class Span(TypedDict):
+    """The time in which the probes ran."""
+
+    begin_us: int
+    end_us: int
+
+
+class _NewerRunKeys(TypedDict, total=False):
+    #: the timers that explain the outage, such as ``heartbeat_deadtime is 5 s``
+    cause: str
+
+
+class Run(_NewerRunKeys):
+    """One drill."""
+
+    id: str
+    title: str
+    fault: FaultResult
+    #: host, kernel, python, version
+    client: dict[str, str]
+    #: client_ahead_us, uncertainty_us, stepped_us
+    clock: dict[str, int]
+    span: Span
+    ended: str
+    probes: list[ProbeResult]
+    events: list[EventResult]
+    verdicts: list[Verdict]
+    verdict: str
+    notes: list[str]
+
+
+class Report(TypedDict):
+    """report.json."""
+
+    schema: Literal["steadfast.drill.report"]
+    schema_version: Literal[1]
+    title: str
+    created_ns: int
+    updated_ns: int
+    about: dict[str, str]
+    runs: list[Run]
+    verdict: str

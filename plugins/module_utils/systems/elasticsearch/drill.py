@@ -1,0 +1,88 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a drill has to know about an Elasticsearch cluster. The holder is the elected master."""
+
+from __future__ import annotations
+
+from ...drill.probe.spec import Address, ProbeOptions
+from ...drill.profile import Bound, ClientFile, Effect, Profile
+from ...pipeline.drill import DrillQuery, format_timer
+from ...pipeline.errors import ValidationError
+from .settings import HTTP_TLS, SECURITY, get_http_port
+from .types import State
+
+#: Milliseconds for an election, and to promote replicas. No setting limits them.
+_ELECTION_MS, _PROMOTION_MS = 3000, 1500
+#: A write that takes longer counts as lost.
+_TIMEOUT_MS = 2000
+
+
+def describe_drill(query: DrillQuery[State]) -> Profile:
+    """Return the profile of the cluster. Raises ValidationError."""
+    holder = next((node for node, state in query.states.items() if state["name"] == state["master"]), None)
+    if holder is None:
+        raise ValidationError("The elected master is not among these nodes")
+    state = query.states[holder]
+    eligible = [node for node, own in query.states.items() if own["name"] in state["eligible"]]
+    checks_ms = state["fault_detection_ms"]
+    silence = Bound(
+        state["longest_election_ms"],
+        f"{format_timer('elasticsearch_fault_retries * (_fault_interval_ms + _fault_timeout_ms)', checks_ms)}; then "
+        "the new master may wait for elasticsearch_publish_timeout_ms",
+    )
+    promotion = Bound(_PROMOTION_MS, "replicas become primary shards")
+    recovery = Bound(_PROMOTION_MS, "shards are copied to the node that has returned")
+    election = Bound(_ELECTION_MS + _PROMOTION_MS, "a new master is elected")
+    files = {"ca_file": ClientFile(holder, state["ca_file"])} if state["ca_file"] else {}
+    password = query.get_variable(holder, "elasticsearch_password")
+    if password and state["settings"].get(SECURITY) != "false":
+        files["password_file"] = ClientFile(text=password)
+    first, *others = (Address(_find_address(own), get_http_port(own["settings"])) for own in query.states.values())
+    probe: ProbeOptions = {
+        "name": "documents",
+        "kind": "elasticsearch",
+        "target": first.host,
+        "port": first.port,
+        "seeds": list(map(str, others)),
+        "interval_ms": 200,
+        "timeout_ms": _TIMEOUT_MS,
+        "shards": min(len(query.states), 5),
+        "tls": state["settings"].get(HTTP_TLS) == "true",
+        "username": query.get_variable(holder, "elasticsearch_user") or "elastic",
+    }
+    probe.update({name: name for name in files})  # type: ignore[typeddict-item]
+    return Profile(
+        summary=f"{holder} is the elected master.",
+        holder=holder,
+        standbys=[node for node in eligible if node != holder],
+        units={node: f"{own['service_name']}.service" for node, own in query.states.items()},
+        log_reader="log4j",
+        probes=[probe],
+        limits={"documents": {"lost_writes": 0}},
+        # Each node has shards, so none is idle.
+        bounds={
+            node: {
+                **dict.fromkeys((Effect.STOP, Effect.CRASH), election if node == holder else promotion),
+                Effect.SILENCE: silence,
+                Effect.RETURN: recovery,
+                Effect.REJOIN: recovery,
+            }
+            for node in query.states
+        },
+        files=files,
+        bystanders=[node for node in query.states if node not in eligible],
+        warning="Indices without a replica cannot be used while their node is down."
+        if any(state["only_copies"].values())
+        else "",
+    )
+
+
+def _find_address(state: State) -> str:
+    """Return the address that clients use."""
+    for name in ("http.bind_host", "http.host", "network.bind_host", "network.host"):
+        value = state["settings"].get(name, [])
+        for host in [value] if isinstance(value, str) else value:
+            if not host.startswith(("_", "127.", "localhost")) and host not in ("0.0.0.0", "::", "::1"):
+                return host
+    interfaces = [state["interfaces"].get(state["default_interface"], ()), *state["interfaces"].values()]
+    return next((entry["address"] for entries in interfaces for entry in entries if entry["scope"] == "global"), "")

@@ -1,0 +1,70 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a drill has to know about a heartbeat cluster."""
+
+from __future__ import annotations
+
+import re
+
+from ...drill.profile import NO_OUTAGE, REACTION_MS, Bound, Effect, Profile
+from ...pipeline.drill import DrillQuery, choose_vip, format_timer
+from ...pipeline.errors import ValidationError
+from .status import list_addresses
+from .types import State
+
+#: No timer says how long a service needs to stop and to start. This is what each one gets, in milliseconds.
+_SERVICE_MS = 1500
+#: the default of ``heartbeat_monitor_interval``, which the daemon does not report
+_MONITOR_MS = 2000
+#: agents and units that write to storage which both nodes can reach
+_STORAGE = re.compile(r"(?i)filesystem|drbd|lvm|raid|iscsi|zfs|\.mount$")
+
+
+def describe_drill(query: DrillQuery[State]) -> Profile:
+    """Return the profile of one group. Raises ValidationError."""
+    service = choose_vip({node: state["offers"] for node, state in query.states.items()}, query)
+    state = query.states[service.holder]
+    if not state["timers_ms"]:
+        raise ValidationError(f"The daemon on {service.holder} does not report its timers. Upgrade it")
+    groups = state["status"]["groups"]
+    names = [
+        entry["name"]
+        for group in groups
+        if group["key"] == service.offer["name"]
+        for entry in group.get("services", ())
+    ]
+    services_ms = _SERVICE_MS * len(names)
+    restart = f"{', '.join(names)} must start on the other node" if names else ""
+    move = Bound(REACTION_MS + services_ms, restart) if names else NO_OUTAGE
+    deadtime_ms, keepalive_ms = state["timers_ms"]["deadtime"], state["timers_ms"]["keepalive"]
+    silence = Bound(
+        deadtime_ms + move.outage_ms,
+        ", and ".join(filter(None, [format_timer("heartbeat_deadtime", deadtime_ms), restart])),
+    )
+    bounds = {
+        Effect.STOP: move,
+        Effect.RETURN: move,
+        Effect.CRASH: silence,
+        Effect.SILENCE: silence,
+        Effect.REJOIN: Bound(2 * keepalive_ms + move.outage_ms, format_timer("heartbeat_keepalive", keepalive_ms)),
+    }
+    if names:
+        bounds[Effect.SERVICE] = Bound(
+            _MONITOR_MS + move.outage_ms, "heartbeat checks the service, and starts it again"
+        )
+    storage = [
+        entry["name"] for group in groups for entry in group.get("services", ()) if _STORAGE.search(entry["name"])
+    ]
+    return Profile(
+        summary=service.summary,
+        holder=service.holder,
+        standbys=[node for node in query.states if node != service.holder],
+        units=dict.fromkeys(query.states, "heartbeat.service"),
+        log_reader="key-value",
+        probes=service.probes,
+        optional_probes=service.optional_probes,
+        bounds={service.holder: bounds},
+        vips=[address for group in groups for address in list_addresses(group)],
+        data_risk=f"without fencing, {storage[0]} then runs on two nodes" if storage else "",
+        warning=f"A node that is cut off and not fenced goes on running {', '.join(names)}." if names else "",
+    )

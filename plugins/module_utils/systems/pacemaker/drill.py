@@ -1,0 +1,81 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a drill has to know about a Pacemaker cluster."""
+
+from __future__ import annotations
+
+from ...drill.profile import NO_OUTAGE, Bound, Effect, Profile
+from ...pipeline.drill import DrillQuery, choose_vip, format_timer
+from .corosync.timers import compute_consensus_timeout, compute_token_timeout
+from .serving import get_own_name
+from .types import State
+
+#: No timer says how long these take, in milliseconds: one action of an agent with the scheduler's run before it, the
+#: stop or start of a systemd unit (Pacemaker asks every two seconds whether it is done), and the election of a DC.
+_ACTION_MS, _UNIT_MS, _ELECTION_MS = 500, 2000, 1000
+#: fence_ipmilan switches off and on, waits two seconds after each (``power_wait``), and asks for the state.
+_FENCING_MS = 6000
+
+
+def describe_drill(query: DrillQuery[State]) -> Profile:
+    """Return the profile of one address and what runs with it. Raises ValidationError."""
+    service = choose_vip({node: state["offers"] for node, state in query.states.items()}, query)
+    state = query.states[service.holder]
+    timers, containers = state["cib"]["timers_ms"], set(state["local"][service.offer["name"]]["containers"])
+    members = [local for local in state["local"].values() if containers & set(local["containers"])]
+    start_ms = sum(_UNIT_MS if local["unit"] else _ACTION_MS for local in members)
+    start_ms += _UNIT_MS if len(members) == 1 and service.offer["has_services"] else 0
+    move = Bound(
+        timers["transition-delay"] + 2 * start_ms, "Pacemaker stops the resources, and starts them on another node"
+    )
+    silence = _compute_silence(state, timers["transition-delay"] + start_ms)
+    monitor = format_timer("the longest monitor interval", timers["monitor"])
+    banned = {ban["node"] for ban in state["bans"] if ban["resource"] in containers and not ban["promoted_only"]}
+    bystanders = [node for node, own in query.states.items() if get_own_name(own) in banned]
+    has_storage = any(
+        resource["agent"].endswith(("Filesystem", "LVM-activate", "drbd")) for resource in state["resources"].values()
+    )
+    is_fenced = state["fencing"]["enabled"]
+    return Profile(
+        summary=service.summary,
+        holder=service.holder,
+        standbys=[
+            node
+            for node, own in query.states.items()
+            if node not in (service.holder, *bystanders) and not state["nodes"][get_own_name(own)]["standby"]
+        ],
+        units=dict.fromkeys(query.states, "pacemaker.service"),
+        log_reader="level",
+        probes=service.probes,
+        optional_probes=service.optional_probes,
+        bounds={
+            service.holder: {
+                Effect.STOP: move,
+                Effect.CRASH: silence,
+                Effect.SILENCE: silence,
+                Effect.SERVICE: Bound(timers["monitor"] + move.outage_ms, monitor),
+                # Without stickiness, or with a preferred node, the resources move back.
+                Effect.RETURN: move if state["cib"]["may_fail_back"] else NO_OUTAGE,
+                Effect.REJOIN: move if state["cib"]["may_fail_back"] or not is_fenced else NO_OUTAGE,
+            }
+        },
+        vips=state["cib"]["addresses"],
+        bystanders=bystanders,
+        data_risk="without fencing, two nodes then write to the same storage" if has_storage and not is_fenced else "",
+        warning="A node that is cut off or loses its power is fenced." if is_fenced else "",
+    )
+
+
+def _compute_silence(state: State, start_ms: float) -> Bound:
+    totem = {key.removeprefix("totem."): value for key, value in state["corosync"]["loaded"].items()}
+    token_ms, consensus_ms = (
+        compute(totem, len(state["nodes"])) for compute in (compute_token_timeout, compute_consensus_timeout)
+    )
+    causes = [format_timer("corosync's token", token_ms), format_timer("consensus", consensus_ms)]
+    outage_ms = token_ms + consensus_ms + _ELECTION_MS + start_ms
+    if state["fencing"]["enabled"]:
+        delay_ms = state["cib"]["fence_delays_ms"].get(get_own_name(state), 0)
+        causes += [format_timer("the fence delay", delay_ms)] if delay_ms else []
+        causes.append("then the node is fenced")
+        outage_ms += delay_ms + _FENCING_MS
+    return Bound(outage_ms, ", ".join(causes))

@@ -1,0 +1,110 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a drill has to know about a Redis Cluster. The holder is the node with the master of slot 0."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ...drill.probe.spec import Address, ProbeOptions
+from ...drill.profile import Bound, ClientFile, Effect, ModuleCall, Profile
+from ...pipeline.drill import DrillQuery, format_timer
+from ...pipeline.errors import ValidationError
+from .types import ClusterReport, InstanceState, State
+
+#: A replica waits up to a second before it asks for votes (Redis Cluster specification); the rest is gossip.
+_ELECTION_MS = 2000
+#: A write that takes longer counts as lost. A client has to learn of a new master within this time.
+_TIMEOUT_MS = 1000
+_HANDOVER = Bound(500)
+_MOST_SHARDS = 8
+
+
+def describe_drill(query: DrillQuery[State]) -> Profile:
+    """Return the profile of the cluster. Raises ValidationError."""
+    instances = {
+        entry["id"]: (node, entry) for node, state in query.states.items() for entry in state["instances"].values()
+    }
+    holders = [(node, entry) for node, entry in instances.values() if entry["has_slot_0"]]
+    cluster = query.states[holders[0][0]]["cluster"] if holders else None
+    if cluster is None:
+        raise ValidationError("These instances are not a cluster")
+    holder, master = holders[0]
+    shard = next(shard for shard in cluster["shards"] if cluster["nodes"][shard["master"]]["id"] == master["id"])
+    ids = [cluster["nodes"][name]["id"] for name in shard["replicas"]]
+    replicas = dict(instances[replica] for replica in ids if replica in instances)
+    timeout_ms = master["node_timeout_ms"]
+    # A ping is sent after half of the timeout without an answer, and the timeout counts from that ping.
+    loss = Bound(
+        1.5 * timeout_ms + _ELECTION_MS,
+        f"{format_timer('redis_cluster_node_timeout', timeout_ms)}, then a replica is elected",
+    )
+    bounds = {**dict.fromkeys(Effect, loss), Effect.RETURN: _HANDOVER, Effect.REJOIN: _HANDOVER}
+    probes = _list_probes(cluster, master)
+    return Profile(
+        summary=f"{holder} has the master of slot 0.",
+        holder=holder,
+        standbys=[node for node in replicas if node != holder],
+        units={node: entry["unit"] for node, entry in [*instances.values(), *replicas.items(), (holder, master)]},
+        log_reader="any",
+        probes=probes,
+        limits={probe["name"]: {"lost_protected_writes": 0} for probe in probes},
+        bounds={
+            node: bounds
+            if node == holder or node not in replicas
+            else {**bounds, Effect.STOP: _HANDOVER, Effect.CRASH: _HANDOVER}
+            for node in query.states
+        },
+        files={name: ClientFile(holder, path) for name, path in master["client_files"].items()},
+        bystanders=[node for node in query.states if node not in (holder, *replicas)],
+        warning="When a master is lost, so are its last writes that WAIT has not confirmed.",
+        restore=_build_restore(cluster, query.states),
+    )
+
+
+def _list_probes(cluster: ClusterReport, master: InstanceState) -> list[ProbeOptions]:
+    """One probe for each shard: the others may go on while one is down."""
+    first, *others = (Address(entry["host"], entry["port"]) for entry in cluster["nodes"].values())
+    slots = sorted(
+        int(shard["ranges"].replace("-", " ").replace(",", " ").split()[0])
+        for shard in cluster["shards"]
+        if shard["slots"]
+    )
+    common: ProbeOptions = {
+        "kind": "redis",
+        "target": first.host,
+        "port": first.port,
+        "seeds": list(map(str, others)),
+        "interval_ms": 50,
+        "timeout_ms": _TIMEOUT_MS,
+        "workers": 24,
+        "wait": 1,
+        "tls": "ca_file" in master["client_files"] or "cert_file" in master["client_files"],
+    }
+    common.update({name: name for name in master["client_files"]})  # type: ignore[typeddict-item]
+    return [{**common, "name": f"shard-{number}", "slot": slot} for number, slot in enumerate(slots[:_MOST_SHARDS], 1)]
+
+
+def _build_restore(cluster: ClusterReport, states: Mapping[str, State]) -> ModuleCall:
+    """Redis does not fail back. With two of three masters on one node, the next fault would stop the whole cluster."""
+    node = next(node for node, state in states.items() if state["instances"])
+    files = next(iter(states[node]["instances"].values()))["client_files"]
+    tls = {name: path for name, path in files.items() if name != "password_file"}
+    masters = sorted(shard["master"] for shard in cluster["shards"] if shard["slots"])
+    return ModuleCall(
+        node,
+        "redis_cluster",
+        {
+            "state": "failover",
+            "targets": masters,
+            "target_role": "master",
+            "nodes": [
+                {"name": name, "host": entry["host"], "port": entry["port"]}
+                for name, entry in sorted(cluster["nodes"].items())
+            ],
+            "masters": len(masters),
+            "anti_affinity": "preferred",
+            "password_file": files.get("password_file"),
+            "tls": tls or None,
+        },
+    )

@@ -1,0 +1,114 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a drill has to know about Tomcats behind mod_jk. The holder is the Tomcat that has the user of the probe.
+
+The VIP of the balancers belongs to heartbeat or keepalived, and so do its drills.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+from collections.abc import Mapping
+
+from ...drill.probe.spec import ProbeOptions
+from ...drill.profile import Bound, Effect, Profile
+from ...pipeline.drill import ANY_ANSWER, DrillQuery, format_timer
+from ...pipeline.errors import ValidationError
+from .catalina.state import format_unit
+from .health import collect_instances
+from .types import State
+
+#: Milliseconds until a Tomcat has taken a session over, or has sent all sessions to one that returns.
+_TAKEOVER_MS = 1000
+#: A user waits for a slow answer. Each click that is due meanwhile counts as lost.
+_TIMEOUT_MS = 30000
+
+
+def describe_drill(query: DrillQuery[State]) -> Profile:
+    """Return the profile of one page. Raises ValidationError."""
+    vips = {
+        node: _list_vips(state)
+        for node, state in query.states.items()
+        if state["balancer"] and state["balancer"]["running"]
+    }
+    asked = max(vips, key=lambda node: query.vip in vips[node] if query.vip else bool(vips[node]), default="")
+    balancer = query.states[asked]["balancer"] if asked else None
+    pages = [page for page in balancer["pages"] if page["members"]] if balancer else []
+    if balancer is None or not pages:
+        raise ValidationError("No balancer has a page to ask. Add pages to tomcat_applications")
+    page = max(pages, key=lambda page: (page["replicated"], page["session"], len(page["members"])))
+    instances = collect_instances(query.states)
+    workers = [balancer["workers"][name] for name in page["members"] if name in balancer["workers"]]
+    # The loss of the balancer that is asked would be another drill.
+    workers = sorted(
+        (entry for entry in workers if entry["instance"] in instances and instances[entry["instance"]]["answers"]),
+        key=lambda entry: entry["instance"].startswith(f"{asked}/"),
+    )
+    if not workers:
+        raise ValidationError(f"No Tomcat of the inventory serves {page['path']}")
+    places = [worker["instance"].split("/") for worker in workers]
+    holder, timeout_ms = places[0][0], workers[0]["timeout_ms"]
+    peer_timeout_ms = instances[workers[0]["instance"]]["peer_timeout_ms"]
+    causes = [format_timer("mod_jk's ping_timeout + socket_connect_timeout", timeout_ms)]
+    causes += [format_timer("the time that a Tomcat waits for a silent peer", peer_timeout_ms)] * bool(peer_timeout_ms)
+    silence = Bound(timeout_ms + peer_timeout_ms + _TAKEOVER_MS, ", and ".join(causes))
+    gone = Bound(_TAKEOVER_MS, "another Tomcat takes the session over")
+    back = Bound(peer_timeout_ms + _TAKEOVER_MS, "the Tomcats connect to each other again")
+    bounds = {Effect.STOP: gone, Effect.CRASH: gone, Effect.SILENCE: silence, Effect.RETURN: back, Effect.REJOIN: back}
+    is_fixed = page["address"] not in ("", "*", "0.0.0.0", "::", "_default_")
+    address = query.vip or (
+        page["address"] if is_fixed else (vips[asked] or [_find_own_address(query.states[asked])])[0]
+    )
+    probe: ProbeOptions = {
+        "name": "user",
+        "kind": "session",
+        "target": address,
+        "port": page["port"],
+        "path": page["path"],
+        "host": next((name for name in page["names"] if name and "*" not in name), ""),
+        "tls": page["is_tls"],
+        "verify_tls": False,
+        "expect_status": ANY_ANSWER if page["may_deny"] else [],
+        "session_cookie": page["cookie"],
+        # mod_jk sends a user to the route in the cookie, also if no Tomcat knows that session.
+        "cookie": f"{page['cookie']}=drill.{workers[0]['route']}",
+        "timeout_ms": _TIMEOUT_MS,
+        "tcp_keepalive": True,
+    }
+    return Profile(
+        summary=f"The user of the drill begins at {workers[0]['instance']}, behind {asked}.",
+        holder=holder,
+        standbys=list(dict.fromkeys(node for node, _name in places if node not in (holder, asked))),
+        units=_find_units(query, {place[0]: place[1] for place in reversed(places)}),
+        log_reader="juli",
+        probes=[probe],
+        limits={"user": {"lost_sessions": 0}} if peer_timeout_ms else {},
+        # Each Tomcat waits until its peers have a copy of a session, so none is idle.
+        bounds={**{node: bounds for node, _name in places}, asked: {}},
+        vips=[vip for own in vips.values() for vip in own],
+        bystanders=[node for node in vips if not query.states[node]["instances"]],
+        warning=""
+        if peer_timeout_ms
+        else "Sessions are not replicated. The users of a Tomcat that is lost have to log in again.",
+    )
+
+
+def _find_units(query: DrillQuery[State], names: Mapping[str, str]) -> dict[str, str]:
+    return {
+        node: format_unit(query.get_variable(node, "tomcat_service_name") or "steadfast-tomcat", name)
+        for node, name in names.items()
+    }
+
+
+def _find_own_address(state: State) -> str:
+    return state["address"] or state["names"][1]
+
+
+def _list_vips(state: State) -> list[str]:
+    """Return the IPv4 addresses that were added to an interface in the network of its first one."""
+    vips = []
+    for name, entries in state["interfaces"].items():
+        addresses = [ipaddress.ip_interface(f"{entry['address']}/{entry['prefix']}") for entry in entries]
+        ipv4 = [address for address in addresses if address.version == 4 and name != "lo"]
+        vips += [str(address.ip) for address in ipv4[1:] if address.ip in ipv4[0].network]
+    return vips

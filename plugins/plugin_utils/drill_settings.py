@@ -1,0 +1,136 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Turns the variables of the role drill into the settings of its state machine."""
+
+from __future__ import annotations
+
+import dataclasses
+import ipaddress
+import os
+import time
+from collections.abc import Sequence
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.template import Templar
+
+from ..module_utils.drill.engine.series import group_steps
+from ..module_utils.drill.engine.types import CONTROLLER, Commands, Drill, Settings
+from ..module_utils.pipeline.errors import ValidationError, raise_errors, suggest
+from ..module_utils.pipeline.inventory import ROLES, Inventory, choose_cluster
+from .drill_store import load_progress
+from .variables import find_misspelt, load_options, resolve_variables, to_builtin
+
+_COMMANDS = tuple(f"drill_{field.name}_command" for field in dataclasses.fields(Commands))
+#: With one of these, the user judges the cluster, and no system is looked for.
+_OWN_JUDGEMENT = ("drill_holder_command", "drill_healthy_command", "drill_settled_command")
+_SHARED = {"ha_system": "str", "target": "str"}
+
+
+class DrillVariables:
+    """The variables of the task on the controller, and those of the inventory."""
+
+    def __init__(self, templar: Templar, task_vars: Any) -> None:
+        self._templar, self._task_vars, self._hostvars = templar, task_vars, task_vars["hostvars"]
+        self._options = load_options(["drill"])
+        self._groups = to_builtin(task_vars["groups"])
+
+    def get_host_variable(self, host: str, name: str) -> Any:
+        """Return a variable of the inventory, or None. One that needs the defaults of a role counts as not set."""
+        try:
+            return to_builtin(self._hostvars[host].get(name)) if host in self._hostvars else None
+        except AnsibleError:
+            return None
+
+    def read_settings(self, *, is_gameday: bool, is_check_mode: bool) -> Settings:
+        """Return the settings. Raises ValidationError."""
+        system, nodes = self._find_cluster()
+        names = [name for name in {*self._task_vars, *self._hostvars.raw_get(nodes[0])} if name.startswith("drill_")]
+        raise_errors(find_misspelt(names, self._options))
+        values = self._resolve(nodes[0], [name for name in self._options if name not in _COMMANDS])
+        plain = {field.name: values[field.name] for field in dataclasses.fields(Settings) if field.name in values}
+        report_dir = os.path.abspath(values["report_dir"] or f"build/{'gameday' if is_gameday else 'drill'}")
+        budgets = {} if values["budget_ms"] is None else {"*": values["budget_ms"]}
+        return dataclasses.replace(
+            Settings(id=f"{time.strftime('%Y%m%dT%H%M%S', time.gmtime())}-{os.getpid()}", **plain),
+            nodes=nodes,
+            system=system,
+            may_break=values["confirm"] and not is_check_mode,
+            client=self._find_host("drill_client", values["client"]),
+            power_host=self._find_host("drill_power_host", values["power_host"]),
+            vip=_parse_address(values["vip"]),
+            drills=_list_drills(values, is_gameday),
+            budgets={**budgets, **values["budgets"]},
+            commands={node: self._read_commands(node) for node in nodes},
+            report_dir=report_dir,
+            is_gameday=is_gameday,
+            progress=load_progress(report_dir) if is_gameday and values["resume_enabled"] else None,
+        )
+
+    def _find_cluster(self) -> tuple[str, Sequence[str]]:
+        system, target, nodes = (
+            to_builtin(self._templar.template(self._task_vars.get(name) or "")) for name in (*_SHARED, "drill_nodes")
+        )
+        if system and system not in ROLES:
+            raise ValidationError(f"ha_system: unknown system {suggest(system, ROLES)}")
+        hosts = [
+            host
+            for name in (nodes if isinstance(nodes, list) else (nodes or target).replace(":", ",").split(","))
+            for host in (
+                self._groups.get(name) or filter(None, [self._find_host("drill_nodes" if nodes else "target", name)])
+            )
+        ]
+        if nodes and (system or any(self._task_vars.get(name) for name in _OWN_JUDGEMENT)):
+            return system, hosts
+        inventory = Inventory(self._groups, self.get_host_variable, self._hostvars.raw_get)
+        try:
+            cluster = choose_cluster(inventory, system, hosts)
+        except ValidationError:
+            if nodes and self._task_vars.get("drill_vip"):
+                return "", hosts
+            raise
+        return cluster.system, hosts if nodes else list(cluster.nodes)
+
+    def _find_host(self, variable: str, name: str) -> str:
+        """Of a group, the first host is taken."""
+        if name in ("", CONTROLLER, *self._groups["all"]):
+            return name
+        if self._groups.get(name):
+            return str(self._groups[name][0])
+        known = [*self._groups["all"], *(group for group, hosts in self._groups.items() if hosts)]
+        raise ValidationError(f"{variable}: add the host to the inventory. It has no {suggest(name, known)}")
+
+    def _resolve(self, node: str, names: Sequence[str]) -> Any:
+        """Return variables without their prefix. The group of the cluster counts where the controller has a default."""
+        of_node, of_controller = self._hostvars.raw_get(node), self._hostvars.raw_get(CONTROLLER)
+        variables = {**of_node, **self._task_vars, "node": node}
+        for name in (name for name in self._options if name in of_node and name not in of_controller):
+            if self._task_vars[name] == self._options[name].get("default"):
+                variables[name] = of_node[name]
+        templar = self._templar.copy_with_new_env(available_variables=variables)
+        values = resolve_variables({name: self._options[name] for name in names}, variables, templar.template)
+        return {name.removeprefix("drill_"): value for name, value in values.items()}
+
+    def _read_commands(self, node: str) -> Commands:
+        commands = {name.removesuffix("_command"): value for name, value in self._resolve(node, _COMMANDS).items()}
+        for name in ("power_off", "power_on"):
+            if commands[name] and isinstance(commands[name], str):
+                # The dead man's switch runs it later, from another directory.
+                script = f'export NODE="$1"; cd "$0" 2>/dev/null; {commands[name]}'
+                commands[name] = ["/bin/sh", "-c", script, os.getcwd(), node]
+        return Commands(**commands)
+
+
+def _parse_address(text: str) -> str:
+    try:
+        return text and str(ipaddress.ip_interface(text).ip)
+    except ValueError:
+        raise ValidationError(f"drill_vip: '{text}' is not an IP address") from None
+
+
+def _list_drills(values: Any, is_gameday: bool) -> list[Drill]:
+    if is_gameday and values["gameday"]:
+        return list(values["gameday"])
+    if values["fault"]:
+        return group_steps([{"fault": values["fault"], "target": values["target"]}])
+    return group_steps(values["series"])

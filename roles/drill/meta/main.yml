@@ -1,0 +1,15 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+galaxy_info:
+  author: the steadfast.ha authors
+  description: Break a running cluster, measure what a client sees, and heal it
+  license: GPL-3.0-or-later
+  min_ansible_version: "2.16"
+  platforms:
+    - name: GenericLinux
+      versions: [all]
+dependencies: []
+# one play may drill several clusters
+allow_duplicates: true

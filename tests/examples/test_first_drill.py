@@ -1,0 +1,65 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The first example of each page, followed by the one command for a drill, ends in PASS and leaves nothing behind."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import signal
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from steadfast_examples import EXAMPLES, ROOT, Example
+
+COMMAND = ("steadfast.ha.drill", "-e", "drill_confirm=yes")
+LEFTOVERS = "ls -d /run/steadfast-fault /var/tmp/steadfast-drill-* 2>/dev/null; nft list tables | grep steadfast_fault"
+
+
+@pytest.fixture(scope="module", params=EXAMPLES)
+def example(request: pytest.FixtureRequest) -> Iterator[Example]:
+    built = Example(request.param)
+    try:
+        built.build()
+        yield built
+    finally:
+        built.remove()
+
+
+def list_leftovers(example: Example) -> list[str]:
+    lab = example.lab
+    on_nodes = [line for node in lab.state.nodes for line in lab.execute(node, "sh", "-c", LEFTOVERS)[1].splitlines()]
+    return [*on_nodes, *map(str, Path("/var/tmp").glob("steadfast-drill-*/*"))]
+
+
+def test_the_drill_passes(example: Example) -> None:
+    assert " ".join(COMMAND) in (ROOT / "README.md").read_text(encoding="utf-8")
+    output = example.check_playbook(*COMMAND)
+    report = json.loads((example.directory / "build/drill/report.json").read_text(encoding="utf-8"))
+    assert [run["verdict"] for run in report["runs"]] == ["pass"] * 5
+    assert len(output.splitlines()) <= 60 * len(
+        re.findall(r"(?m)^[A-Z]+  .*: ", output.partition("Hold each drill")[2])
+    )
+    assert list_leftovers(example) == []
+    assert "changed=0" in example.check_playbook(f"steadfast.ha.{example.system}_verify")
+
+    (loss,) = [run for run in report["runs"] if run["fault"]["kind"] == "isolate"]
+    longest = max((row for row in loss["verdicts"] if row["measure"] == "outage_us"), key=lambda row: row["value"])
+    assert 2 * longest["value"] > longest["budget"], "a failover that takes twice as long has to fail"
+
+
+@pytest.mark.parametrize("example", ["readme"], indirect=True)
+def test_an_interrupted_drill_heals_the_cluster_and_leaves_no_files(example: Example) -> None:
+    with example.start_playbook(*COMMAND, "-e", "drill_fault=isolate", "-e", "drill_timeout_seconds=10") as process:
+        assert process.stdout
+        next(line for line in process.stdout if "cuts the node off" in line)
+        os.killpg(process.pid, signal.SIGINT)
+    assert list_leftovers(example)
+    deadline = time.monotonic() + 600
+    while list_leftovers(example):
+        assert time.monotonic() < deadline
+        time.sleep(2)
+    example.check_playbook("steadfast.ha.heartbeat_verify")

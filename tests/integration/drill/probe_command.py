@@ -1,0 +1,25 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Starts and stops probes from a command line, so that a test can run them in a network namespace.
+
+Usage: ``probe_command.py BASE start SPEC.json``, ``… steady MILLISECONDS``, ``… stop`` or ``… remove``.
+"""
+
+from __future__ import annotations
+
+import json
+import sys
+from pathlib import Path
+
+from drill.probe.follow import Follower, Patience
+from drill.probe.rundir import RunDirectory
+from drill.probe.spec import parse_run
+
+if __name__ == "__main__":
+    run, verb = RunDirectory(sys.argv[1], "r"), sys.argv[2]
+    if verb == "start":
+        run.start(parse_run(json.loads(Path(sys.argv[3]).read_text())))
+    elif verb == "steady":
+        sys.exit(Follower(run.samples_path()).wait(int(sys.argv[3]) * 1000, Patience(60), run.is_alive) or 0)
+    else:
+        {"stop": run.stop, "remove": run.remove}[verb]()

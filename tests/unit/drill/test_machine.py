@@ -1,0 +1,295 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The state machine of a drill, driven with plain data."""
+
+from __future__ import annotations
+
+import pickle
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+import pytest
+
+from drill.engine.course import find_failure
+from drill.engine.machine import begin_series, build_request, take_reply
+from drill.engine.series import group_steps
+from drill.engine.state import Machine, Phase
+from drill.engine.types import Assessment, Commands, DrillError, Reply, Request, Settings
+from drill.fault.kinds import KINDS
+from drill.profile import NO_OUTAGE, Bound, ClientFile, Effect, ModuleCall, Profile
+
+NODES = ["n1", "n2", "n3"]
+VIP = "192.0.2.10"
+SILENCE = Bound(5200, "heartbeat_deadtime is 5 s")
+PROFILE = Profile(
+    summary="n1 has it.",
+    holder="n1",
+    standbys=["n2"],
+    units=dict.fromkeys(NODES, "ha.service"),
+    log_reader="any",
+    probes=[
+        {"name": "ping", "kind": "icmp", "target": VIP},
+        {"name": "keys", "kind": "redis", "target": VIP, "port": 7000, "password_file": "password_file"},
+    ],
+    optional_probes=["ping"],
+    limits={"keys": {"lost_protected_writes": 0}},
+    files={"password_file": ClientFile("n2", "/etc/password")},
+    bounds={"n1": {**dict.fromkeys(Effect, NO_OUTAGE), Effect.SILENCE: SILENCE}},
+    vips=[VIP],
+    bystanders=["n3"],
+)
+POWER = dict.fromkeys(NODES, Commands(power_off=["off"], power_on=["on"]))
+CLOCK = {"offset_ns": 0, "uncertainty_ns": 0}
+
+
+@dataclass
+class World:
+    """Answers requests as a cluster would, and remembers what was done to it."""
+
+    profile: Profile = PROFILE
+    #: host -> the probes that are not answered there
+    unanswered: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    verdicts: list[str] = field(default_factory=list)
+    assessments: list[Assessment] = field(default_factory=list)
+    #: the number of the request that fails, and whether it has had its effect before
+    failing: int = -1
+    fails_late: bool = False
+    requests: list[tuple[str, Request]] = field(default_factory=list)
+    faults: dict[str, tuple[str, str]] = field(default_factory=dict)
+    probes: set[str] = field(default_factory=set)
+    screen: str = ""
+
+    def play(self, **settings: Any) -> Machine:
+        machine = begin_series(Settings(**{"id": "t", "nodes": NODES, "system": "x", "may_break": True, **settings}))
+        while machine.phase is not Phase.END:
+            assert len(self.requests) < 1000
+            take_reply(machine, self.answer(machine.pending[0], build_request(machine)), self.assess)
+            self.screen += "".join(f"{message}\n" for message in machine.messages)
+            machine.messages = []
+            machine = pickle.loads(pickle.dumps(machine))
+        return machine
+
+    def assess(self, _states: object, facts: object) -> Assessment:
+        if facts and self.assessments:
+            return self.assessments.pop(0)
+        return Assessment(holders=[self.profile.holder], profile=self.profile) if facts else Assessment()
+
+    def answer(self, host: str, request: Request) -> Reply:
+        self.requests.append((host, request))
+        is_failing = len(self.requests) - 1 == self.failing
+        reply = Reply() if is_failing and not self.fails_late else self._carry_out(host, request)
+        return Reply(error="broken pipe") if is_failing else reply
+
+    def _carry_out(self, host: str, request: Request) -> Reply:
+        reply: Any = Reply(clock=CLOCK if request.reads_clock else None, state=request.state and {})  # type: ignore[arg-type]
+        if request.node is not None:
+            addresses = [f"10.0.0.{host[1]}", "172.17.0.1", *[VIP] * (host == self.profile.holder)]
+            files = dict.fromkeys(request.node.get("files", ()), "secret")
+            reply.node = {"addresses": addresses, "ports": [], "outputs": {}, "files": files}
+        if probe := request.probe:
+            self.probes = {probe["run_id"]} if probe["state"] == "started" else set()
+            reply.probe = {"problems": self.unanswered.get(host, {}) if probe["state"] == "tried" else {}}
+            reply.probe.update({"samples": "x"} if probe["state"] == "collected" else {})
+        if fault := request.fault:
+            reply.fault = {"t0": {"wall_ns": 1}, "uncertainty_ns": 0}
+            kind = fault.get("kind", "")
+            ended = {"power_on": "power_off", "service_start": "service_stop"}.get(kind), fault.get("target")
+            self.faults = {key: value for key, value in self.faults.items() if key != fault["id"] and value != ended}
+            if kind and KINDS[kind].takes_node and kind != "process_kill":
+                self.faults[fault["id"]], reply.fault["heals"] = (kind, fault["target"]), True
+        if request.report:
+            verdict = self.verdicts.pop(0) if self.verdicts else "pass"
+            reply.report = {"verdict": verdict, "result": f"{verdict} {request.report['run_title']}"}
+        return reply
+
+    def list_faults(self) -> list[Any]:
+        return [request.fault for _host, request in self.requests if request.fault and "kind" in request.fault]
+
+    def list_reports(self) -> list[Any]:
+        return [request.report for _host, request in self.requests if request.report]
+
+
+def test_the_standard_series_goes_from_gentle_to_hard_and_heals_everything() -> None:
+    world = World()
+    machine = world.play()
+    assert [(report["fault"]["kind"], report["fault"]["target"]) for report in world.list_reports()] == [
+        ("service_stop", "n2"),
+        ("service_stop", "n1"),
+        ("service_start", "n1"),
+        ("isolate", "n1"),
+        ("heal", "n1"),
+    ]
+    assert (world.faults, world.probes, find_failure(machine)) == ({}, set(), "")
+    assert all(fault["keep_record"] is False for fault in world.list_faults())
+
+
+def test_with_a_power_switch_the_node_loses_its_power_from_the_controller() -> None:
+    world = World()
+    world.play(commands=POWER)
+    hosts = {request.fault.get("kind"): host for host, request in world.requests if request.fault}
+    assert (hosts["power_off"], hosts["power_on"], "isolate" in hosts) == ("localhost", "localhost", False)
+
+
+def test_without_consent_it_says_what_clients_would_notice_and_writes_nothing() -> None:
+    world = World()
+    world.play(may_break=False)
+    assert "no answer for up to 5.2 s: heartbeat_deadtime is 5 s" in world.screen
+    asked = [probe["kind"] for _host, request in world.requests if request.probe for probe in request.probe["probes"]]
+    assert (asked, world.list_faults()) == (["icmp", "tcp"], [])
+
+
+def test_budgets_follow_from_the_timers_and_the_user_overrides_a_part() -> None:
+    world = World()
+    world.play(drills=group_steps([{"fault": "isolate", "target": "holder"}]), budgets={"keys": 9000}, budget_factor=2)
+    (report,) = world.list_reports()
+    assert report["budgets"]["ping"]["outage_ms"] == 10400
+    assert report["budgets"]["keys"] == {"outage_ms": 9000, "lost_protected_writes": 0}
+    assert report["cause"] == SILENCE.cause
+
+
+def test_a_standby_node_may_cost_nothing_but_is_watched_until_the_others_have_noticed() -> None:
+    world = World()
+    world.play(drills=group_steps([{"fault": "isolate", "target": "other"}]))
+    assert world.list_reports()[0]["budgets"]["ping"]["outage_ms"] == NO_OUTAGE.outage_ms
+    assert [request.probe.get("watch_seconds") for _host, request in world.requests if request.probe][-1] == 5.2
+
+
+@pytest.mark.parametrize(
+    ("unanswered", "client", "description"),
+    [
+        ({}, "localhost", "the controller"),
+        ({"localhost": {"ping": "no answer"}}, "localhost", "the controller"),
+        ({"localhost": {"keys": "no answer"}}, "n3", "n3, which cannot become the holder"),
+    ],
+)
+def test_the_client_is_the_first_host_that_reaches_the_service(unanswered: Any, client: str, description: str) -> None:
+    world = World(unanswered=unanswered)
+    assert world.play().client == client
+    assert world.list_reports()[0]["about"]["client"] == description
+
+
+def test_without_a_client_nothing_is_broken() -> None:
+    world = World(replace(PROFILE, bystanders=[]), unanswered={"localhost": {"keys": "connection refused at X"}})
+    failure = find_failure(world.play())
+    assert "keys: connection refused at X" in failure
+    assert "drill_client" in failure
+    assert world.list_faults() == []
+
+
+def test_the_password_is_brought_from_a_node_to_the_client() -> None:
+    world = World()
+    world.play()
+    started = [request.probe for _host, request in world.requests if request.probe and "files" in request.probe]
+    assert [probe["files"] for probe in started] == [{"password_file": "secret"}] * 5
+
+
+@pytest.mark.parametrize(
+    ("profile", "steps"),
+    [
+        (replace(PROFILE, data_risk="two nodes write"), []),
+        (
+            PROFILE,
+            [{"fault": "freeze", "target": "holder"}, {"fault": "disk_full", "target": "n1", "options": {"path": "/"}}],
+        ),
+    ],
+)
+def test_a_fault_that_can_destroy_data_needs_its_own_consent(profile: Profile, steps: Any) -> None:
+    world = World(profile)
+    assert "drill_allow_data_loss" in find_failure(world.play(drills=group_steps(steps)))
+    assert world.list_faults() == []
+    assert find_failure(world.play(drills=group_steps(steps), allow_data_loss=True)) == ""
+
+
+@pytest.mark.parametrize("commands", [{}, POWER], ids=["cut", "power"])
+@pytest.mark.parametrize("fails_late", [False, True], ids=["before its effect", "after its effect"])
+def test_whichever_request_fails_the_series_fails_and_cleans_up(commands: Any, fails_late: bool) -> None:
+    whole = World()
+    whole.play(commands=commands, client="n3")
+    for number, (_host, request) in enumerate(whole.requests):
+        if request == Request():
+            continue
+        world = World(failing=number, fails_late=fails_late)
+        assert "broken pipe" in find_failure(world.play(commands=commands, client="n3")), request
+        # What could not be healed or removed ends by itself.
+        healing = bool(request.fault and request.fault["state"] == "healed")
+        assert not world.faults or (healing and not fails_late and len(world.faults) == 1), request
+        assert not world.probes or request.probe, request
+        later_faults = [later.fault for _host, later in world.requests[number + 1 :] if later.fault]
+        assert all(fault["state"] == "healed" for fault in later_faults), request
+
+
+def test_a_disagreement_is_read_again_and_one_that_stays_stops_the_series() -> None:
+    two_holders = Assessment(cluster_problems=["two holders"])
+    assert find_failure(World(assessments=[two_holders] * 3).play()) == ""
+    world = World(assessments=[two_holders] * 100)
+    assert "not healthy now, so nothing was broken: two holders" in find_failure(world.play())
+    assert world.list_faults() == []
+
+
+def test_roles_that_the_next_fault_needs_are_restored() -> None:
+    before, after = (replace(PROFILE, restore=ModuleCall("n2", "failover", {"to": node})) for node in ("n1", "n2"))
+    world = World(before, assessments=[Assessment(holders=["n1"], profile=profile) for profile in (before, after)])
+    world.play()
+    assert [(host, request.restore) for host, request in world.requests if request.restore] == [("n2", before.restore)]
+
+
+def test_a_cut_spares_the_vip_and_addresses_that_every_node_has() -> None:
+    world = World()
+    world.play(drills=group_steps([{"fault": "cut", "target": "n2", "from": ["others"]}]))
+    assert world.list_faults()[0]["options"]["peers"] == ["10.0.0.1", "10.0.0.3"]
+
+
+def test_a_drill_that_cannot_be_judged_is_repeated_as_a_whole_and_counts_once() -> None:
+    world = World(verdicts=["pass", "pass", "inconclusive"])
+    machine = world.play()
+    assert [fault["kind"] for fault in world.list_faults()].count("service_start") == 2
+    assert list(machine.verdicts.values()) == ["pass"] * 5
+    assert "1 of 5 drills could not be judged" in find_failure(World(verdicts=["inconclusive"] * 3).play())
+
+
+def test_a_series_goes_on_after_a_breach_and_fails_at_its_end() -> None:
+    assert "1 of 5 drills went over the budget" in find_failure(World(verdicts=["fail"]).play())
+    assert find_failure(World(verdicts=["fail"]).play(enforce=False)) == ""
+
+
+def test_a_game_day_stops_at_a_breach_and_goes_on_from_there() -> None:
+    drills = [{"name": name, "steps": [{"title": name, "fault": "freeze", "target": "holder"}]} for name in "abcdef"]
+    first = World(verdicts=["pass", "fail"])
+    stopped = first.play(drills=drills, is_gameday=True, seed="7")
+    assert stopped.progress
+    order = stopped.progress["order"]
+    assert order != list("abcdef")
+    assert (stopped.progress["done"], first.faults) == (order[:1], {})
+    assert "The same command goes on" in find_failure(stopped)
+
+    second = World()
+    finished = second.play(id="u", drills=drills, is_gameday=True, progress=stopped.progress)
+    assert [report["run_title"] for report in second.list_reports()] == order[1:]
+    assert second.list_reports()[0]["run_id"] == first.list_reports()[1]["run_id"]
+    assert World().play(id="v", drills=drills, is_gameday=True, progress=finished.progress).report_dir == "v"
+
+
+@pytest.mark.parametrize(
+    ("step", "message"),
+    [
+        ({"fault": "heal"}, "no fault before it"),
+        ({"fault": "frezee"}, "did you mean 'freeze'"),
+        ({"fault": "freeze", "target": "n9"}, "unknown target 'n9'"),
+        ({"fault": "freeze", "target": "last"}, "cannot be 'last'"),
+        ({"fault": "cut"}, "cut needs the option peers"),
+        ({"fault": "cut", "from": ["n7"]}, "unknown node in 'from'"),
+        ({"fault": "nic_down", "options": {"interfaces": ["eth1"]}}, "did you mean 'interface'"),
+        ({"fault": "power_off"}, "set drill_power_off_command"),
+        ({"fault": "freeze", "budgets": {"*": {"outage": 5}}}, "did you mean 'outage_ms'"),
+    ],
+)
+def test_a_mistake_is_found_before_a_node_is_read(step: Any, message: str) -> None:
+    with pytest.raises(DrillError, match=message):
+        World().play(drills=group_steps([{"target": "holder", **step}]))
+
+
+def test_the_client_is_never_broken() -> None:
+    world = World()
+    assert "would break the client n1" in find_failure(world.play(client="n1"))
+    assert world.list_faults() == []

@@ -1,0 +1,103 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a drill asks, and what it allows, follows from the nodes' states."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from heartbeat_pair import Pair
+from keepalived_group import WEB, Group
+from module_utils.drill.profile import Effect, Profile
+from module_utils.pipeline.drill import DrillQuery, choose_vip
+from module_utils.pipeline.errors import ValidationError
+from module_utils.systems.heartbeat import drill as heartbeat
+from module_utils.systems.keepalived import drill as keepalived
+
+VIP = "192.0.2.100"
+
+
+def make_offer(name: str = "web", address: str = VIP, *ports: int, bound_to: str = "*") -> Any:
+    listeners = [{"protocol": "tcp", "address": bound_to, "port": port, "owners": []} for port in ports]
+    return {
+        "name": name,
+        "addresses": [address],
+        "has_services": bool(ports),
+        "listeners": {"service": listeners} if ports else {},
+        "may_have_more": False,
+    }
+
+
+def make_query(states: Any = None, open_ports: Any = None, vip: str = "", client_ports: Any = None) -> DrillQuery[Any]:
+    return DrillQuery(states or {}, open_ports or {"n1": []}, vip, client_ports, lambda _host, _name: None)
+
+
+def list_probes(offer: Any, **query: Any) -> dict[str, bool]:
+    """Return the name of each probe, and whether it has to be answered."""
+    service = choose_vip({"n1": [offer]}, make_query(**query))
+    return {probe["name"]: probe["name"] not in service.optional_probes for probe in service.probes}
+
+
+def test_an_address_with_a_service_is_chosen_unless_one_is_named() -> None:
+    offers = {"n1": [make_offer("bare", "192.0.2.1")], "n2": [make_offer("web", VIP, 80)]}
+    assert choose_vip(offers, make_query()).summary == f"n2 has {VIP}."
+    assert choose_vip(offers, make_query(vip="192.0.2.1")).holder == "n1"
+    with pytest.raises(ValidationError, match="No node has drill_vip"):
+        choose_vip(offers, make_query(vip="192.0.2.9"))
+
+
+def test_the_ports_of_the_services_are_asked_and_a_web_port_has_to_answer() -> None:
+    assert list_probes(make_offer("web", VIP, 25, 80)) == {"ping": False, "page": True, "port-25": False}
+
+
+def test_a_port_that_clients_of_the_vip_cannot_reach_is_not_asked() -> None:
+    assert list_probes(make_offer("web", VIP, 80, bound_to="127.0.0.1")) == {"ping": False}
+
+
+def test_a_service_that_blocks_eager_clients_is_not_asked() -> None:
+    assert list_probes(make_offer("db", VIP, 22, 3306)) == {"ping": False}
+
+
+def test_a_web_server_that_the_cluster_does_not_know_is_tried_if_all_nodes_have_it() -> None:
+    assert list_probes(make_offer(), open_ports={"n1": [80, 443], "n2": [80]}) == {"ping": False, "page": False}
+
+
+def test_the_ports_that_the_user_has_declared_replace_the_others() -> None:
+    declared = [{"address": "", "port": 5432}, {"address": "192.0.2.9", "port": 81}]
+    assert list_probes(make_offer("web", VIP, 80), client_ports=declared) == {"ping": False, "port-5432": True}
+
+
+def describe_heartbeat(deadtime_ms: int, *services: str) -> Profile:
+    states = Pair().states
+    for state in states.values():
+        state["timers_ms"] = {"deadtime": deadtime_ms, "keepalive": 100}
+        state["status"]["groups"][0]["services"] = [{"name": name} for name in services]
+    states["n1"]["offers"] = [make_offer(states["n1"]["status"]["groups"][0]["key"])]
+    return heartbeat.describe_drill(make_query(states))
+
+
+@pytest.mark.parametrize("deadtime_ms", [500, 5000, 30000])
+def test_heartbeat_may_need_its_deadtime_but_not_twice_as_long(deadtime_ms: int) -> None:
+    profile = describe_heartbeat(deadtime_ms)
+    bound = profile.bounds["n1"][Effect.SILENCE]
+    assert deadtime_ms < bound.outage_ms < 2 * (deadtime_ms - 100)
+    assert bound.cause.startswith("heartbeat_deadtime is ")
+    assert (profile.holder, profile.standbys, list(profile.bounds)) == ("n1", ["n2"], ["n1"])
+
+
+@pytest.mark.parametrize("service", ["Filesystem", "drbddisk", "srv-data.mount"])
+def test_a_cut_needs_consent_if_heartbeat_manages_storage(service: str) -> None:
+    assert service in describe_heartbeat(5000, "apache2", service).data_risk
+    assert not describe_heartbeat(5000, "apache2").data_risk
+
+
+@pytest.mark.parametrize("advert_interval", [1, 4])
+def test_keepalived_may_miss_three_adverts_but_not_twice_as_many(advert_interval: int) -> None:
+    states = Group(instances=[{**WEB, "advert_interval": advert_interval}]).start().states
+    for state in states.values():
+        state["check_seconds"] = {}
+    states["n1"]["offers"] = [make_offer()]
+    profile = keepalived.describe_drill(make_query(states))
+    assert 3000 * advert_interval < profile.bounds["n1"][Effect.SILENCE].outage_ms < 4500 * advert_interval
+    assert profile.standbys == ["n2", "n3"]

@@ -1,0 +1,46 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which cluster of an inventory a drill takes."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.inventory import Inventory, InventoryCluster, choose_cluster
+
+
+def make_inventory(variables: Any = None, **groups: list[str]) -> Inventory:
+    """``variables``: host -> its variables."""
+    hosts = list(dict.fromkeys(host for members in groups.values() for host in members))
+    own = {host: (variables or {}).get(host, {}) for host in hosts}
+    return Inventory({"all": hosts, **groups}, lambda host, name: own[host].get(name), own.__getitem__)
+
+
+def test_the_only_cluster_is_taken_with_its_balancers() -> None:
+    inventory = make_inventory(tomcat=["a", "b"], mod_jk=["lb"], clients=["c"])
+    assert choose_cluster(inventory, "", []) == InventoryCluster("tomcat", ("a", "b", "lb"))
+
+
+def test_several_clusters_are_listed_until_one_is_named() -> None:
+    inventory = make_inventory(tomcat=["a", "b"], mod_jk=["l1", "l2"], keepalived=["l1", "l2"])
+    with pytest.raises(ValidationError, match=r"-e ha_system=keepalived \(l1, l2\); or -e ha_system=tomcat"):
+        choose_cluster(inventory, "", [])
+    assert choose_cluster(inventory, "tomcat", []).system == "tomcat"
+    assert choose_cluster(inventory, "", ["l1", "l2"]).system == "keepalived"
+
+
+def test_two_clusters_of_one_system_are_told_apart_by_a_host() -> None:
+    variables = {host: {"heartbeat_group": host[0]} for host in ("w1", "w2", "d1", "d2")}
+    inventory = make_inventory(variables, w=["w1", "w2"], d=["d1", "d2"])
+    with pytest.raises(ValidationError, match="-e ha_system=heartbeat -e target=d1"):
+        choose_cluster(inventory, "heartbeat", [])
+    assert choose_cluster(inventory, "heartbeat", ["d1"]).nodes == ("d1", "d2")
+
+
+def test_a_group_with_another_name_is_known_by_its_variables() -> None:
+    inventory = make_inventory({"a": {"keepalived_instances": []}}, web=["a", "b"])
+    with pytest.raises(ValidationError, match="-e target=GROUP"):
+        choose_cluster(inventory, "", [])
+    assert choose_cluster(inventory, "", ["a", "b"]) == InventoryCluster("keepalived", ("a", "b"))
