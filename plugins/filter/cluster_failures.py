@@ -51,23 +51,19 @@ _value:
 """
 
 
-def _find_reason(host: str, variables: Mapping[str, object], system: str) -> str:
-    result = variables.get(f"__{system}_turn_result")
-    reason = isinstance(result, Mapping) and (result.get("failure") or result.get("msg"))
-    return str(variables["__cluster_failure"]) or (f"on {host}: {reason}" if reason else "")
-
-
 def list_failures(
     hosts: Iterable[str], play_hosts: Collection[str], hostvars: Mapping[str, Mapping[str, object]], system: str = ""
 ) -> list[str]:
     """Return the reasons, each once."""
-    reasons = (
-        _find_reason(host, hostvars[host], system)
-        if host in play_hosts
-        else f"because {host} is unreachable or has failed"
-        for host in hosts
-    )
-    return list(dict.fromkeys(filter(None, reasons)))
+
+    def find_reason(host: str) -> str:
+        if host not in play_hosts:
+            return f"because {host} is unreachable or has failed"
+        result = hostvars[host].get(f"__{system}_turn_result")
+        reason = isinstance(result, Mapping) and (result.get("failure") or result.get("msg"))
+        return str(hostvars[host]["__cluster_failure"]) or (f"on {host}: {reason}" if reason else "")
+
+    return list(dict.fromkeys(filter(None, map(find_reason, hosts))))
 
 
 class FilterModule:
