@@ -15,12 +15,12 @@
         - {name: Stop and disable the last backup, at: node3, shell: systemctl disable --now keepalived}
         - name: Change the group meanwhile
           playbook: keepalived
-          with: {scenario_haproxy_interval: 3}
+          with: {scenario_haproxy_interval: 2}
           says: node3 write nothing.*node3. keepalived.service was stopped by hand and stays stopped
         - name: See that it has the file and stays stopped, and start it
           at: node3
           shell: |
-            grep -q 'interval 3' /etc/keepalived/keepalived.conf
+            grep -q 'interval 2' /etc/keepalived/keepalived.conf
             if systemctl is-active keepalived || systemctl is-enabled keepalived; then exit 1; fi
             systemctl start keepalived
         - {name: Change it back, playbook: keepalived, with: {scenario_haproxy_interval: 1}, says: node3 reload nothing}

@@ -14,14 +14,14 @@
     steps:
       - {name: Stop a node and ban another one, at: node3, shell: pcs constraint location web avoids node2; pcs cluster stop}
       - name: Change the cluster meanwhile
-        with: {pacemaker_scope: full, pacemaker_corosync_logging: {syslog_priority: notice}}
+        with: {pacemaker_scope: full, pacemaker_corosync_logging: {syslog_priority: info}}
         says: "left alone: location constraint location-web-node2--INFINITY.*node3. corosync.service was stopped by hand and stays stopped"
       - {name: Try to restart the whole cluster, with: {pacemaker_cluster_name: other}, fails: true, says: would fence node3}
       - {name: Verify without these nodes, playbook: pacemaker_verify, says: "if node1 fails, no other node may run web"}
       - name: See that it has the file and stays stopped, and follow the advice
         at: node3
         shell: |
-          grep -q 'syslog_priority: notice' /etc/corosync/corosync.conf
+          grep -q 'syslog_priority: info' /etc/corosync/corosync.conf
           if systemctl is-active corosync; then exit 1; fi
           systemctl start corosync.service pacemaker.service
       - name: Replace the ban by a rule on an attribute that no agent sets

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # One step of an operator. Either `shell` on the host `at`, or a run of `playbook` with the variables `with` and the `options`.
-# A run has to print `says`, and to fail if `fails`. `inventory` replaces that of the lab.
+# A run has to print `says` (warnings come last), and to fail if `fails`. `inventory` replaces that of the lab.
 
 - name: "Shell: {{ step.name }}"
   ansible.builtin.command:
@@ -27,5 +27,7 @@
     ANSIBLE_FORCE_COLOR: "false"
   register: step_run
   changed_when: true
-  failed_when: (step_run.rc != 0) != step.fails | default(false) or step_run.stdout.split() | join(' ') is not search(step.says | default(''))
+  failed_when: >-
+    (step_run.rc != 0) != step.fails | default(false)
+    or (step_run.stdout.split() + step_run.stderr.split()) | join(' ') is not search(step.says | default(''))
   when: step.shell is not defined
