@@ -21,7 +21,7 @@
       vars:
         scenario_arguments: [steadfast.ha.elasticsearch_verify]
         scenario_passes: false
-        scenario_once: "clients are not served: node1 does not reach port 9200 of node2"
+        scenario_once: "clients are not served: node3 does not reach port 9200 of node2"
 
     - name: Let them in again
       ansible.builtin.command: nft delete table inet scenario

@@ -83,7 +83,7 @@
         state: started
         masked: false
       register: scenario_start
-      failed_when: scenario_start is failed or scenario_start.status.ActiveState != 'inactive'
+      failed_when: scenario_start is failed or scenario_start.status.MainPID != '0'
 
 - name: Wait until all is well
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
