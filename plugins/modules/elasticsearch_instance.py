@@ -46,6 +46,8 @@ msg: {description: What became of the node., type: str, returned: with step=rest
 """
 
 import os
+from collections.abc import Callable
+from typing import Optional
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch import apply
@@ -53,11 +55,12 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
     CONFIG,
     run_on_node,
 )
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.local import Node
 
 
 def main() -> None:
     """Run the module."""
-    steps = {
+    steps: dict[str, Callable[[Node], Optional[str]]] = {
         "stage": lambda node: apply.stage(node, module.params["config"]),
         "test": lambda node: apply.run_test_node(node, module.params["config"]),
         "stop": apply.stop,
@@ -66,7 +69,7 @@ def main() -> None:
         ),
         "restore": lambda node: apply.restore(node, module.params["config"]["settle_timeout"]),
         "finish": apply.finish,
-        "leave": lambda node: node.stop(),
+        "leave": Node.stop,
     }
     module: AnsibleModule = AnsibleModule(
         argument_spec={
