@@ -21,7 +21,7 @@ from ..module_utils.drill.engine.types import CONTROLLER, Assessment, DrillError
 from ..module_utils.pipeline import clients
 from ..module_utils.pipeline.drill import DrillQuery
 from ..module_utils.pipeline.errors import ValidationError
-from ..module_utils.pipeline.types import StateQuery
+from ..module_utils.pipeline.types import CommonParams, StateQuery
 from ..plugin_utils.drill_clock import measure_clock
 from ..plugin_utils.drill_health import assess_states
 from ..plugin_utils.drill_settings import DrillVariables
@@ -121,7 +121,9 @@ class ActionModule(ActionBase):
             reply.node["is_controller"] = _is_this_machine(reply.node)
         if request.state:
             system = SYSTEMS[self._machine.settings.system]()
-            query: StateQuery[None] = StateQuery(None, self._variables.get_host_variable, host, request.state.absent)
+            query: StateQuery[CommonParams] = StateQuery(
+                None, self._variables.get_host_variable, host, request.state.absent
+            )
             arguments, started = {**system.build_state_arguments(query), "wait": request.state.wait_s}, time.time()
             reply.state = {**self._run_module(f"{system.name}_info", arguments), "read_between": [started, time.time()]}
         if request.probe:
