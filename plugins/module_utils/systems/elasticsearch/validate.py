@@ -7,6 +7,7 @@ from __future__ import annotations
 import glob
 import os
 import re
+import shutil
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -23,6 +24,7 @@ from .schema import check_upgrade_path
 from .types import ApiObject, Config, Identity, Settings, Validation
 
 _SECRET_SETTINGS = [r"[\w.-]*(?:password|secret|passphrase)[\w.-]*"]
+_CERTIFICATE_WARNING_DAYS = 30
 
 
 def validate_config(node: Node, config: Config) -> Validation:
@@ -70,7 +72,7 @@ def validate_config(node: Node, config: Config) -> Validation:
     return {
         "errors": errors,
         "unmet": [],
-        "warnings": [],
+        "warnings": _check_certificates(node, config),
         "is_pending": bool(reasons or steps or finish or changed_objects),
         "diffs": [diff for diff in diffs.values() if diff],
         "action": "none" if not reasons else "restart" if systemd.is_running(node.unit) else "start",
@@ -143,6 +145,21 @@ def _check_machine(node: Node, config: Config) -> list[str]:
         for path in sorted(glob.glob(f"{config['config_dir']}/jvm.options.d/*.options"))
         for line in read_text(path).splitlines()
         if path not in config["files"] and not line.startswith("#") and any(map(OPTION.match, line.split()))
+    ]
+
+
+def _check_certificates(node: Node, config: Config) -> list[str]:
+    """Warn of the user's certificates. The role renews its own."""
+    paths = {str(value) for name, value in config["settings"].items() if name.endswith(".ssl.certificate")}
+    paths -= {file["dest"] for file in config["certificates"]}
+    if paths and not shutil.which("openssl"):
+        return ["not checked when its certificates expire. Install openssl on the node"]
+    command = ["openssl", "x509", "-noout", "-checkend", str(_CERTIFICATE_WARNING_DAYS * 86400), "-in"]
+    return [
+        f"{path} has expired, or expires within {_CERTIFICATE_WARNING_DAYS} days. Then no node or client can open "
+        "a new connection. Renew it"
+        for path in sorted(paths)
+        if "will expire" in node.run([*command, os.path.join(config["config_dir"], path)])[1]
     ]
 
 

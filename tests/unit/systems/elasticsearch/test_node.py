@@ -16,7 +16,7 @@ import pytest
 from elasticsearch_world import World
 from module_utils.host import systemd
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch import apply, install, validate
+from module_utils.systems.elasticsearch import apply, certificate, install, validate
 from module_utils.systems.elasticsearch.local import Node, Service
 from module_utils.systems.elasticsearch.parser import parse_settings
 
@@ -192,3 +192,15 @@ def test_a_stop_of_the_role_is_not_one_by_hand(machine: Machine) -> None:
     apply.stop(machine.read_node())
     machine.properties = stopped
     assert machine.read_node().describe_manual_stop() == ""
+
+
+@pytest.mark.parametrize(("days", "is_own", "count"), [(29, False, 1), (31, False, 0), (29, True, 0)])
+def test_a_run_warns_of_a_users_certificate_that_expires_soon(
+    machine: Machine, days: int, is_own: bool, count: int
+) -> None:
+    certificate.issue_certificate(str(machine.root / "ca"), "a", "es1", ["es1"], days)
+    config, path = machine.config(**FIRST), str(machine.root / "ca/es1.crt")
+    config["settings"]["xpack.security.http.ssl.certificate"] = path
+    config["certificates"] = [{"dest": path, "sum": ""}] if is_own else []
+    warnings = validate.validate_config(machine.read_node(), config)["warnings"]
+    assert [warning.startswith(f"{path} has expired, or expires") for warning in warnings] == [True] * count
