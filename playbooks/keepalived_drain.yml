@@ -42,7 +42,7 @@
       ansible.builtin.assert:
         that:
           - state_before.maintenance_file | length > 0
-          - not is_drain or states.results | steadfast.ha.keepalived_ready_nodes | difference([inventory_hostname]) | length > 0
+          - not is_drain or states.results | steadfast.ha.keepalived_ready_nodes | reject('eq', inventory_hostname) | list | length > 0
         fail_msg: >-
           Nothing was changed.
           {{ (state_before.maintenance_file | length == 0) | ternary(

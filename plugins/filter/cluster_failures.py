@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping
+from typing import TypedDict
 
 DOCUMENTATION = r"""
 name: cluster_failures
@@ -51,8 +52,18 @@ _value:
 """
 
 
+class TurnResult(TypedDict, total=False):
+    """What the last task of a turn has registered."""
+
+    failure: str
+    msg: str
+
+
 def list_failures(
-    hosts: Iterable[str], play_hosts: Collection[str], hostvars: Mapping[str, Mapping[str, object]], system: str = ""
+    hosts: Iterable[str],
+    play_hosts: Collection[str],
+    hostvars: Mapping[str, Mapping[str, str | TurnResult]],
+    system: str = "",
 ) -> list[str]:
     """Return the reasons, each once."""
 
