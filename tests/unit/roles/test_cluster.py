@@ -30,7 +30,7 @@ STATUS = {
 }  # fmt: skip
 MASTER = {
     "running": True, "pid": 0, "is_foreign": False, "is_in_maintenance": False, "shared_hash": "1", "members": ["n1"],
-    "is_edited": False, "not_checked": [], "offers": [], "is_enabled": True,
+    "is_edited": False, "not_checked": [], "offers": [], "is_enabled": True, "manual_stop": "", "standby_offers": [],
     "macs": [], "neighbours": {}, "held_here": ["web"], "vips": [VIP], "os_family": "Debian",
     "default_interface": "eth0", "instances": {"web": {
         "state": "master", "virtual_router_id": 51, "addresses": [VIP], "version": 2, "advert_interval": 1,
