@@ -17,7 +17,7 @@
       changed_when: true
 
     - name: Expect that verify fails
-      ansible.builtin.include_tasks: ../lab/run_playbook.yml
+      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
       vars:
         scenario_arguments: [steadfast.ha.elasticsearch_verify]
         scenario_passes: false
@@ -37,7 +37,7 @@
         state: stopped
 
     - name: Expect that verify warns
-      ansible.builtin.include_tasks: ../lab/run_playbook.yml
+      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
       vars:
         scenario_arguments: [steadfast.ha.elasticsearch_verify]
         scenario_passes: true

@@ -9,7 +9,7 @@
   tasks:
     - name: Stop and disable it
       ansible.builtin.shell: |
-        port=$(basename "$(dirname "$(grep -l myself,slave /var/lib/steadfast-redis/700[01]/nodes.conf | head -1)")")
+        for port in 7000 7001; do grep -q myself,slave "/var/lib/steadfast-redis/$port/nodes.conf" && break; done
         systemctl disable --now "steadfast-redis@$port" && echo "$port"
       register: scenario_stopped
       changed_when: true
@@ -29,7 +29,7 @@
     - name: Check its unit and its file
       ansible.builtin.shell: >-
         grep -x 'lfu-log-factor 30' /etc/steadfast-redis/{{ scenario_stopped.stdout }}.conf &&
-        systemctl show --value --property=ActiveState steadfast-redis@{{ scenario_stopped.stdout }} | grep -x inactive
+        test "$(systemctl show --value --property=ActiveState steadfast-redis@{{ scenario_stopped.stdout }})" = inactive
       changed_when: false
 
 - name: Start it with consent

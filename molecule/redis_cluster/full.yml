@@ -51,13 +51,16 @@
   gather_facts: false
   tasks:
     - name: Add a user, and set a directive that the role does not write
-      ansible.builtin.shell: >-
-        printf 'acl setuser night off\nconfig set slowlog-max-len 77\n' | {{ scenario_local_cli }}
+      ansible.builtin.shell:
+        cmd: set -o pipefail; printf 'acl setuser night off\nconfig set slowlog-max-len 77\n' | {{ scenario_local_cli }}
+        executable: /bin/bash
       changed_when: true
 
     - name: Read the user, the directive and the role
       ansible.builtin.shell: &read_by_hand
+        executable: /bin/bash
         cmd: >-
+          set -o pipefail;
           printf 'acl users\nconfig get slowlog-max-len\ninfo replication\n' | {{ scenario_local_cli }} | grep -E '^(night|77|role:)'
       register: scenario_by_hand
       changed_when: false

@@ -17,7 +17,7 @@
       changed_when: true
 
     - name: Expect that verify fails
-      ansible.builtin.include_tasks: ../lab/run_playbook.yml
+      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
       vars:
         scenario_arguments: [steadfast.ha.tomcat_verify]
         scenario_passes: false
@@ -48,7 +48,7 @@
       delay: 1
 
     - name: Expect that verify fails
-      ansible.builtin.include_tasks: ../lab/run_playbook.yml
+      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
       vars:
         scenario_arguments: [steadfast.ha.tomcat_verify]
         scenario_passes: false
@@ -70,7 +70,7 @@
         masked: "{{ inventory_hostname == 'app3' }}"
 
     - name: Expect that a run and verify warn
-      ansible.builtin.include_tasks: ../lab/run_playbook.yml
+      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
       vars:
         scenario_arguments: ["{{ item }}"]
         scenario_passes: true
@@ -93,7 +93,7 @@
   gather_facts: false
   tasks:
     - name: Expect the reason once
-      ansible.builtin.include_tasks: ../lab/run_playbook.yml
+      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
       vars:
         scenario_arguments: [steadfast.ha.tomcat_rolling_deploy, --extra-vars, "app=demo war={{ demo_dir }}/broken.war"]
         scenario_passes: false

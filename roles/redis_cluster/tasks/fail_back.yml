@@ -12,5 +12,5 @@
     target_role: master
     nodes: "{{ cluster_turn.nodes }}"
   register: __redis_cluster_failback
-  when: __redis_cluster_failover is changed
+  when: __redis_cluster_failover is changed  # noqa: no-handler - it has to happen within this turn
   failed_when: __redis_cluster_failback is failed and not redis_cluster_allow_unsafe_change | bool
