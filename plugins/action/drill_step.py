@@ -168,7 +168,8 @@ def _is_this_machine(facts: NodeFacts) -> bool:
 
 
 def _format_error(error: Exception) -> str:
-    return " ".join(str(error).split())
+    """Never empty: that would mean success."""
+    return " ".join(str(error).split()) or type(error).__name__
 
 
 def _stop(message: str) -> NoReturn:

@@ -31,8 +31,12 @@ def hide_output(action: ActionBase) -> Iterator[None]:
 
 
 def run_hidden(action: ActionBase, module: str, arguments: Arguments, task_vars: Variables) -> Result:
-    """Return the result of a module without its ``invocation``. See ``hide_output``."""
+    """Return the result of a module without its ``invocation``; a failure has a ``msg``. See ``hide_output``."""
     with hide_output(action):
         result: Result = action._execute_module(module, module_args=dict(arguments), task_vars=task_vars)
     result.pop("invocation", None)
+    if result.get("failed") and not result.get("msg"):
+        # Since ansible-core 2.19, a module that has crashed has only an exception.
+        event = getattr(result.get("exception"), "event", None)
+        result["msg"] = f"the module {module} has failed: {getattr(event, 'msg', 'it gave no reason')}"
     return result

@@ -192,7 +192,7 @@ def test_a_drill_over_its_budget_fails_the_play_and_keeps_the_report(project: Pa
         (
             {"drill_series": [{"fault": "power_off", "target": "n9"}]},
             ["-e", "drill_confirm=yes"],
-            "unknown target 'n9'",
+            "use one of holder, other, last, n1, n2",
         ),
         (
             {"drill_holder_command": "true"},
@@ -215,6 +215,19 @@ def test_it_refuses_before_it_breaks_anything(
     assert said in " ".join((done.stdout + done.stderr).split())
     assert (stage / "pid").read_text() == before
     os.kill(int(before), 0)
+
+
+def test_a_module_that_crashes_is_no_success(project: Path, stage: Path) -> None:
+    copy = stage / "collection/ansible_collections/steadfast/ha"
+    for name in ("meta", "playbooks", "plugins", "roles/drill"):
+        shutil.copytree(project / name, copy / name)
+    module = copy / "plugins/modules/drill_fault.py"
+    module.write_text(module.read_text().replace("    main()\n", "    raise KeyError('a bug')\n"))
+    (stage / "playbooks").symlink_to(copy / "playbooks")
+    done = drill(stage, stage, {"drill_series": SERIES[:1]}, "-e", "drill_confirm=yes")
+    assert done.returncode == 2
+    assert "drill_fault has failed" in " ".join(done.stdout.split()), done.stdout
+    assert "a bug" in " ".join(done.stdout.split())
 
 
 def test_check_mode_breaks_nothing(project: Path, stage: Path) -> None:

@@ -168,7 +168,7 @@ def test_a_probe_that_is_stopped_for_a_while_is_blind_and_counts_nothing_as_lost
 
 
 def test_a_run_that_cannot_start_says_why(start: Start) -> None:
-    with pytest.raises(RunError, match="do not start: gaierror"):
+    with pytest.raises(RunError, match=r"do not start: x: the name no-such-host\.invalid does not resolve"):
         start([{"name": "x", "kind": "icmp", "target": "no-such-host.invalid"}])
 
 

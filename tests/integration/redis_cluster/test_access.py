@@ -60,7 +60,7 @@ def test_clusters_that_speak_tls_alone(servers: Any, tmp_path: Path) -> None:
     probe.update(tls=True, ca_file=cert, cert_file=cert, key_file=key, password_file=str(secret), wait=1)
     run = RunDirectory(str(tmp_path / "runs"), "r1")
     run.start(parse_run({"run_id": "r1", "max_seconds": 3, "probes": [probe]}))
-    servers.until(lambda: run.state()["state"] == "ended")
+    servers.until(lambda: run.read_state()["state"] == "ended")
     run.read_back()
     recording = read_recording_file(run.pack())
     # On a busy machine a request can be late; none was refused.

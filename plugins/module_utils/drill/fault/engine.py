@@ -178,7 +178,8 @@ def _end_others(place: Place, noted: Record) -> None:
     """Take note that this fault undid earlier ones: their switches must not fire into what comes next."""
     for kind, arguments in noted["ends"]:
         for other in record.load_all(place):
-            values = {"unit": other["unit"], "target": other["target"]}
+            # A record of an older version has no unit.
+            values = {"unit": other.get("unit"), "target": other["target"]}
             same = all(values.get(name) == value for name, value in arguments.items())
             if other["kind"] == kind and other["state"] in IN_FORCE and same:
                 with record.locked(place, other["id"]):

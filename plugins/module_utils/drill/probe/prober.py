@@ -113,8 +113,11 @@ class Endpoint(NamedTuple):
 def resolve(spec: ProbeSpec, kind: socket.SocketKind) -> Endpoint:
     """The target's first address; done once per run, so that names cost no probe its time.
 
-    Raises OSError (socket.gaierror) for a name that does not resolve.
+    Raises OSError for a name that does not resolve.
     """
     family = {"ipv4": socket.AF_INET, "ipv6": socket.AF_INET6}.get(spec.family, socket.AF_UNSPEC)
-    found = socket.getaddrinfo(spec.target, spec.port or 0, family, kind)
+    try:
+        found = socket.getaddrinfo(spec.target, spec.port or 0, family, kind)
+    except socket.gaierror as error:
+        raise OSError(f"{spec.name}: the name {spec.target} does not resolve ({error.strerror})") from None
     return Endpoint(found[0][0], found[0][4])
