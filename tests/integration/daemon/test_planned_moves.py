@@ -7,6 +7,7 @@ from __future__ import annotations
 import json
 import sys
 import time
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
@@ -18,7 +19,6 @@ from drill.timeline.analysis import analyse
 if TYPE_CHECKING:
     import subprocess
     from collections.abc import Iterator
-    from pathlib import Path
 
 #: Answers hundreds of probes a second with next to no processor time, and has that also on a busy machine, like probes
 #: and daemons: what it does not answer would look like an outage.

@@ -59,10 +59,13 @@ def test_clusters_that_speak_tls_alone(servers: Any, tmp_path: Path) -> None:
     probe = {"name": "keys", "kind": "redis", "target": desired.instances[0].host, "port": desired.instances[0].port}
     probe.update(tls=True, ca_file=cert, cert_file=cert, key_file=key, password_file=str(secret), wait=1)
     run = RunDirectory(str(tmp_path / "runs"), "r1")
-    run.start(parse_run({"run_id": "r1", "max_seconds": 3, "probes": [probe]}))
-    servers.until(lambda: run.read_state()["state"] == "ended")
+    run.start(parse_run({"run_id": "r1", "max_seconds": 600, "probes": [probe]}))
+    try:
+        servers.until(lambda: len(read_recording_file(run.samples_path()).samples[0]) >= 20)
+    finally:
+        run.stop()
     run.read_back()
-    recording = read_recording_file(run.pack())
+    recording = read_recording_file(run.samples_path())
     # On a busy machine a request can be late; none was refused.
     outcomes = [sample.outcome.value for sample in recording.samples[0]]
     assert set(outcomes) <= {"ok", "timeout", "local"}
