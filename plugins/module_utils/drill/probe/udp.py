@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """UDP echo: the finest measure there is, one datagram each way and nothing else in between.
 
-Needs an echo service on the target (``python3 -m drill respond udp``). What the service appends
+Needs an echo service on the target (RFC 862). What the service appends
 to the datagram is taken as its name.
 """
 
