@@ -5,13 +5,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import Optional
-
-from ansible.plugins.lookup import LookupBase
-
-from ..plugin_utils.drill_store import load_machine
-
 DOCUMENTATION = r"""
 name: drill_pending
 short_description: List what a drill has to do next (internal)
@@ -39,6 +32,13 @@ _list:
   type: list
   elements: str
 """
+
+from collections.abc import Sequence
+from typing import Optional
+
+from ansible.plugins.lookup import LookupBase
+
+from ..plugin_utils.drill_store import load_machine
 
 
 class LookupModule(LookupBase):

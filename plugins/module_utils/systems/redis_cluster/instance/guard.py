@@ -176,4 +176,4 @@ def _is_same_file(first: Path, second: Path) -> bool:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+    raise SystemExit(main(sys.argv[1:]))
