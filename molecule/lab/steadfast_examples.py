@@ -96,7 +96,9 @@ class Example:
         network = [] if by_lab else ["nsenter", "--net", f"--target={self.lab.state.nodes['client'].pid}"]
         replacements = HERE / "examples" / f"{self.system}.yml"
         options = (
-            ["-e", "ansible_connection=steadfast_lab"] if by_lab else ["-e", f"@{replacements}"] * replacements.exists()
+            ["-e", "ansible_connection=steadfast_lab ansible_user=root"]
+            if by_lab
+            else ["-e", f"@{replacements}"] * replacements.exists()
         )
         environment = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
         environment.update(
