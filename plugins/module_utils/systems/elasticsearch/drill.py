@@ -25,11 +25,11 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     state = query.states[holder]
     eligible = [node for node, own in query.states.items() if own["name"] in state["eligible"]]
     checks_ms = state["fault_detection_ms"]
-    silence = Bound(
-        state["longest_election_ms"],
-        f"{format_timer('elasticsearch_fault_retries * (_fault_interval_ms + _fault_timeout_ms)', checks_ms)}; then "
-        "the new master may wait for elasticsearch_publish_timeout_ms",
-    )
+    checks = format_timer("elasticsearch_fault_retries * (_fault_interval_ms + _fault_timeout_ms)", checks_ms)
+    waiting = "may wait for elasticsearch_publish_timeout_ms"
+    silence = Bound(state["longest_election_ms"] + _PROMOTION_MS, f"{checks}; then the master {waiting}")
+    # Writes wait until the lost node is removed. For that, the checks of the new master have to fail, too.
+    master_silence = Bound(silence.outage_ms + checks_ms, f"{checks}; a new master checks as long again, and {waiting}")
     promotion = Bound(_PROMOTION_MS, "replicas become primary shards")
     recovery = Bound(_PROMOTION_MS, "shards are copied to the node that has returned")
     election = Bound(_ELECTION_MS + _PROMOTION_MS, "a new master is elected")
@@ -63,7 +63,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         bounds={
             node: {
                 **dict.fromkeys((Effect.STOP, Effect.CRASH), election if node == holder else promotion),
-                Effect.SILENCE: silence,
+                Effect.SILENCE: master_silence if node == holder else silence,
                 Effect.RETURN: recovery,
                 Effect.REJOIN: recovery,
             }
