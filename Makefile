@@ -55,7 +55,7 @@ REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch pacemaker pacemaker_p
 	heartbeat_interop) scenario:redis_cluster scenario:redis_single_host
 EVERYTHING := $(QUICK:integration=~sanity integration soak+fuzz plays) $(REST)
 # Only in test-all.
-SELDOM := examples =scenario:heartbeat_devices =scenario:node =scenario:tutorials
+SELDOM := =scenario:heartbeat_devices =scenario:node =scenario:tutorials examples
 test: ## What a change must pass, cheap to dear; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 WITHOUT=lab python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 
