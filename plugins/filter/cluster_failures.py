@@ -72,6 +72,9 @@ def list_failures(
             return f"because {host} is unreachable or has failed"
         result = hostvars[host].get(f"__{system}_turn_result")
         reason = isinstance(result, Mapping) and (result.get("failure") or result.get("msg"))
+        # Since ansible-core 2.19, a module that has crashed has no msg.
+        if not reason and isinstance(result, Mapping) and "failed_when_suppressed_exception" in result:
+            reason = "a module has crashed. Run again with -v to see which one"
         return str(hostvars[host]["__cluster_failure"]) or (f"on {host}: {reason}" if reason else "")
 
     return list(dict.fromkeys(filter(None, map(find_reason, hosts))))
