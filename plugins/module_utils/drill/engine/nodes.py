@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from .series import RETURNS
 from .state import Machine, Phase, Round
-from .steps import Cluster
+from .steps import Cluster, get_unit
 from .types import Assess, Assessment, NodeArguments, NodeFacts, Reply, Request, StateRequest
 
 #: Nodes are read one after the other, and an address may just be moving. So a disagreement is checked again.
@@ -81,7 +81,8 @@ def take_reading(machine: Machine, node: str, reply: Reply) -> None:
     if outputs.get("about"):
         machine.about[node] = outputs["about"]
     if measurement and facts.get("has_started"):
-        measurement.notes.append(f"{_get_unit(machine, node)} did not start by itself on {node}. The drill started it.")
+        unit = get_unit(machine.settings, machine.cluster, node)
+        measurement.notes.append(f"{unit} did not start by itself on {node}. The drill started it.")
     if measurement and machine.phase is Phase.CHECK:
         measurement.visited.add(node)
         measurement.logs.update({node: outputs["log"]} if outputs.get("log") else {})
@@ -142,13 +143,8 @@ def _get_settled_command(machine: Machine, node: str) -> str:
     return machine.current.planned.step.get("settled_command") or machine.settings.get_commands(node).settled
 
 
-def _get_unit(machine: Machine, node: str) -> str:
-    profile = machine.cluster.profile
-    return machine.settings.service or (profile.units.get(node, "") if profile else "")
-
-
 def _build_arguments(machine: Machine, node: str, wait_command: str, timeout_s: float) -> NodeArguments:
-    measurement, unit = machine.measurement, _get_unit(machine, node)
+    measurement, unit = machine.measurement, get_unit(machine.settings, machine.cluster, node)
     environment = {"NODE": node, "UNIT": unit, "TARGET": measurement.planned.target if measurement else node}
     arguments: NodeArguments = {"wait_command": wait_command, "timeout": timeout_s, "environment": environment}
     if measurement:

@@ -79,7 +79,7 @@ def plan_steps(
         before = planned[-1] if planned else None
         target = _choose_target(settings, cluster, step, before.target if before else last_target)
         options = _fill_options(settings, cluster, step, target, before)
-        effect = _classify(step, options, _get_unit(settings, cluster, target), before)
+        effect = _classify(step, options, get_unit(settings, cluster, target), before)
         bound = _find_bound(cluster.profile, target, effect)
         bound = bound and Bound(bound.outage_ms * settings.budget_factor, bound.cause)
         budgets, is_derived = _merge_budgets(settings, cluster, step, probes, bound)
@@ -119,7 +119,8 @@ def find_data_risk(planned: PlannedStep, cluster: Cluster) -> str:
     return cluster.profile.data_risk if cluster.profile and planned.fault in _SPLITS else ""
 
 
-def _get_unit(settings: Settings, cluster: Cluster, node: str) -> str:
+def get_unit(settings: Settings, cluster: Cluster, node: str) -> str:
+    """Return the unit that a fault acts on, or ''."""
     return settings.service or (cluster.profile.units.get(node, "") if cluster.profile else "")
 
 
@@ -150,7 +151,7 @@ def _fill_options(
     options, fault, commands = step.get("options", {}).copy(), step["fault"], settings.get_commands(target)
     if fault in _OF_A_UNIT and "pattern" not in options and "unit" not in options:
         stopped = before.options.get("unit") if before and fault in RETURNS else ""
-        options["unit"] = stopped or _get_unit(settings, cluster, target)
+        options["unit"] = stopped or get_unit(settings, cluster, target)
         if not options["unit"]:
             raise DrillError(f"'{format_title(step)}': the unit on {target} is not known. Set drill_service.")
     if fault == "power_off":

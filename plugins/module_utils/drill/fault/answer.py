@@ -36,7 +36,7 @@ def started(asked: Arguments, place: Place, dry_run: bool) -> FaultReply:
     """Start a fault. Raises Refusal, FaultError."""
     prepared = engine.prepare(asked, place)
     plan, target = prepared.plan, asked["target"]
-    found: FaultReply = {
+    reply: FaultReply = {
         "changed": True,
         "words": plan.words,
         "notes": list(plan.notes),
@@ -44,10 +44,10 @@ def started(asked: Arguments, place: Place, dry_run: bool) -> FaultReply:
         "diff": {"before": f"{target}: whole\n", "after": f"{target}: {plan.words}\n{plan.shown}"},
     }
     if dry_run:
-        return found
+        return reply
     noted = engine.start(prepared, place)
     return {
-        **found,
+        **reply,
         "t0": noted["t0"],
         "done": noted["done"],
         "at": moment(noted["t0"]["wall_ns"]),

@@ -41,7 +41,7 @@ class Prepared:
 
 
 def prepare(asked: Arguments, place: Place) -> Prepared:
-    """Refuse, look and plan. Changes nothing. Raises Refusal with every reason, FaultError when nobody can tell."""
+    """Check the arguments and plan the fault. Changes nothing. Raises Refusal, or FaultError if a check fails."""
     kind = KINDS[asked["kind"]]
     reasons = refusals(kind, asked)
     if reasons:

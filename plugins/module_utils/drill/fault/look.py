@@ -29,11 +29,11 @@ EGRESS_TRIAL = (
 
 def answers(questions: Mapping[str, Question], place: Place, fault_id: str) -> Facts:
     """The facts, by the names that the planner gave its questions."""
-    found = Facts()
+    facts = Facts()
     for name, (question, *about) in questions.items():
         answer = place.facts(fault_id) if question == "place" else _QUESTIONS[question](place, *about)
-        found[name] = answer  # type: ignore[literal-required]
-    return found
+        facts[name] = answer  # type: ignore[literal-required]
+    return facts
 
 
 def _said(*argv: str, stdin: str = "") -> tuple[int, str]:

@@ -117,7 +117,7 @@ def resolve(spec: ProbeSpec, kind: socket.SocketKind) -> Endpoint:
     """
     family = {"ipv4": socket.AF_INET, "ipv6": socket.AF_INET6}.get(spec.family, socket.AF_UNSPEC)
     try:
-        found = socket.getaddrinfo(spec.target, spec.port or 0, family, kind)
+        addresses = socket.getaddrinfo(spec.target, spec.port or 0, family, kind)
     except socket.gaierror as error:
         raise OSError(f"{spec.name}: the name {spec.target} does not resolve ({error.strerror})") from None
-    return Endpoint(found[0][0], found[0][4])
+    return Endpoint(addresses[0][0], addresses[0][4])

@@ -67,19 +67,19 @@ class RunDirectory:
         """The specification the run was started with, or None."""
         try:
             with open(os.path.join(self.path, SPEC), encoding="utf-8") as stream:
-                found: RunOptions = json.load(stream)
-                return found
+                options: RunOptions = json.load(stream)
+                return options
         except OSError:
             return None
 
     def would_start(self, spec: RunSpec) -> bool:
         """Whether ``start`` has anything to do; raises RunError when it must refuse."""
-        found = self.read_state()["state"]
-        if found == "absent":
+        state = self.read_state()["state"]
+        if state == "absent":
             return True
-        if found not in ("starting", "running"):
+        if state not in ("starting", "running"):
             raise RunError(
-                f"run {self.run_id} has been there already ({found}): its samples are kept, choose another id"
+                f"run {self.run_id} has been there already ({state}): its samples are kept, choose another id"
             )
         if self.spec() != json.loads(json.dumps(spec.as_dict())):
             raise RunError(f"run {self.run_id} is running with other probes: stop it or choose another id")
@@ -113,8 +113,8 @@ class RunDirectory:
 
     def stop(self, seconds: float = 20.0) -> bool:
         """End the run in order, by force after ``seconds``; False: it had ended already."""
-        found = self.read_state()
-        if found["state"] not in ("starting", "running"):
+        state = self.read_state()
+        if state["state"] not in ("starting", "running"):
             return False
         end = time.monotonic() + seconds
         number = signal.SIGTERM
@@ -153,10 +153,10 @@ class RunDirectory:
 
     def _make_base(self) -> None:
         os.makedirs(self.base, mode=0o700, exist_ok=True)
-        found = os.lstat(self.base)
+        status = os.lstat(self.base)
         # In a directory open to all, somebody else may have been first: their link or
         # directory would let them swap the program that is started here.
-        if not stat.S_ISDIR(found.st_mode) or found.st_uid != os.geteuid() or found.st_mode & 0o022:
+        if not stat.S_ISDIR(status.st_mode) or status.st_uid != os.geteuid() or status.st_mode & 0o022:
             raise RunError(f"{self.base} must be a directory that only its owner, uid {os.geteuid()}, can write to")
 
     def _spawn(self, lock: int) -> None:
@@ -176,11 +176,11 @@ class RunDirectory:
     def _await_start(self) -> None:
         end = time.monotonic() + START_SECONDS
         while time.monotonic() < end:
-            found = self.read_state()
-            if found["state"] in ("running", "ended"):
+            state = self.read_state()
+            if state["state"] in ("running", "ended"):
                 return
-            if found["state"] != "starting":
-                raise RunError(f"the probes do not start: {found.get('error') or found['state']}")
+            if state["state"] != "starting":
+                raise RunError(f"the probes do not start: {state.get('error') or state['state']}")
             time.sleep(POLL_SECONDS)
         raise RunError(f"the probes have not started within {START_SECONDS:g} s: see {self.path}/{LOG}")
 
@@ -201,8 +201,8 @@ class RunDirectory:
     def _noted(self) -> RunState:
         try:
             with open(os.path.join(self.path, STATE), encoding="utf-8") as stream:
-                found: RunState = json.load(stream)
-                return found
+                state: RunState = json.load(stream)
+                return state
         except (OSError, ValueError):
             return {}
 
