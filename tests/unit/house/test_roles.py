@@ -332,3 +332,10 @@ def test_an_ignored_unreachable_host_does_not_end_the_play() -> None:
         if task.get("ignore_unreachable") and (outer.get("run_once") or task.get("any_errors_fatal", True))
     }
     assert found == set()
+
+
+def test_no_template_hides_a_variable_of_its_role_in_a_raw_block() -> None:
+    """It would reach the node as it is written."""
+    for path in role_docs.ROOT.joinpath("roles").glob("*/templates/**/*.j2"):
+        for block in re.findall(r"(?s){% raw %}.*?{% endraw %}", path.read_text(encoding="utf-8")):
+            assert not re.search(rf"{{{{ *({path.parts[-3]}_|ha_|computed)", block), path
