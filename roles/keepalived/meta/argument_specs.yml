@@ -119,6 +119,10 @@ argument_specs:
           preempt_delay:
             type: float
             description: Seconds that it waits before it does.
+          arp_check:
+            type: bool
+            default: false
+            description: A node that hears no adverts does not become master while another machine answers ARP for the first IPv4 address.
           auth:
             type: dict
             default: {}

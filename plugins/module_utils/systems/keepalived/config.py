@@ -19,9 +19,10 @@ DROP_IN = Template("keepalived", "steadfast.conf.j2", UnitValues, "keepalived_un
 SYSCTL = Template("keepalived", "sysctl.conf.j2", NoValues, "keepalived_sysctl_template", is_parsed=False)
 TMPFILES = Template("keepalived", "tmpfiles.conf.j2", NoValues)
 CHECK = Template("keepalived", "steadfast-check.j2", NoValues)
+ARP_CHECK = Template("keepalived", "steadfast-arp-check.j2", NoValues)
 RESTART_PATH = Template("keepalived", "steadfast-keepalived-restart@.path.j2", NoValues)
 RESTART_SERVICE = Template("keepalived", "steadfast-keepalived-restart@.service.j2", NoValues)
-TEMPLATES = (CONF, DROP_IN, SYSCTL, TMPFILES, CHECK, RESTART_PATH, RESTART_SERVICE)
+TEMPLATES = (CONF, DROP_IN, SYSCTL, TMPFILES, CHECK, ARP_CHECK, RESTART_PATH, RESTART_SERVICE)
 
 #: Keywords that are not in the shared hash: they differ between nodes, or they are secret.
 _NOT_SHARED = ("router_id", "state", "interface", "priority", "unicast_src_ip", "unicast_peer", "auth_pass")
@@ -71,6 +72,7 @@ def _get_drop_in_dir(params: Params) -> str:
 def _list_support_files(params: Params, render: Render) -> list[FileEntry]:
     files = [
         (CHECK, f"{params['script_dir']}/steadfast-check", "0755"),
+        (ARP_CHECK, f"{params['script_dir']}/steadfast-arp-check", "0755"),
         (RESTART_PATH, f"{params['unit_dir']}/steadfast-keepalived-restart@.path", "0644"),
         (RESTART_SERVICE, f"{params['unit_dir']}/steadfast-keepalived-restart@.service", "0644"),
         (SYSCTL, params["sysctl_path"], "0644"),
@@ -99,5 +101,6 @@ def _hash_shared_part(conf: RenderedFile, host: KeepalivedHost) -> str:
 def _list_shared_lines(statements: Iterable[Statement]) -> Iterator[str]:
     for statement in statements:
         if statement.keyword not in _NOT_SHARED:
-            yield " ".join(statement.words)
+            # The arguments of this check have the name of the interface.
+            yield "" if "/steadfast-arp-check " in statement.value else " ".join(statement.words)
             yield from _list_shared_lines(statement.block)

@@ -147,6 +147,10 @@ def _check_sections(variables: Variables) -> Iterator[str]:
             yield f"{where}: virtual_router_id must be between 1 and 255, not {instance['virtual_router_id']}"
         problems = (check_advert_interval(instance["advert_interval"], entry) for entry in _list_versions(instance))
         yield from (f"{where}: {problem}" for problem in problems if problem)
+        if instance["arp_check"] and all(":" in entry["ip"] for entry in instance["addresses"]):
+            yield f"{where}: arp_check needs an IPv4 address. Add one, or remove arp_check"
+        if instance["arp_check"] and instance["advert_interval"] < 1:
+            yield f"{where}: arp_check is too slow for an advert_interval below 1. Change one of them"
     names = [instance["name"] for instance in variables["instances"]]
     for group in variables["sync_groups"]:
         for name in (name for name in group["instances"] if name not in names):

@@ -294,3 +294,16 @@ def test_the_example_does_what_the_tutorial_does() -> None:
 def test_the_other_examples_are_accepted_without_a_warning(name: str) -> None:
     group = load_example(name, "192.0.2", "eth0")
     assert (group.list_steps(), group.warnings) == ([("n1", "start"), ("n2", "start")], [])
+
+
+def test_no_support_file_has_a_variable_that_was_not_rendered() -> None:
+    files = Group(1).make_run().render().configs["n1"]["support_files"]
+    assert [entry["path"] for entry in files if "{{" in entry.get("content", "")] == []
+
+
+def test_the_arp_check_is_tracked_and_runs_as_root() -> None:
+    text = Group(instances=[{**WEB, "arp_check": True}]).render()
+    assert ("track_script", ["arp_check_web"]) in find_block(text, "vrrp_instance web")
+    script, *settings = find_block(text, "vrrp_script arp_check_web")
+    assert f"steadfast-arp-check eth0 {WEB['virtual_router_id']} 1 {VIP} eth0" in script
+    assert settings == ["interval 1", "timeout 3", "user root"]
