@@ -6,7 +6,8 @@
 #
 #   ansible-playbook -i inventory.yml steadfast.ha.gameday -e drill_confirm=yes
 - name: Game day
-  hosts: localhost
+  # --limit would skip a play for localhost, and the run would be green. On another host, the role refuses it.
+  hosts: "{{ 'all' if ansible_limit is defined else 'localhost' }}"
   gather_facts: false
   tasks:
     - name: Hold the drills

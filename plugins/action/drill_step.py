@@ -71,8 +71,11 @@ class ActionModule(ActionBase):
         return self._result
 
     def _begin(self, is_gameday: bool) -> _Result:
+        if self._task_vars.get("ansible_limit") and self._task_vars["inventory_hostname"] != CONTROLLER:
+            _stop("A drill needs all nodes of its cluster. Remove --limit. To choose a cluster, add -e target=GROUP.")
         try:
             settings = self._variables.read_settings(is_gameday=is_gameday, is_check_mode=self._is_check_mode())
+            clients.parse_client_ports(self._variables.get_host_variable(settings.nodes[0], clients.VARIABLE))
             save_machine(begin_series(settings))
         except (ValidationError, DrillError) as error:
             _stop(str(error))
@@ -148,12 +151,9 @@ class ActionModule(ActionBase):
 
     def _assess(self, states: Mapping[str, object], facts: Mapping[str, NodeFacts]) -> Assessment:
         settings, get_variable = self._machine.settings, self._variables.get_host_variable
-        try:
-            ports = clients.parse_client_ports(get_variable(settings.nodes[0], clients.VARIABLE))
-        except ValidationError as error:
-            return Assessment(node_problems=error.messages)
+        ports = clients.parse_client_ports(get_variable(settings.nodes[0], clients.VARIABLE))
         open_ports = {node: entry["ports"] for node, entry in facts.items()}
-        query = DrillQuery(states, open_ports, settings.vip, ports, get_variable)
+        query = DrillQuery(states, open_ports, settings.vip, ports, get_variable, bool(settings.probes))
         return assess_states(SYSTEMS[settings.system](), query, is_whole=bool(facts))
 
 

@@ -15,7 +15,7 @@ description:
   - Before a fault starts, a dead man's switch is armed on the node. It heals after O(max_seconds) by itself when nobody
     has done so before, be it that the controller was killed or that the fault cut it off. It is a transient systemd
     timer, or a detached process where systemd does not run.
-  - A fault of kind V(power_off) or V(power_on) is run where the power hook lives, and the switch lives there too.
+  - A fault of kind V(power_off), V(power_on) or V(unplug) is run where its hook lives, and the switch lives there too.
   - Returns the instant of the fault on the node's own clocks, read directly before and after it.
   - Refuses without O(target) and O(confirm), and when more nodes would be broken than the quorum can lose.
 author: the steadfast.ha authors (@steadfast-ha)
@@ -48,6 +48,7 @@ options:
         earlier V(power_off).
       - V(reboot) reboots the node.
       - V(nic_down) takes C(interface) down.
+      - V(unplug) runs C(off_command), which switches a port of the network switch off, and heals by C(on_command).
       - V(cut) drops all packets from and to C(peers).
       - V(isolate) cuts the node off from all peers and clients. Only the SSH port stays open.
       - V(icmp_drop) drops ICMP, of ICMPv6 only echo.
@@ -67,6 +68,7 @@ options:
       - power_on
       - reboot
       - nic_down
+      - unplug
       - cut
       - isolate
       - icmp_drop

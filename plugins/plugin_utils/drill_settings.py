@@ -45,9 +45,12 @@ class DrillVariables:
     def read_settings(self, *, is_gameday: bool, is_check_mode: bool) -> Settings:
         """Return the settings. Raises ValidationError."""
         system, nodes = self._find_cluster()
-        names = [name for name in {*self._task_vars, *self._hostvars.raw_get(nodes[0])} if name.startswith("drill_")]
+        # Not only drill_: a slip in the prefix of drill_fault would widen one drill to the whole series.
+        names = [name for name in {*self._task_vars, *self._hostvars.raw_get(nodes[0])} if name.startswith("d")]
         raise_errors(find_misspelt(names, self._options))
         values = self._resolve(nodes[0], [name for name in self._options if name not in _COMMANDS])
+        if values["target"] != "holder" and not values["fault"]:
+            raise ValidationError("drill_target has no effect without drill_fault. Add -e drill_fault=service_stop")
         plain = {field.name: values[field.name] for field in dataclasses.fields(Settings) if field.name in values}
         report_dir = os.path.abspath(values["report_dir"] or f"build/{'gameday' if is_gameday else 'drill'}")
         budgets = {} if values["budget_ms"] is None else {"*": values["budget_ms"]}
@@ -98,7 +101,9 @@ class DrillVariables:
         if self._groups.get(name):
             return str(self._groups[name][0])
         known = [*self._groups["all"], *(group for group, hosts in self._groups.items() if hosts)]
-        raise ValidationError(f"{variable}: add the host to the inventory. It has no {suggest(name, known)}")
+        raise ValidationError(
+            f"{variable}: add the host to the inventory. It has no host or group {suggest(name, known)}"
+        )
 
     def _resolve(self, node: str, names: Sequence[str]) -> Any:
         """Return variables without their prefix. The group of the cluster counts where the controller has a default."""

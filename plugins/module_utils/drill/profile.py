@@ -20,6 +20,8 @@ class Effect(Enum):
 
     #: the daemon says goodbye
     STOP = "stop"
+    #: all daemons of the node say goodbye; like STOP, unless the node runs several
+    REBOOT = "reboot"
     #: its process ends, and the kernel closes its connections
     CRASH = "crash"
     #: the node is silent: power loss, cut, frozen daemon
@@ -78,6 +80,8 @@ class Profile:
     probes: Sequence[ProbeOptions]
     #: Node -> what its faults may cost. A node that is not listed serves no client, and may cost nothing.
     bounds: Mapping[str, Mapping[Effect, Bound]]
+    #: further daemons of the cluster itself; their loss is judged like that of ``units``
+    other_units: Sequence[str] = ()
     #: probes that are left out if they are not answered, for example because of a firewall
     optional_probes: Sequence[str] = ()
     #: name of a probe -> its limits beside the outage, such as ``lost_writes: 0``

@@ -36,6 +36,8 @@ class DrillQuery(Generic[_StateT]):
     client_ports: Declared
     #: Returns a variable of the inventory, or None: ``get_variable(host, name)``.
     get_variable: Callable[[str, str], Any]
+    #: whether ``drill_probes`` is set, so that no port has to be guessed
+    has_own_probes: bool = False
 
 
 @dataclass(frozen=True)
@@ -71,7 +73,7 @@ def choose_vip(offers: Mapping[str, Sequence[Offer]], query: DrillQuery[Any]) ->
     if not candidates:
         raise ValidationError(f"No node has drill_vip {query.vip}" if query.vip else "The cluster has no VIP")
     holder, offer, address = min(candidates, key=lambda entry: (not entry[1]["listeners"], ":" in entry[2], entry[2]))
-    ports, is_guessed = _list_ports(offer, address, query)
+    ports, is_guessed = _list_ports(holder, offer, address, query)
     probes: list[ProbeOptions] = [{"name": "ping", "kind": "icmp", "target": address, "interval_ms": 10}]
     probes += [_build_probe(address, port, is_first=port == ports[0]) for port in ports]
     required = [] if is_guessed or not ports else [probes[1]["name"]]
@@ -80,7 +82,7 @@ def choose_vip(offers: Mapping[str, Sequence[Offer]], query: DrillQuery[Any]) ->
     )
 
 
-def _list_ports(offer: Offer, address: str, query: DrillQuery[Any]) -> tuple[list[int], bool]:
+def _list_ports(holder: str, offer: Offer, address: str, query: DrillQuery[Any]) -> tuple[list[int], bool]:
     """Return the ports that clients use, web ports first; and whether they are only guessed."""
     web_ports = (*_HTTP_PORTS, *_HTTPS_PORTS)
     if query.client_ports is not None:
@@ -90,10 +92,26 @@ def _list_ports(offer: Offer, address: str, query: DrillQuery[Any]) -> tuple[lis
         ports = {entry["port"] for entry in listeners if entry["protocol"] == "tcp" and is_listening_at(entry, address)}
     is_guessed = not ports and query.client_ports is None
     if is_guessed:
-        # A web server that runs on all nodes needs no entry in the cluster's configuration.
-        ports = set(web_ports).intersection(*query.open_ports.values())
+        ports = _guess_web_ports(holder, offer, query)
     ordered = sorted(ports - set(_UNSAFE_PORTS), key=lambda port: (port not in web_ports, port))
     return ordered[:_MOST_PORTS], is_guessed
+
+
+def _guess_web_ports(holder: str, offer: Offer, query: DrillQuery[Any]) -> set[int]:
+    """A web server that runs on all nodes needs no entry in the cluster's configuration. Raises ValidationError."""
+    web_ports = {*_HTTP_PORTS, *_HTTPS_PORTS}
+    if offer["has_services"] or query.has_own_probes:
+        return web_ports.intersection(query.open_ports.get(holder, ()))
+    ports = web_ports.intersection(port for own in query.open_ports.values() for port in own)
+    for port in sorted(ports):
+        if closed := [node for node, own in query.open_ports.items() if port not in own]:
+            opened = [node for node in query.open_ports if node not in closed]
+            raise ValidationError(
+                f"Port {port} is open on {', '.join(opened)}, but not on {', '.join(closed)}. Clients are not served "
+                "while the address is there. Start the service there. If clients do not use this port, name those "
+                "that they use in ha_client_ports"
+            )
+    return ports
 
 
 def _build_probe(address: str, port: int, is_first: bool) -> ProbeOptions:

@@ -176,7 +176,7 @@ def test_a_drill_over_its_budget_fails_the_play_and_keeps_the_report(project: Pa
     series = [{**SERIES[0], "budgets": {"page": 5}}]
     done = drill(project, stage, {"drill_series": series}, "-e", "drill_confirm=yes")
     assert done.returncode == 2
-    assert "1 of 1 drills went over the budget" in done.stdout + done.stderr
+    assert "1 of 1 drills failed" in done.stdout + done.stderr
     assert json.loads((stage / "report" / "report.json").read_text())["verdict"] == "fail"
 
 

@@ -249,7 +249,7 @@ def test_a_drill_that_cannot_be_judged_is_repeated_as_a_whole_and_counts_once() 
 
 
 def test_a_series_goes_on_after_a_breach_and_fails_at_its_end() -> None:
-    assert "1 of 5 drills went over the budget" in find_failure(World(verdicts=["fail"]).play())
+    assert "1 of 5 drills failed" in find_failure(World(verdicts=["fail"]).play())
     assert find_failure(World(verdicts=["fail"]).play(enforce=False)) == ""
 
 
@@ -293,3 +293,56 @@ def test_the_client_is_never_broken() -> None:
     world = World()
     assert "would break the client n1" in find_failure(world.play(client="n1"))
     assert world.list_faults() == []
+
+
+def test_a_budget_for_a_probe_that_does_not_exist_is_refused() -> None:
+    world = World()
+    assert "did you mean 'ping'" in find_failure(world.play(budgets={"pign": 100}))
+    assert world.list_faults() == []
+
+
+@pytest.mark.parametrize(("is_watched", "unit"), [(False, "nginx.service"), (True, "ha.service")])
+def test_a_killed_service_is_started_again_unless_the_cluster_watches_it(is_watched: bool, unit: str) -> None:
+    world = World(PROFILE if is_watched else replace(PROFILE, bounds={"n1": {Effect.SILENCE: SILENCE}}))
+    world.play(
+        drills=group_steps([{"fault": "process_kill", "target": "holder", "options": {"unit": "nginx.service"}}])
+    )
+    assert {request.node.get("start_unit") for _host, request in world.requests if request.node} == {None, unit}
+
+
+def test_a_cable_is_pulled_from_the_controller_and_the_hook_learns_the_node() -> None:
+    world, hooks = World(), {"off_command": ["off"], "on_command": ["on"]}
+    world.play(drills=group_steps([{"fault": "unplug", "target": "holder", "options": hooks}]))
+    assert [host for host, request in world.requests if request.fault] == ["localhost", "localhost"]
+    assert world.list_faults()[0]["options"] == {**hooks, "hook_environment": {"NODE": "n1"}}
+    assert world.list_reports()[0]["cause"] == SILENCE.cause
+
+
+def test_a_fault_of_an_earlier_run_is_named_in_place_of_its_symptoms() -> None:
+    class Interrupted(World):
+        def answer(self, host: str, request: Request) -> Reply:
+            reply = super().answer(host, request)
+            reply.node["outputs"] = {"faults": {"code": int(host != "n2"), "text": ""}}
+            return reply
+
+    failure = find_failure(Interrupted(assessments=[Assessment(node_problems=["check the cables"])]).play())
+    assert "an earlier drill is in force on n2" in failure
+    assert "cables" not in failure
+
+
+@pytest.mark.parametrize(("of_reboot", "expected"), [({}, 300), ({Effect.REBOOT: Bound(9000)}, 9000)])
+def test_a_reboot_costs_as_much_as_a_stop_unless_the_system_says_more(of_reboot: Any, expected: int) -> None:
+    world = World(replace(PROFILE, bounds={"n1": {Effect.STOP: Bound(300), **of_reboot}}))
+    world.play(drills=group_steps([{"fault": "reboot", "target": "holder"}]))
+    assert world.list_reports()[0]["budgets"]["ping"]["outage_ms"] == expected
+
+
+def test_nodes_that_do_not_settle_share_one_timeout() -> None:
+    class Slow(World):
+        def answer(self, host: str, request: Request) -> Reply:
+            return replace(super().answer(host, request), done_ns=100 * 10**9)
+
+    world = Slow()
+    world.play(drills=group_steps([{"fault": "isolate", "target": "holder"}]))
+    settling = [request.state for _host, request in world.requests if request.state and request.state.absent]
+    assert [state.wait_s for state in settling] == [120, 20]

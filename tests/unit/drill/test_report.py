@@ -109,7 +109,7 @@ def test_the_text_table_names_fault_probe_outage_budget_verdict(make_run: Make, 
     assert re.search(r"^Cut +vip-icmp +900 ms +650 ms +FAIL$", lines[6])
     assert any(re.search(r"^ +vip-icmp errors +180 +0 +FAIL$", line) for line in lines)
     assert "  Cut: vip-page: outage 900 ms, 250 ms over the budget of 650 ms" in lines
-    assert lines[-1] == "1 of 2 drills went over budget"
+    assert lines[-1] == "1 of 2 drills failed"
 
 
 def test_one_drill_in_one_line_tells_what_its_verdict_rests_on(make_run: Make) -> None:
@@ -180,7 +180,7 @@ def test_all_runs_and_all_reasons_are_shown(make_run: Make, make_report: Make) -
         assert run["title"] in text
         for row in run["verdicts"]:
             assert row["reason"] in text
-    assert "1 of 3 drills went over budget" in text
+    assert "1 of 3 drills failed" in text
 
 
 @pytest.mark.parametrize("extension", RENDERINGS)

@@ -60,7 +60,13 @@ def test_a_service_that_blocks_eager_clients_is_not_asked() -> None:
 
 
 def test_a_web_server_that_the_cluster_does_not_know_is_tried_if_all_nodes_have_it() -> None:
-    assert list_probes(make_offer(), open_ports={"n1": [80, 443], "n2": [80]}) == {"ping": False, "page": False}
+    assert list_probes(make_offer(), open_ports={"n1": [80, 22], "n2": [80]}) == {"ping": False, "page": False}
+
+
+@pytest.mark.parametrize(("opened", "closed"), [("n1", "n2"), ("n2", "n1")])
+def test_a_web_server_that_one_node_lacks_is_refused(opened: str, closed: str) -> None:
+    with pytest.raises(ValidationError, match=f"Port 80 is open on {opened}, but not on {closed}"):
+        list_probes(make_offer(), open_ports={opened: [80], closed: []})
 
 
 def test_the_ports_that_the_user_has_declared_replace_the_others() -> None:

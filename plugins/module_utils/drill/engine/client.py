@@ -22,10 +22,10 @@ def list_probes(machine: Machine) -> list[ProbeOptions]:
     """Return the user's probes, or those of the system that the client can use. Raises DrillError."""
     settings, profile = machine.settings, machine.cluster.profile
     probes = list(settings.probes or (profile.probes if profile else ()))
-    if not probes and settings.vip:
+    if not probes and settings.vip and not machine.cluster.profile_error:
         probes = [{"name": "ping", "kind": "icmp", "target": settings.vip}]
     if not probes:
-        raise DrillError(f"{machine.cluster.profile_error or 'What clients ask is not known'}. Set drill_probes.")
+        raise DrillError(f"{machine.cluster.profile_error or 'What clients ask is not known'}. Or set drill_probes.")
     try:
         parse_run({"run_id": settings.id, "probes": probes})
     except SpecError as error:
@@ -168,9 +168,12 @@ def take_samples(machine: Machine, host: str, reply: Reply) -> None:
 def _compute_timeout_s(machine: Machine) -> float:
     """At twice the budget the verdict is certain. To wait longer would only keep the cluster broken."""
     planned, settings = machine.current.planned, machine.settings
+    spare_s = settings.steady_ms / 1000 + 15
+    if planned.restarts_unit:
+        return min(settings.timeout_seconds, spare_s)
     if planned.bound is None:
         return settings.timeout_seconds
-    return 2 * max(planned.watch_s, planned.bound.outage_ms / 1000) + settings.steady_ms / 1000 + 15
+    return 2 * max(planned.watch_s, planned.bound.outage_ms / 1000) + spare_s
 
 
 def _list_missing_files(machine: Machine) -> dict[str, tuple[str, str]]:

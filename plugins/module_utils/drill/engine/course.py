@@ -7,11 +7,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ..events.clock import Clock
+from ..probe.spec import KINDS as PROBE_KINDS
 from ..probe.spec import format_target
 from ..profile import NO_OUTAGE
 from ..report.text import table
 from ..report.words import format_seconds
+from ..verdict.budget import EVERY_PROBE
 from .client import describe_client, list_probes
+from .series import suggest_word
 from .state import Machine, Measurement, Phase
 from .steps import PlannedStep, find_data_risk, plan_steps
 from .types import Assess, DrillError, Reply, Request
@@ -37,6 +40,8 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
     rows = [[planned.title, planned.target, _describe_effect(planned)] for planned in steps]
     lines += ["", table(["FAULT", "NODE (NOW)", "CLIENTS NOTICE"], rows)]
     lines += ["", profile.warning] if profile and profile.warning else []
+    if not settings.probes and {probe["kind"] for probe in probes} == {"icmp"}:
+        lines += ["", "Only ping is measured. To measure a service, too, name its ports in ha_client_ports."]
     machine.messages.append("\n".join(line.rstrip() for line in lines))
     _check_steps(machine, steps)
     return _begin_step(machine) if settings.may_break else Phase.END
@@ -117,7 +122,7 @@ def find_failure(machine: Machine) -> str:
         advice = " The same command goes on from here. For a new day, add -e drill_resume_enabled=false."
         return machine.error + (advice if goes_on else "")
     verdicts = list(machine.verdicts.values())
-    counts = {"went over the budget": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
+    counts = {"failed": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
     failures = [f"{count} of {len(verdicts)} drills {outcome}" for outcome, count in counts.items() if count]
     if failures and machine.settings.enforce:
         return f"{', and '.join(failures)}. See {machine.report_dir}/report.html."
@@ -128,6 +133,8 @@ def _describe_effect(planned: PlannedStep) -> str:
     outages = [
         budget["outage_ms"] for budget in planned.budgets.values() if isinstance(budget, dict) and "outage_ms" in budget
     ]
+    if not outages and planned.restarts_unit:
+        return f"not known: the cluster does not watch {planned.restarts_unit}. The drill starts it again afterwards"
     if not outages:
         return "not known; there is no budget"
     longest_ms = max(map(float, outages))
@@ -138,7 +145,10 @@ def _describe_effect(planned: PlannedStep) -> str:
 
 def _check_steps(machine: Machine, steps: Sequence[PlannedStep]) -> None:
     settings = machine.settings
+    known = [*(probe["name"] for probe in list_probes(machine)), *machine.dropped_probes, *PROBE_KINDS, EVERY_PROBE]
     for planned in steps:
+        for name in (name for name in {**settings.budgets, **planned.step.get("budgets", {})} if name not in known):
+            raise DrillError(f"A budget has no effect: there is no probe {suggest_word(name, known)}.")
         if planned.target == machine.client:
             raise DrillError(f"'{planned.title}' would break the client {machine.client}. Set another drill_client.")
         is_controller = machine.cluster.facts[planned.target].get("is_controller")

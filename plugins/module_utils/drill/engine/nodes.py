@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from ..fault.place import ROOT_DIRECTORY
 from .series import RETURNS
 from .state import Machine, Phase, Round
 from .steps import Cluster, get_unit
@@ -17,8 +18,21 @@ _JOURNAL = (
     'journalctl --unit "$UNIT" --since "@$SINCE" --lines 2000 --no-pager --quiet '
     "--output json --output-fields MESSAGE,_SOURCE_REALTIME_TIMESTAMP"
 )
+#: prints something while a fault of an earlier run is in force
+_FAULTS = f"ls {ROOT_DIRECTORY}/*.json"
 #: After these faults, the daemon of the node may be stopped. A node that was cut off may have been fenced.
-_LEAVE_STOPPED = ("process_kill", "power_off", "power_on", "reboot", "heal", "isolate", "cut", "freeze", "nic_down")
+_LEAVE_STOPPED = (
+    "process_kill",
+    "power_off",
+    "power_on",
+    "reboot",
+    "heal",
+    "isolate",
+    "cut",
+    "freeze",
+    "nic_down",
+    "unplug",
+)
 
 
 def list_whole_nodes(machine: Machine) -> list[str]:
@@ -37,6 +51,8 @@ def request_settling(machine: Machine, node: str) -> Request:
     """Wait until a node has no problem of its own."""
     settings = machine.settings
     timeout_s = max(settings.timeout_seconds, 2 * machine.current.planned.watch_s)
+    # The nodes share this time, because clients may be without service all the while.
+    timeout_s = max(timeout_s - machine.round.waited_s, min(timeout_s, _FIRST_WAIT_S))
     arguments = _build_arguments(machine, node, _get_settled_command(machine, node), timeout_s)
     absent = [other for other in settings.nodes if other not in list_settling_nodes(machine)]
     return Request(
@@ -53,6 +69,7 @@ def request_check(machine: Machine, node: str) -> Request:
     is_whole_again = measurement is not None and not machine.faults
     arguments = _build_arguments(machine, node, commands.healthy or commands.settled * is_whole_again, timeout_s)
     wanted = {"holder": commands.holder, "about": "" if node in machine.about else commands.about}
+    wanted["faults"] = "" if measurement else _FAULTS
     if measurement and node not in measurement.visited:
         wanted["log"] = commands.log or (_JOURNAL if arguments["environment"]["UNIT"] else "")
         if is_whole_again and node == measurement.planned.target:
@@ -75,13 +92,14 @@ def take_reading(machine: Machine, node: str, reply: Reply) -> None:
     if reply.error or facts.get("problem"):
         machine.round.problems.append(f"{node}: {reply.error or facts['problem']}")
     machine.round.facts[node] = facts
+    machine.round.waited_s += (reply.done_ns - reply.at_ns) / 10**9
     if reply.state is not None:
         machine.round.states[node] = reply.state
     outputs = {name: output["text"].strip() for name, output in facts.get("outputs", {}).items()}
     if outputs.get("about"):
         machine.about[node] = outputs["about"]
     if measurement and facts.get("has_started"):
-        unit = get_unit(machine.settings, machine.cluster, node)
+        unit = measurement.planned.restarts_unit or get_unit(machine.settings, machine.cluster, node)
         measurement.notes.append(f"{unit} did not start by itself on {node}. The drill started it.")
     if measurement and machine.phase is Phase.CHECK:
         measurement.visited.add(node)
@@ -110,6 +128,7 @@ def finish_check(machine: Machine, assess: Assess) -> Phase:
         return Phase.CHECK
     if problems := problems or assessment.cluster_problems:
         when = f"after '{machine.current.planned.title}'" if machine.measurement else "now, so nothing was broken"
+        problems = _describe_earlier_faults(reading.facts) or problems
         machine.fail(f"The cluster is not healthy {when}: {'; '.join(problem.rstrip('.') for problem in problems)}")
     elif is_whole:
         before = machine.cluster_before.profile if machine.cluster_before else None
@@ -121,6 +140,15 @@ def finish_check(machine: Machine, assess: Assess) -> Phase:
     if machine.measurement:
         return Phase.JUDGE
     return Phase.END if machine.error else Phase.CLIENT
+
+
+def _describe_earlier_faults(facts: dict[str, NodeFacts]) -> list[str]:
+    return [
+        f"a fault of an earlier drill is in force on {node}. It ends by itself. To end it now, run: "
+        f"ansible -i INVENTORY {node} --become -m steadfast.ha.drill_fault -a state=healed"
+        for node, own in facts.items()
+        if "faults" in own.get("outputs", {}) and not own["outputs"]["faults"]["code"]
+    ]
 
 
 def _find_holders(machine: Machine, facts: dict[str, NodeFacts], assessment: Assessment) -> list[str]:
@@ -152,5 +180,5 @@ def _build_arguments(machine: Machine, node: str, wait_command: str, timeout_s: 
         environment["SINCE"] = str((measurement.began_ns + offset_ns) // 10**9)
         planned = measurement.planned
         if machine.settings.system and unit and node == planned.target and planned.fault in _LEAVE_STOPPED:
-            arguments["start_unit"] = unit
+            arguments["start_unit"] = planned.restarts_unit or unit
     return arguments

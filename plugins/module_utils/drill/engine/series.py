@@ -17,8 +17,8 @@ from .types import Drill, DrillError, Progress, Settings, Step
 
 #: the steps that end the fault of the step before
 RETURNS = ("heal", "power_on", "service_start")
-#: options that the drill fills in
-_FILLED_IN = {"unit", "off_command", "on_command"}
+#: options that the drill fills in for a power fault
+_POWER_OPTIONS = ("off_command", "on_command")
 _ROLES = ("holder", "other", "last")
 
 
@@ -92,9 +92,9 @@ def begin_gameday(settings: Settings, drills: Sequence[Drill]) -> Progress:
 def _check_step(settings: Settings, step: Step, *, is_first: bool, has_power_switch: bool) -> Iterator[str]:
     fault, options = step["fault"], step.get("options", {})
     if step["target"] not in (*_ROLES, *settings.nodes):
-        yield f"unknown target {_suggest(step['target'], (*_ROLES, *settings.nodes))}"
+        yield f"unknown target {suggest_word(step['target'], (*_ROLES, *settings.nodes))}"
     for peer in set(step.get("from", ())) - {"others", *settings.nodes}:
-        yield f"unknown node in 'from': {_suggest(peer, ('others', *settings.nodes))}"
+        yield f"unknown node in 'from': {suggest_word(peer, ('others', *settings.nodes))}"
     try:
         parse_budgets({**settings.budgets, **step.get("budgets", {})})
     except BudgetError as error:
@@ -103,16 +103,22 @@ def _check_step(settings: Settings, step: Step, *, is_first: bool, has_power_swi
         yield from ["there is no fault before it that it could heal"] if is_first else []
         return
     if fault not in KINDS:
-        yield f"unknown fault {_suggest(fault, ('heal', *KINDS))}"
+        yield f"unknown fault {suggest_word(fault, ('heal', *KINDS))}"
         return
     known = (*KINDS[fault].options, "delay_ms")
-    yield from (f"unknown option {_suggest(name, known)}" for name in options if name not in known)
-    missing = set(KINDS[fault].needs) - {*options, *_FILLED_IN, *(["peers"] if step.get("from") else [])}
-    yield from (f"{fault} needs the option {name}" for name in sorted(missing))
+    yield from (f"unknown option {suggest_word(name, known)}" for name in options if name not in known)
+    filled_in = {
+        "unit",
+        *(_POWER_OPTIONS if fault.startswith("power_") else ()),
+        *(["peers"] if step.get("from") else []),
+    }
+    missing = set(KINDS[fault].needs) - {*options, *filled_in}
+    yield from (f"{fault} needs the option {name}. Give it in drill_series, under options" for name in sorted(missing))
     if fault.startswith("power_") and not has_power_switch:
         yield "set drill_power_off_command and drill_power_on_command, or use the fault 'isolate'"
 
 
-def _suggest(word: str, known: Collection[str]) -> str:
+def suggest_word(word: str, known: Collection[str]) -> str:
+    """Return the word in quotation marks, and the nearest known one or all of them."""
     nearest = difflib.get_close_matches(word, list(known), n=1)
     return f"'{word}'; did you mean '{nearest[0]}'" if nearest else f"'{word}'; use one of {', '.join(known)}"

@@ -67,6 +67,8 @@ class Round:
     facts: dict[str, NodeFacts] = field(default_factory=dict)
     states: dict[str, object] = field(default_factory=dict)
     problems: list[str] = field(default_factory=list)
+    #: seconds that the nodes have taken so far
+    waited_s: float = 0
     #: runs first, on its node
     restore: Optional[ModuleCall] = None
     has_restored: bool = False

@@ -19,16 +19,20 @@ from .types import DrillError, NodeFacts, Settings, Step
 _OF_A_UNIT = ("service_stop", "service_start", "process_kill", "freeze", "clock_prepare")
 _EFFECTS = {
     "service_stop": Effect.STOP,
-    "reboot": Effect.STOP,
+    "reboot": Effect.REBOOT,
     "process_kill": Effect.CRASH,
-    **dict.fromkeys(("freeze", "power_off", "isolate", "cut", "nic_down", "disk_full"), Effect.SILENCE),
+    **dict.fromkeys(("freeze", "power_off", "isolate", "cut", "nic_down", "unplug", "disk_full"), Effect.SILENCE),
 }
 #: After these faults, a node has gone on alone.
-_SPLITS = ("isolate", "cut", "freeze", "nic_down")
+_SPLITS = ("isolate", "cut", "freeze", "nic_down", "unplug")
+#: These run on ``drill_power_host``.
+_BY_HOOK = ("power_off", "power_on", "unplug")
 #: Seconds until the dead man's switch heals, beside twice the expected outage; and what a later step needs to begin.
 _SPARE_S, _NEXT_STEP_S = 40, 20
 #: The same with budgets of the user, if this step heals and if a later one does.
 _DEFAULT_S, _UNTIL_RETURN_S = 60, 600
+#: A service may move back only when the node has been reachable for some time. Seconds that the probes wait for that.
+_FAILBACK_S = 10
 
 
 @dataclass(frozen=True)
@@ -63,6 +67,8 @@ class PlannedStep:
     watch_s: float
     #: seconds until the dead man's switch heals
     max_seconds: float
+    #: a unit that the fault kills and that the cluster does not watch, so that the drill has to start it again; or ''
+    restarts_unit: str = ""
 
     @property
     def fault(self) -> str:
@@ -79,9 +85,11 @@ def plan_steps(
         before = planned[-1] if planned else None
         target = _choose_target(settings, cluster, step, before.target if before else last_target)
         options = _fill_options(settings, cluster, step, target, before)
-        effect = _classify(step, options, get_unit(settings, cluster, target), before)
+        own_units = [get_unit(settings, cluster, target), *(cluster.profile.other_units if cluster.profile else ())]
+        effect = _classify(step, options, own_units, before)
         bound = _find_bound(cluster.profile, target, effect)
         bound = bound and Bound(bound.outage_ms * settings.budget_factor, bound.cause)
+        is_unwatched = effect is Effect.SERVICE and not _watches_services(cluster.profile)
         budgets, is_derived = _merge_budgets(settings, cluster, step, probes, bound)
         is_healed = following is None or step.get("heal", following["fault"] not in RETURNS)
         watch_s = _compute_watch_s(cluster.profile, effect, bound)
@@ -95,7 +103,7 @@ def plan_steps(
                 step=step,
                 title=format_title(step),
                 target=target,
-                host=settings.power_host if step["fault"].startswith("power_") else target,
+                host=settings.power_host if step["fault"] in _BY_HOOK else target,
                 options=options,
                 is_healed=is_healed,
                 budgets=budgets,
@@ -103,6 +111,7 @@ def plan_steps(
                 cause=bound.cause if bound else "",
                 watch_s=watch_s if is_derived else 0,
                 max_seconds=step.get("max_seconds") or settings.max_downtime or round(seconds),
+                restarts_unit=options.get("unit", "") if is_unwatched and step["fault"] == "process_kill" else "",
             )
         )
     return planned
@@ -158,7 +167,8 @@ def _fill_options(
         options["off_command"] = list(commands.power_off)
     if fault.startswith("power_"):
         options["on_command"] = list(commands.power_on)
-        options["hook_environment"] = dict(settings.power_environment)
+    if fault in _BY_HOOK:
+        options["hook_environment"] = {**settings.power_environment, "NODE": target}
     if peers := step.get("from"):
         # A VIP moves, and a bridge of Docker has the same address on every node.
         shared = {settings.vip, *(cluster.profile.vips if cluster.profile else ()), *cluster.facts[target]["addresses"]}
@@ -168,25 +178,38 @@ def _fill_options(
     return options
 
 
-def _classify(step: Step, options: FaultOptions, own_unit: str, before: Optional[PlannedStep]) -> Optional[Effect]:
+def _classify(
+    step: Step, options: FaultOptions, own_units: Sequence[str], before: Optional[PlannedStep]
+) -> Optional[Effect]:
     if step["fault"] in RETURNS:
         return Effect.REJOIN if before and before.fault in _SPLITS else Effect.RETURN
-    is_own_unit = options.get("unit", "").removesuffix(".service") == own_unit.removesuffix(".service")
+    is_own_unit = options.get("unit", "").removesuffix(".service") in {
+        unit.removesuffix(".service") for unit in own_units
+    }
     if step["fault"] in ("service_stop", "process_kill", "freeze") and not is_own_unit:
         return Effect.SERVICE
     return Effect.SILENCE if options.get("method") == "forced" else _EFFECTS.get(step["fault"])
 
 
+def _watches_services(profile: Optional[Profile]) -> bool:
+    """Unknown counts as yes: to start a service that a cluster has moved would make it run twice."""
+    return profile is None or Effect.SERVICE in profile.bounds.get(profile.holder, {})
+
+
 def _find_bound(profile: Optional[Profile], target: str, effect: Optional[Effect]) -> Optional[Bound]:
     if profile is None or effect is None:
         return None
-    return profile.bounds[target].get(effect) if target in profile.bounds else NO_OUTAGE
+    if target not in profile.bounds:
+        return NO_OUTAGE
+    bounds = profile.bounds[target]
+    return bounds.get(effect, bounds.get(Effect.STOP) if effect is Effect.REBOOT else None)
 
 
 def _compute_watch_s(profile: Optional[Profile], effect: Optional[Effect], bound: Optional[Bound]) -> float:
     """The loss of a standby node can hurt only when the others notice it. That takes as long as for the holder."""
-    of_holder = profile.bounds.get(profile.holder, {}).get(effect) if profile and effect else None
-    return max(entry.outage_ms for entry in (of_holder, bound, NO_OUTAGE) if entry) / 1000
+    of_holder = _find_bound(profile, profile.holder, effect) if profile else None
+    seconds = max(entry.outage_ms for entry in (of_holder, bound, NO_OUTAGE) if entry) / 1000
+    return max(seconds, _FAILBACK_S) if effect is Effect.REJOIN else seconds
 
 
 def _merge_budgets(

@@ -17,7 +17,7 @@ from .kill import PROCESS_KILL
 from .loss import LOSS
 from .model import Kind
 from .nic import NIC_DOWN
-from .power import POWER_OFF, POWER_ON
+from .power import POWER_OFF, POWER_ON, UNPLUG
 from .reboot import REBOOT
 from .service import SERVICE_START, SERVICE_STOP
 
@@ -34,6 +34,7 @@ KINDS: Mapping[str, Kind] = {
         POWER_ON,
         REBOOT,
         NIC_DOWN,
+        UNPLUG,
         CUT,
         ISOLATE,
         ICMP_DROP,

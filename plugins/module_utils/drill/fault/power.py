@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Take a whole node's power, and give it back, by commands that run where the power hook lives.
+"""Take a node's power or one of its cables, and give it back, by commands that run where the power hook lives.
 
 The hook is a fence agent, a hypervisor's command, or the lab's driver. Its host keeps the dead man's switch, since the
 node itself is off. A hook may print a JSON object with ``t0``, the instant from which the fault is in force, either
@@ -9,9 +9,11 @@ node itself is off. A hook may print a JSON object with ``t0``, the instant from
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from .model import Arguments, Facts, Kind, Plan, hook
 
-__all__ = ["POWER_OFF", "POWER_ON"]
+__all__ = ["POWER_OFF", "POWER_ON", "UNPLUG"]
 
 HOOK_SECONDS = 120.0
 
@@ -25,6 +27,11 @@ def plan_off(arguments: Arguments, facts: Facts) -> Plan:
         heal=(hook(arguments["on_command"], environment, HOOK_SECONDS),),
         instant=False,
     )
+
+
+def plan_unplug(arguments: Arguments, facts: Facts) -> Plan:
+    """Switch a port of the network switch off, so that the node loses its carrier; heal by switching it on."""
+    return replace(plan_off(arguments, facts), words=f"pulls a cable of {arguments['target']}")
 
 
 def plan_on(arguments: Arguments, facts: Facts) -> Plan:
@@ -44,4 +51,5 @@ POWER_OFF = Kind(
     plan_off,
     needs=("off_command", "on_command"),
 )
+UNPLUG = Kind("unplug", POWER_OFF.options, plan_unplug, needs=POWER_OFF.needs)
 POWER_ON = Kind("power_on", ("on_command", "hook_environment"), plan_on, needs=("on_command",), takes_node=False)

@@ -79,7 +79,7 @@ def headline(report: Report) -> str:
     failed = sum(run["verdict"] == "fail" for run in runs)
     unsure = sum(run["verdict"] == "inconclusive" for run in runs)
     if failed:
-        return f"{failed} of {count} went over budget"
+        return f"{failed} of {count} failed"
     if unsure:
         return f"{unsure} of {count} could not be judged"
     if report["verdict"] == "pass":

@@ -123,6 +123,7 @@ class Observation:
                 "keepalive": settings.keepalive_ms,
                 "warntime": settings.warntime_ms,
                 "deadtime": settings.deadtime_ms,
+                "monitor_interval": settings.monitor_interval_ms,
             },
         }
 

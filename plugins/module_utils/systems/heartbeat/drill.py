@@ -14,7 +14,7 @@ from .types import State
 
 #: No timer says how long a service needs to stop and to start. This is what each one gets, in milliseconds.
 _SERVICE_MS = 1500
-#: the default of ``heartbeat_monitor_interval``, which the daemon does not report
+#: the default of ``heartbeat_monitor_interval``, for a daemon that is too old to report it
 _MONITOR_MS = 2000
 #: agents and units that write to storage which both nodes can reach
 _STORAGE = re.compile(r"(?i)filesystem|drbd|lvm|raid|iscsi|zfs|\.mount$")
@@ -49,9 +49,9 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         Effect.REJOIN: Bound(2 * keepalive_ms + move.outage_ms, format_timer("heartbeat_keepalive", keepalive_ms)),
     }
     if names:
-        bounds[Effect.SERVICE] = Bound(
-            _MONITOR_MS + move.outage_ms, "heartbeat checks the service, and starts it again"
-        )
+        monitor_ms = state["timers_ms"].get("monitor_interval", _MONITOR_MS)
+        cause = f"{format_timer('heartbeat_monitor_interval', monitor_ms)}, and two checks must fail"
+        bounds[Effect.SERVICE] = Bound(2 * monitor_ms + move.outage_ms, cause)
     storage = [
         entry["name"] for group in groups for entry in group.get("services", ()) if _STORAGE.search(entry["name"])
     ]

@@ -99,7 +99,7 @@ def read_status(ask: Ask) -> Status:
 
 
 def read_timers(ask: Ask) -> dict[str, int]:
-    """Return keepalive, warntime and deadtime in milliseconds; nothing if the daemon does not report them."""
+    """Return timers such as keepalive and deadtime in milliseconds; nothing if the daemon does not report them."""
     try:
         return dict(ask({"command": "metrics"}).get("times_ms", {}))
     except (OSError, ValueError):

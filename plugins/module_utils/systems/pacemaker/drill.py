@@ -45,6 +45,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             if node not in (service.holder, *bystanders) and not state["nodes"][get_own_name(own)]["standby"]
         ],
         units=dict.fromkeys(query.states, "pacemaker.service"),
+        other_units=["corosync.service"],
         log_reader="level",
         probes=service.probes,
         optional_probes=service.optional_probes,
