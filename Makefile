@@ -47,15 +47,15 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 	@$(TOOLS)/venv
 
 ##@ Check
-.PHONY: test test-all examples lint ansible-lint unit plays simulation integration soak fuzz bench compare-runs sanity molecule format
+.PHONY: test test-all examples matrix matrix-sample lint ansible-lint unit plays simulation integration soak fuzz bench compare-runs sanity molecule format
 # What a person waits for, cheap to dear; and what CI adds. `~`: with the processor time that the others leave.
 # `=`: two at a time, the longest first. Redis runs alone: on a busy machine its probes see outages that are none.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
 REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch pacemaker pacemaker_pair tomcat_single_host keepalived \
 	heartbeat_interop) scenario:redis_cluster scenario:redis_single_host
-EVERYTHING := $(QUICK:integration=~sanity integration soak+fuzz plays) $(REST)
+EVERYTHING := $(QUICK:integration=~sanity integration soak+fuzz plays) $(REST) matrix-sample
 # Only in test-all.
-SELDOM := =scenario:heartbeat_devices =scenario:node =scenario:tutorials examples
+SELDOM := =scenario:heartbeat_devices =scenario:node =scenario:tutorials examples matrix
 test: ## What a change must pass, cheap to dear; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 WITHOUT=lab python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 
@@ -108,6 +108,13 @@ molecule: $(BUILD) ## Real systemd nodes, the built artefact: make molecule [SCE
 examples: $(BUILD) ## The first example of each page, built from its text and drilled with one command (root): make examples [EXAMPLE=readme]
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/examples $(EXAMPLE:%=-k %)
 
+MATRIX := env PYTHONPATH=molecule/lab:plugins $(PYTHON_ENV) -m steadfast_matrix
+matrix: $(BUILD) ## Every fault on every system; goes on where it stopped (root): make matrix [SYSTEM=keepalived] [CELL=power/serving] [JOBS=2]
+	@$(AS_ROOT) $(MATRIX) $(SYSTEM:%=--system %) $(CELL:%=--cell '%') $(JOBS:%=--jobs %) $(if $(AGAIN),--again)
+
+matrix-sample: $(BUILD) ## Two cells of the matrix, for CI; changes no record (root)
+	@$(AS_ROOT) $(MATRIX) --no-record --system keepalived --cell service-kill/serving --cell cable-eth0/serving
+
 format: setup ## Let ruff put the Python files into shape
 	@$(BIN)/ruff check --quiet --fix . && $(BIN)/ruff format --quiet .
 
@@ -123,6 +130,7 @@ docs: setup ## Write the tables of docs/roles and docs/daemon-faults.md from arg
 	@$(PYTHON_ENV) $(TOOLS)/role_docs.py write
 	@$(PYTHON_ENV) $(TOOLS)/daemon_faults.py
 	@$(PYTHON_ENV) $(TOOLS)/node_platforms.py
+	@$(MATRIX) --page
 
 changelog: setup ## Write CHANGELOG.md from changelogs/fragments
 	@$(TOOLS)/changelog

@@ -4,6 +4,7 @@
 
 Only addresses, fence devices, sources of packages and applications, and limits of the lab are replaced. No timer is.
 Ansible runs with its default settings, in the network of the lab's client: so the controller reaches the service.
+The lab only saves it from compiling the same code again and again.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
@@ -24,6 +25,7 @@ from steadfast_lab import Lab
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
+ARTEFACT = ROOT / "build" / "collections" / "ansible_collections" / "steadfast" / "ha"
 _WEB = ("web1", "web2")
 #: example -> the page that has it, its system, and its groups
 EXAMPLES: Mapping[str, tuple[str, str, Mapping[str, tuple[str, ...]]]] = {
@@ -42,6 +44,10 @@ class Example:
     """One example in a lab of its own."""
 
     name: str
+    #: the folder in ``build``, and a part of the lab's name
+    purpose: str = "example"
+    #: Variables beside those of the page. The lab's addresses can be used as in any inventory of the lab.
+    variables: Mapping[str, object] = field(default_factory=dict)
 
     @property
     def system(self) -> str:
@@ -51,30 +57,49 @@ class Example:
     @property
     def directory(self) -> Path:
         """The operator's directory: inventory, logs and reports."""
-        return ROOT / "build" / "examples" / self.name
+        return ROOT / "build" / self.purpose / self.name
 
     @property
     def lab(self) -> Lab:
         """The lab. Raises LabError unless it is up."""
-        return Lab.open(self._lab_name)
+        return Lab.open(self.lab_name)
 
     @property
-    def _lab_name(self) -> str:
-        return f"example-{self.name.replace('_', '-')}"
+    def lab_name(self) -> str:
+        """What ``lab --lab`` takes."""
+        return f"{self.purpose}-{self.name.replace('_', '-')}"
+
+    @property
+    def collection(self) -> Path:
+        """The operator's own copy of the artefact."""
+        return self.directory / "collections" / "ansible_collections" / "steadfast" / "ha"
+
+    @property
+    def nodes(self) -> list[str]:
+        """All machines but the client."""
+        return [host for hosts in EXAMPLES[self.name][2].values() for host in hosts]
 
     def build(self) -> None:
         """Boot the machines, and run the playbook of the system. Raises RuntimeError."""
+        self.boot()
+        self.check_playbook(f"steadfast.ha.{self.system}")
+
+    def boot(self) -> None:
+        """Boot new machines, and give them what an operator has before the first run. Raises RuntimeError."""
         self.remove()
         shutil.rmtree(self.directory, ignore_errors=True)
-        self.directory.mkdir(parents=True)
+        shutil.copytree(ARTEFACT, self.collection)
         nodes = {host: {"groups": [group]} for group, hosts in EXAMPLES[self.name][2].items() for host in hosts}
         topology = {
-            "lab": self._lab_name,
+            "lab": self.lab_name,
             "release": "bookworm",
             "nodes": {**nodes, "client": {"groups": ["lab_clients"]}},
         }
         (self.directory / "lab.yml").write_text(yaml.safe_dump(topology, sort_keys=False), encoding="utf-8")
-        subprocess.run([HERE / "lab", "up", self.directory / "lab.yml"], check=True, capture_output=True)
+        # With this Python, the machines get its package ``ansible``, and keep that loaded.
+        subprocess.run(
+            [sys.executable, HERE / "lab", "up", self.directory / "lab.yml"], check=True, capture_output=True
+        )
         self._write_inventory()
         if self.name == "readme":
             subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", self.directory / "key"], check=True)
@@ -84,32 +109,43 @@ class Example:
             )
         variables = json.dumps({"example": self.name, "example_dir": str(self.directory), "ansible_pipelining": True})
         self.check_playbook(str(HERE / "examples" / "prepare.yml"), "-e", variables, by_lab=True)
-        self.check_playbook(f"steadfast.ha.{self.system}")
 
     def remove(self) -> None:
         """Remove the lab, if there is one."""
-        subprocess.run([HERE / "lab", "down", "--lab", self._lab_name], check=False, capture_output=True)
+        subprocess.run([HERE / "lab", "down", "--lab", self.lab_name], check=False, capture_output=True)
 
     def start_playbook(self, *arguments: str, by_lab: bool = False) -> subprocess.Popen[str]:
         """Start ansible-playbook as the operator would; or ``by_lab``, from outside and with all machines."""
-        inventories = [self._lab_inventory] if by_lab else ["inventory.yml", "lab-inventory.yml"]
+        inventories = [str(self._lab_inventory)] if by_lab else ["inventory.yml", "lab-inventory.yml"]
         network = [] if by_lab else ["nsenter", "--net", f"--target={self.lab.state.nodes['client'].pid}"]
         replacements = HERE / "examples" / f"{self.system}.yml"
         options = (
             ["-e", "ansible_connection=steadfast_lab ansible_user=root"]
             if by_lab
-            else ["-e", f"@{replacements}"] * replacements.exists()
+            else ["-e", f"@{replacements}"] * replacements.exists() + ["-e", "@variables.yml"] * bool(self.variables)
         )
         environment = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
         environment.update(
-            ANSIBLE_COLLECTIONS_PATH=os.environ.get("STEADFAST_COLLECTIONS_PATH", str(ROOT / "build" / "collections")),
+            ANSIBLE_COLLECTIONS_PATH=str(self.directory / "collections"),
+            ANSIBLE_CALLBACK_PLUGINS=str(HERE / "callback"),
             ANSIBLE_CONNECTION_PLUGINS=str(HERE / "connection"),
             ANSIBLE_SSH_CONTROL_PATH_DIR=f"/tmp/steadfast-ssh-{os.getpid()}",
-            PYTHONPATH=str(HERE),
+            PYTHONPATH=f"{HERE}:{HERE / 'inside'}",
+            LAB_BYTECODE=str(ROOT / "build" / "bytecode"),
         )
         program = Path(sys.executable).with_name("ansible-playbook")
         return subprocess.Popen(
-            [*network, str(program), *(f"--inventory={path}" for path in inventories), *arguments, *options],
+            # The controller shares its processors with the machines, and must not delay them.
+            # A shell lets its background jobs ignore Ctrl-C.
+            [
+                *("nice", "-n", "15"),
+                *("env", "--default-signal=INT"),
+                *network,
+                str(program),
+                *(f"--inventory={path}" for path in inventories),
+                *arguments,
+                *options,
+            ],
             cwd=self.directory,
             env=environment,
             stdin=subprocess.DEVNULL,
@@ -136,20 +172,24 @@ class Example:
 
     @property
     def _lab_inventory(self) -> Path:
-        return ROOT / "build" / "lab" / self._lab_name / "inventory.yml"
+        return ROOT / "build" / "lab" / self.lab_name / "inventory.yml"
 
     def _write_inventory(self) -> None:
         lab = yaml.safe_load(self._lab_inventory.read_text(encoding="utf-8"))["all"]
-        page = (ROOT / EXAMPLES[self.name][0]).read_text(encoding="utf-8")
-        example = yaml.safe_load(_replace_addresses(re.findall(r"(?s)```yaml\n(.*?)```", page)[0], lab))
+        example = yaml.safe_load(_replace_addresses(read_example(self.name), lab))
         if "all" not in example:
             hosts = dict.fromkeys(EXAMPLES[self.name][2][self.system])
             example = {"all": {"children": {self.system: {"hosts": hosts, "vars": example}}}}
+        (self.directory / "variables.yml").write_text(yaml.safe_dump(dict(self.variables)), encoding="utf-8")
         (self.directory / "inventory.yml").write_text(yaml.safe_dump(example, sort_keys=False), encoding="utf-8")
         # How the machines are reached. The README names their addresses, and is played over SSH with sudo.
         variables = {**lab["vars"], "ansible_connection": "steadfast_lab", "ansible_pipelining": True}
         variables["ansible_become"] = False  # The lab connects as root.
-        hosts = {name: {"ansible_host": own["ansible_host"]} for name, own in lab["hosts"].items() if name != "client"}
+        hosts = {
+            name: {key: own[key] for key in ("ansible_host", "lab_addresses")}
+            for name, own in lab["hosts"].items()
+            if name != "client"
+        }
         if self.name == "readme":
             hosts, variables = (
                 {},
@@ -161,6 +201,12 @@ class Example:
             )
         text = json.dumps({"all": {"hosts": hosts, "vars": {**variables, "example_dir": str(self.directory)}}})
         (self.directory / "lab-inventory.yml").write_text(text, encoding="utf-8")
+
+
+def read_example(name: str) -> str:
+    """Return the first YAML block of the page of an example."""
+    page = (ROOT / EXAMPLES[name][0]).read_text(encoding="utf-8")
+    return str(re.findall(r"(?s)```yaml\n(.*?)```", page)[0])
 
 
 def _replace_addresses(text: str, lab: Any) -> str:

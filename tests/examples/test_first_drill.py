@@ -57,6 +57,7 @@ def test_an_interrupted_drill_heals_the_cluster_and_leaves_no_files(example: Exa
         assert process.stdout
         next(line for line in process.stdout if "cuts the node off" in line)
         os.killpg(process.pid, signal.SIGINT)
+        process.communicate(timeout=60)
     assert list_leftovers(example)
     deadline = time.monotonic() + 600
     while list_leftovers(example):

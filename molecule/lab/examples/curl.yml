@@ -1,0 +1,12 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Bring a client for checks that ask for a page
+  hosts: all:!lab_clients
+  gather_facts: false
+  tasks:
+    - name: Install curl
+      ansible.builtin.apt:
+        name: curl
+        install_recommends: false

@@ -1,0 +1,141 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What is played: systems, faults, and the cells that they make."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+SERVING, IDLE = "serving", "idle"
+
+
+@dataclass(frozen=True)
+class Fault:
+    """One row of a table."""
+
+    name: str
+    title: str
+    #: of the module drill_fault
+    kind: str
+    options: Mapping[str, object] = field(default_factory=dict)
+    #: for ``unplug``: the network of the lab
+    cable: str = ""
+    #: The hosts to break, the serving one first. Empty: the drill finds them.
+    hosts: Sequence[str] = ()
+    #: false if an idle node has nothing that this fault could break
+    hits_idle_node: bool = True
+
+
+@dataclass(frozen=True)
+class System:
+    """One table. ``name`` is also that of the example and of the playbook."""
+
+    name: str
+    title: str
+    faults: Sequence[Fault]
+    #: folders of the artefact; after a change in them, the cells are played again
+    sources: Sequence[str]
+    #: the unit that must never run on two nodes
+    single_unit: str = ""
+
+
+@dataclass(frozen=True)
+class Cell:
+    """One fault on one node."""
+
+    system: System
+    fault: Fault
+    #: SERVING or IDLE
+    node: str
+    #: the name of the remedy that the cluster has, or ''
+    remedy: str = ""
+
+    @property
+    def name(self) -> str:
+        """Unique in its system: ``partition/idle``, or ``partition/idle+fencing``."""
+        return f"{self.fault.name}/{self.node}{'+' if self.remedy else ''}{self.remedy}"
+
+
+def _list_process_faults(name: str, program: str, unit: str = "") -> list[Fault]:
+    """Without ``unit``, the drill takes that of the system."""
+    options = {"unit": unit} if unit else {}
+    return [
+        Fault(f"{name}-stop", f"{program} is stopped", "service_stop", options),
+        Fault(f"{name}-kill", f"{program} is killed", "process_kill", {**options, "processes": "all"}),
+        Fault(f"{name}-freeze", f"{program} is frozen", "freeze", options),
+    ]
+
+
+_MACHINE = (
+    Fault("power", "Power loss", "power_off"),
+    Fault("reboot", "Reboot", "reboot"),
+    Fault("cable-eth0", "Cable of eth0, to the clients", "unplug", cable="service"),
+    Fault("cable-eth1", "Cable of eth1", "unplug", cable="cluster"),
+    Fault("partition", "Partition: no peer is reached, but the clients are", "cut"),
+    Fault("firewall", "A firewall drops all input", "cut", {"peers": ["0.0.0.0/0", "::/0"], "direction": "in"}),
+    Fault("disk", "/var/lib and /var/log are full", "disk_full", {"path": "/var/lib", "reserve_mb": 0}),
+)
+_NGINX = _list_process_faults("service", "nginx", "nginx.service")
+_SINGLE_NGINX = [replace(fault, hits_idle_node=False) for fault in _NGINX]
+_APACHE = [
+    replace(fault, hosts=("lb1", "lb2")) for fault in _list_process_faults("apache", "Apache", "apache2.service")
+]
+_CODE = "plugins/module_utils"
+
+SYSTEMS: Mapping[str, System] = {
+    system.name: system
+    for system in (
+        System(
+            "heartbeat",
+            "heartbeat",
+            [*_list_process_faults("daemon", "heartbeat"), *_SINGLE_NGINX, *_MACHINE],
+            ["roles/heartbeat", f"{_CODE}/systems/heartbeat", f"{_CODE}/heartbeat"],
+            "nginx.service",
+        ),
+        System(
+            "keepalived",
+            "keepalived",
+            [*_list_process_faults("daemon", "keepalived"), *_NGINX, *_MACHINE],
+            ["roles/keepalived", f"{_CODE}/systems/keepalived"],
+        ),
+        System(
+            "pacemaker",
+            "Pacemaker",
+            [
+                *_list_process_faults("daemon", "Pacemaker"),
+                *_list_process_faults("corosync", "corosync", "corosync.service"),
+                *_SINGLE_NGINX,
+                *_MACHINE,
+            ],
+            ["roles/pacemaker", f"{_CODE}/systems/pacemaker"],
+            "nginx.service",
+        ),
+        System(
+            "redis_cluster",
+            "Redis Cluster",
+            [*_list_process_faults("daemon", "Redis"), *_MACHINE],
+            ["roles/redis_cluster", f"{_CODE}/systems/redis_cluster"],
+        ),
+        System(
+            "elasticsearch",
+            "Elasticsearch",
+            [*_list_process_faults("daemon", "Elasticsearch"), *_MACHINE],
+            ["roles/elasticsearch", f"{_CODE}/systems/elasticsearch"],
+        ),
+        System(
+            "tomcat",
+            "Tomcat behind mod_jk",
+            [*_list_process_faults("daemon", "Tomcat"), *_APACHE, *_MACHINE],
+            ["roles/tomcat", "roles/mod_jk", f"{_CODE}/systems/tomcat"],
+        ),
+    )
+}
+
+
+def list_cells(system: System) -> Iterator[Cell]:
+    """Return the cells of a table, with default variables."""
+    for fault in system.faults:
+        yield Cell(system, fault, SERVING)
+        if fault.hits_idle_node:
+            yield Cell(system, fault, IDLE)

@@ -1,0 +1,88 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Writes docs/matrix.md from the records."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from pathlib import Path
+
+import jinja2
+from steadfast_examples import EXAMPLES, ROOT
+
+from .cells import IDLE, SERVING, SYSTEMS, Cell, System
+from .judge import list_failures, list_harm
+from .limits import LIMITS, find_limit, list_all_cells
+from .records import RECORDS, Record, Step, load_records
+
+PAGE = ROOT / "docs" / "matrix.md"
+
+
+def format_result(cell: Cell, record: Record | None) -> str:
+    """Return the text of a cell: the outage and its budget, and whatever else has happened."""
+    if record is None:
+        return "not run"
+    parts = [_format_outage(step) for step in record["steps"][:1]]
+    parts += [f"at its end {_format_outage(step)}" for step in record["steps"][1:] if step["outage_ms"]]
+    if lost_writes := sum(step["lost_writes"] for step in record["steps"]):
+        parts.append(f"{lost_writes} writes lost")
+    if any(harm.startswith("two nodes") for harm in list_harm(record)):
+        parts.append("two holders")
+    if record["verify_during"]:
+        parts.append(f"verify is {'green' if record['verify_during']['is_green'] else 'red'}")
+    return "; ".join(["**FAILED**"] * bool(list_failures(cell, record)) + parts)
+
+
+def render_page() -> str:
+    """Return the text of the page."""
+    records = {name: load_records(RECORDS, name) for name in SYSTEMS}
+    everything = [record for of_system in records.values() for record in of_system.values()]
+    environment = jinja2.Environment(trim_blocks=True, keep_trailing_newline=True, undefined=jinja2.StrictUndefined)
+    return environment.from_string(Path(__file__).with_name("page.md.j2").read_text(encoding="utf-8")).render(
+        machines=sorted({record["machine"] for record in everything}),
+        dates=sorted({record["date"] for record in everything}),
+        tables=[_describe_table(system, records[name]) for name, system in SYSTEMS.items()],
+    )
+
+
+def write_page() -> None:
+    """Write the page."""
+    PAGE.write_text(render_page(), encoding="utf-8")
+
+
+def _format_outage(step: Step) -> str:
+    if not step["has_recovered"]:
+        return "the outage lasts"
+    budget = "" if step["budget_ms"] is None else f" ({step['budget_ms'] / 1000:.1f})"
+    return f"{step['outage_ms'] / 1000:.1f} s{budget}" if step["outage_ms"] else "0"
+
+
+def _describe_table(system: System, records: Mapping[str, Record]) -> dict[str, object]:
+    cells = {cell.name: cell for cell in list_all_cells(system)}
+    limits = [limit for limit in LIMITS if limit.system == system.name]
+
+    def format_cell(name: str) -> str:
+        if name not in cells:
+            return "does not run there"
+        text, limit = format_result(cells[name], records.get(name)), find_limit(cells[name])
+        if limit is None:
+            return text
+        remedied = replace(cells[name], remedy=limit.remedy)
+        return f"{text}. **Remedy {limits.index(limit) + 1}:** {format_result(remedied, records.get(remedied.name))}"
+
+    return {
+        "title": system.title,
+        "page": EXAMPLES[system.name][0].removeprefix("docs/"),
+        "rows": [
+            (fault.title, fault.name, *(format_cell(f"{fault.name}/{node}") for node in (SERVING, IDLE)))
+            for fault in system.faults
+        ],
+        "limits": limits,
+        "failures": [
+            (name, failure)
+            for name, cell in cells.items()
+            if name in records
+            for failure in list_failures(cell, records[name])
+        ],
+    }

@@ -1,0 +1,104 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The rules of the fault matrix, its records, and its page."""
+
+from __future__ import annotations
+
+import os
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from steadfast_matrix.cells import IDLE, SERVING, SYSTEMS, Cell, list_cells
+from steadfast_matrix.judge import list_failures
+from steadfast_matrix.limits import LIMITS, find_limit, list_all_cells
+from steadfast_matrix.page import PAGE, format_result, render_page
+from steadfast_matrix.records import RECORDS, Record, Step, compute_checksum, load_records, save_record
+from steadfast_matrix.watch import read_holdings
+
+CELLS = {cell.name: cell for cell in list_cells(SYSTEMS["keepalived"])}
+POWER, LIMITED = CELLS["power/serving"], CELLS["firewall/serving"]
+GOOD: Step = {
+    "verdict": "pass",
+    "outage_ms": 3400,
+    "budget_ms": 3800,
+    "has_recovered": True,
+    "reasons": [],
+    "lost_writes": 0,
+}
+LASTING: Step = {**GOOD, "verdict": "fail", "has_recovered": False, "reasons": ["page: had not come back"]}
+RED = {"is_green": False, "message": "web1 does not answer at port 80"}
+
+
+def make_record(**changes: object) -> Record:
+    record = {"checksum": "", "date": "", "machine": "", "target": "web1", "steps": [GOOD], "error": "", "twice_ms": {}}
+    return {**record, "verify_during": None, "verify_after": {"is_green": True, "message": ""}, **changes}
+
+
+def test_a_cell_within_its_budget_holds_also_with_a_hand_over() -> None:
+    record = make_record(twice_ms={"192.0.2.10": 120})
+    assert list_failures(POWER, record) == []
+    assert format_result(POWER, record) == "3.4 s (3.8)"
+
+
+@pytest.mark.parametrize(
+    ("changes", "failure"),
+    [
+        ({"steps": [{**GOOD, "verdict": "fail", "reasons": ["over the budget"]}]}, "over the budget"),
+        ({"steps": [GOOD, {**GOOD, "verdict": "inconclusive", "reasons": ["too busy"]}]}, "at its end: too busy"),
+        ({"steps": [{**GOOD, "verdict": "measured"}]}, "no budget"),
+        ({"steps": [], "error": "no client"}, "nothing was measured: no client"),
+        ({"error": "could not be healed"}, "could not be healed"),
+        ({"twice_ms": {"192.0.2.10": 900}}, "two nodes had 192.0.2.10"),
+        ({"twice_ms": {"nginx.service": 100}}, "two nodes had nginx.service"),
+        ({"verify_after": RED}, "red after the heal"),
+    ],
+)
+def test_each_rule_fails_a_cell(changes: dict[str, object], failure: str) -> None:
+    record = make_record(**changes)
+    assert failure in "".join(list_failures(POWER, record))
+    assert "FAILED" in format_result(POWER, record)
+
+
+def test_a_limit_excuses_the_outage_but_not_a_green_verify_and_not_the_remedy() -> None:
+    record = make_record(steps=[LASTING], verify_during=RED)
+    assert list_failures(LIMITED, record) == []
+    assert list_failures(replace(LIMITED, remedy=find_limit(LIMITED).remedy), record)
+    assert list_failures(LIMITED, {**record, "verify_during": {"is_green": True, "message": ""}})
+    assert list_failures(LIMITED, {**record, "verify_during": {**RED, "message": "something is wrong"}})
+
+
+def test_each_limit_names_cells_that_exist() -> None:
+    for limit in LIMITS:
+        assert set(limit.cells) <= {cell.name for cell in list_cells(SYSTEMS[limit.system])}
+
+
+def test_a_change_to_a_system_outdates_its_cells_only(tmp_path: Path) -> None:
+    other = Cell(SYSTEMS["redis_cluster"], POWER.fault, SERVING)
+    before = [compute_checksum(cell, tmp_path) for cell in (POWER, other)]
+    (tmp_path / "roles/keepalived").mkdir(parents=True)
+    (tmp_path / "roles/keepalived/main.yml").write_text("---\n", encoding="utf-8")
+    assert compute_checksum(POWER, tmp_path) != before[0]
+    assert compute_checksum(other, tmp_path) == before[1]
+
+
+def test_a_run_adds_to_the_records_of_the_one_before(tmp_path: Path) -> None:
+    save_record(tmp_path, POWER, make_record())
+    save_record(tmp_path, replace(POWER, node=IDLE), make_record(target="web2"))
+    assert {name: record["target"] for name, record in load_records(tmp_path, "keepalived").items()} == {
+        "power/serving": "web1",
+        "power/idle": "web2",
+    }
+
+
+def test_loopback_is_no_holding() -> None:
+    assert not read_holdings(os.getpid(), "") & {"127.0.0.1", "::1"}
+
+
+@pytest.mark.parametrize("system", SYSTEMS)
+def test_each_record_belongs_to_a_cell(system: str) -> None:
+    assert set(load_records(RECORDS, system)) <= {cell.name for cell in list_all_cells(SYSTEMS[system])}
+
+
+def test_the_page_is_what_the_records_say() -> None:
+    assert PAGE.read_text(encoding="utf-8") == render_page(), "run make docs"
