@@ -4,8 +4,6 @@
 
 from __future__ import annotations
 
-import json
-
 from steadfast_examples import ARTEFACT, HERE, Example
 from steadfast_lab import LabError
 
@@ -50,8 +48,7 @@ def build_cluster(example: Example, cell: Cell) -> None:
             raise RuntimeError(f"{node} has not mounted its small disk. The host needs loop devices.")
     limit = find_limit(cell) if cell.remedy else None
     if limit and limit.preparation:
-        variables = json.dumps({"lab_fenced_group": cell.system.name})
-        example.check_playbook(str(HERE / limit.preparation), "-e", variables, by_lab=True)
+        example.check_playbook(str(HERE / limit.preparation), by_lab=True)
     example.check_playbook(f"steadfast.ha.{example.system}")
     system, arguments = find_drilled_system(cell)
     if system != example.system:

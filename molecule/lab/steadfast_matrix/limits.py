@@ -57,14 +57,6 @@ _KEEPALIVED_CHECKS: Mapping[str, object] = {
     ],
 }
 _KEEPALIVED = Limit("keepalived", (), "", "checks", "", _KEEPALIVED_CHECKS, preparation="examples/curl.yml")
-_HEARTBEAT_DEVICES: Mapping[str, object] = {
-    "heartbeat_fence_devices": [{"type": "fence_steadfast_lab", "file": "/etc/fence-device"}],
-    "heartbeat_pings": [_ROUTER],
-    "heartbeat_ipfail_enabled": True,
-}
-_HEARTBEAT = Limit(
-    "heartbeat", (), "", "fencing", "", _HEARTBEAT_DEVICES, preparation="examples/heartbeat_remedies.yml"
-)
 _BALANCER_VIP: Mapping[str, object] = {
     "keepalived_group": "mod_jk",
     "keepalived_instances": [
@@ -100,18 +92,14 @@ LIMITS: Sequence[Limit] = (
         other_group="mod_jk",
         preparation="examples/curl.yml",
     ),
-    replace(
-        _HEARTBEAT,
-        cells=("firewall/serving",),
-        why="The holder's service runs and its heartbeats arrive, so its peer sees no reason to take over.",
-        advice="Name the router in `heartbeat_pings`, set `heartbeat_ipfail_enabled`, and add [fencing](fencing.md).",
-    ),
-    replace(
-        _HEARTBEAT,
-        cells=("service-freeze/serving",),
-        why="systemd calls a unit active while its processes hang.",
-        advice="Run a unit beside it that asks for a page twice a second, and kills nginx after a timeout. "
-        "`molecule/lab/examples/heartbeat_remedies.yml` has one.",
+    Limit(
+        "heartbeat",
+        ("service-freeze/serving",),
+        "systemd calls a unit active while its processes hang.",
+        "hang",
+        "Run a unit beside it that asks for a page twice a second, and kills nginx after a timeout. "
+        "`molecule/lab/examples/hang_check.yml` has one.",
+        preparation="examples/hang_check.yml",
     ),
     replace(
         _KEEPALIVED,

@@ -314,7 +314,7 @@ def test_a_cable_is_pulled_from_the_controller_and_the_hook_learns_the_node() ->
     world, hooks = World(), {"off_command": ["off"], "on_command": ["on"]}
     world.play(drills=group_steps([{"fault": "unplug", "target": "holder", "options": hooks}]))
     assert [host for host, request in world.requests if request.fault] == ["localhost", "localhost"]
-    assert world.list_faults()[0]["options"] == {**hooks, "hook_environment": {"NODE": "n1"}}
+    assert world.list_faults()[0]["options"]["off_command"] == ["env", "NODE=n1", "off"]
     assert world.list_reports()[0]["cause"] == SILENCE.cause
 
 

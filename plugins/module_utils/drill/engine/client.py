@@ -169,7 +169,7 @@ def _compute_timeout_s(machine: Machine) -> float:
     """At twice the budget the verdict is certain. To wait longer would only keep the cluster broken."""
     planned, settings = machine.current.planned, machine.settings
     spare_s = settings.steady_ms / 1000 + 15
-    if planned.restarts_unit:
+    if planned.restarts_unit and not (settings.budgets or planned.step.get("budgets")):
         return min(settings.timeout_seconds, spare_s)
     if planned.bound is None:
         return settings.timeout_seconds

@@ -167,8 +167,12 @@ def _fill_options(
         options["off_command"] = list(commands.power_off)
     if fault.startswith("power_"):
         options["on_command"] = list(commands.power_on)
+    if fault == "unplug":
+        # Not in hook_environment: its values are secrets, and Ansible would mask the name in every result.
+        options["off_command"] = ["env", f"NODE={target}", *options["off_command"]]
+        options["on_command"] = ["env", f"NODE={target}", *options["on_command"]]
     if fault in _BY_HOOK:
-        options["hook_environment"] = {**settings.power_environment, "NODE": target}
+        options["hook_environment"] = dict(settings.power_environment)
     if peers := step.get("from"):
         # A VIP moves, and a bridge of Docker has the same address on every node.
         shared = {settings.vip, *(cluster.profile.vips if cluster.profile else ()), *cluster.facts[target]["addresses"]}
