@@ -52,6 +52,39 @@ def test_the_drill_passes(example: Example) -> None:
 
 
 @pytest.mark.parametrize("example", ["readme"], indirect=True)
+@pytest.mark.parametrize(
+    ("slip", "message"),
+    [
+        ("--limit=heartbeat", "Remove --limit"),
+        ("--extra-vars=dril_fault=reboot", "did you mean drill_fault"),
+        ("--extra-vars=drill_target=web2", "no effect without drill_fault"),
+        ("--extra-vars=ha_client_ports=80", '"msg": "ha_client_ports'),
+    ],
+)
+def test_a_slip_is_refused(example: Example, slip: str, message: str) -> None:
+    code, output = example.run_playbook(*COMMAND, slip)
+    assert code
+    assert message in output
+
+
+@pytest.mark.parametrize("example", ["readme"], indirect=True)
+def test_a_standby_without_its_web_server_is_refused(example: Example) -> None:
+    example.lab.execute("web2", "systemctl", "stop", "nginx")
+    try:
+        assert "Port 80 is open on web1, but not on web2" in example.run_playbook(*COMMAND)[1]
+    finally:
+        example.lab.execute("web2", "systemctl", "start", "nginx")
+
+
+@pytest.mark.parametrize("example", ["readme"], indirect=True)
+def test_a_killed_web_server_is_started_again(example: Example) -> None:
+    series = [{"fault": "process_kill", "options": {"unit": "nginx.service", "processes": "all"}}]
+    variables = {"drill_series": series, "drill_report_dir": "build/killed"}
+    assert "The drill started it" in example.run_playbook(*COMMAND, "-e", json.dumps(variables))[1]
+    assert example.lab.execute("web1", "systemctl", "is-active", "nginx")[0] == 0
+
+
+@pytest.mark.parametrize("example", ["readme"], indirect=True)
 def test_an_interrupted_drill_heals_the_cluster_and_leaves_no_files(example: Example) -> None:
     with example.start_playbook(*COMMAND, "-e", "drill_fault=isolate", "-e", "drill_timeout_seconds=10") as process:
         assert process.stdout
@@ -59,6 +92,7 @@ def test_an_interrupted_drill_heals_the_cluster_and_leaves_no_files(example: Exa
         os.killpg(process.pid, signal.SIGINT)
         process.communicate(timeout=60)
     assert list_leftovers(example)
+    assert "an earlier drill is in force on web1" in example.run_playbook(*COMMAND)[1]
     deadline = time.monotonic() + 600
     while list_leftovers(example):
         assert time.monotonic() < deadline

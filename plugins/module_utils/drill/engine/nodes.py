@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from ..fault.place import ROOT_DIRECTORY
+from ..fault.record import IN_FORCE
 from .series import RETURNS
 from .state import Machine, Phase, Round
 from .steps import Cluster, get_unit
@@ -18,8 +19,11 @@ _JOURNAL = (
     'journalctl --unit "$UNIT" --since "@$SINCE" --lines 2000 --no-pager --quiet '
     "--output json --output-fields MESSAGE,_SOURCE_REALTIME_TIMESTAMP"
 )
-#: prints something while a fault of an earlier run is in force
-_FAULTS = f"ls {ROOT_DIRECTORY}/*.json"
+#: succeeds while a fault of an earlier run is in force on this node
+_FAULTS = (
+    f"""grep -hE '"state": "({"|".join(IN_FORCE)})"' {ROOT_DIRECTORY}/*.json"""
+    r' | grep -qF "\"target\": \"$NODE\""'
+)
 #: After these faults, the daemon of the node may be stopped. A node that was cut off may have been fenced.
 _LEAVE_STOPPED = (
     "process_kill",

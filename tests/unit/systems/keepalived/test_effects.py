@@ -67,6 +67,7 @@ INSTANCE_EFFECTS: dict[str, tuple[Any, str]] = {
     "priorities": ({"n2": 200}, "n1 reload: web moves$"),
     "preempt": (False, RELOAD),
     "preempt_delay": (5, RELOAD),
+    "arp_check": (True, NEW_CHECK),
     "garp": ({"master_refresh": 5}, RELOAD),
     "virtual_routes": ([], "n1 reload: route 198.51.100.0/24 dev eth0 ends$"),
     "virtual_rules": ([], "n1 reload: rule from 198.51.100.1 table 7 ends$"),
