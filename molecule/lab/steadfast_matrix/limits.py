@@ -74,14 +74,6 @@ _BALANCER_VIP: Mapping[str, object] = {
 
 LIMITS: Sequence[Limit] = (
     Limit(
-        "redis_cluster",
-        ("disk/serving", "disk/idle"),
-        "A master that cannot write its log refuses writes. It still answers its peers, so no replica is elected.",
-        "fsync",
-        "With `redis_cluster_append_fsync: always`, Redis ends instead. Each write then waits for the disk.",
-        {"redis_cluster_append_fsync": "always"},
-    ),
-    Limit(
         "tomcat",
         ("apache-stop/serving", "apache-freeze/serving"),
         "The example's balancers share no address, so a user stays with the one that has failed.",
