@@ -6,7 +6,7 @@
 #
 #   ansible-playbook -i inventory.yml steadfast.ha.gameday -e drill_confirm=yes
 - name: Game day
-  # --limit would skip a play for localhost, and the run would be green. On another host, the role refuses it.
+  # --limit would skip a play for localhost, and the run would be green. So it gets to the role, which refuses it.
   hosts: "{{ 'all' if ansible_limit is defined else 'localhost' }}"
   gather_facts: false
   tasks:

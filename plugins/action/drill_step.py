@@ -71,7 +71,7 @@ class ActionModule(ActionBase):
         return self._result
 
     def _begin(self, is_gameday: bool) -> _Result:
-        if self._task_vars.get("ansible_limit") and self._task_vars["inventory_hostname"] != CONTROLLER:
+        if self._task_vars.get("ansible_limit"):
             _stop("A drill needs all nodes of its cluster. Remove --limit. To choose a cluster, add -e target=GROUP.")
         try:
             settings = self._variables.read_settings(is_gameday=is_gameday, is_check_mode=self._is_check_mode())

@@ -346,3 +346,9 @@ def test_nodes_that_do_not_settle_share_one_timeout() -> None:
     world.play(drills=group_steps([{"fault": "isolate", "target": "holder"}]))
     settling = [request.state for _host, request in world.requests if request.state and request.state.absent]
     assert [state.wait_s for state in settling] == [120, 20]
+
+
+def test_a_killed_service_that_may_belong_to_another_address_is_left_to_the_cluster() -> None:
+    world = World(replace(PROFILE, bounds={"n1": {Effect.SILENCE: SILENCE}}, vips=[VIP, "192.0.2.20"]))
+    world.play(drills=group_steps([{"fault": "process_kill", "target": "holder", "options": {"unit": "db.service"}}]))
+    assert "db.service" not in {request.node.get("start_unit") for _host, request in world.requests if request.node}

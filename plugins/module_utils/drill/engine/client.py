@@ -25,7 +25,10 @@ def list_probes(machine: Machine) -> list[ProbeOptions]:
     if not probes and settings.vip and not machine.cluster.profile_error:
         probes = [{"name": "ping", "kind": "icmp", "target": settings.vip}]
     if not probes:
-        raise DrillError(f"{machine.cluster.profile_error or 'What clients ask is not known'}. Or set drill_probes.")
+        error = machine.cluster.profile_error
+        raise DrillError(
+            f"{error}. Or set drill_probes." if error else "What clients ask is not known. Set drill_probes."
+        )
     try:
         parse_run({"run_id": settings.id, "probes": probes})
     except SpecError as error:

@@ -196,8 +196,11 @@ def _classify(
 
 
 def _watches_services(profile: Optional[Profile]) -> bool:
-    """Unknown counts as yes: to start a service that a cluster has moved would make it run twice."""
-    return profile is None or Effect.SERVICE in profile.bounds.get(profile.holder, {})
+    """Unknown counts as yes: to start a service that a cluster has moved would make it run twice.
+
+    A profile describes one address. Where there are more, the service may belong to another one.
+    """
+    return profile is None or len(set(profile.vips)) > 1 or Effect.SERVICE in profile.bounds.get(profile.holder, {})
 
 
 def _find_bound(profile: Optional[Profile], target: str, effect: Optional[Effect]) -> Optional[Bound]:
