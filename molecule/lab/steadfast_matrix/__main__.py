@@ -48,15 +48,16 @@ def is_done(cell: Cell, directory: Path) -> bool:
     return bool(record and record["checksum"] == compute_checksum(cell, ARTEFACT) and not list_failures(cell, record))
 
 
-def play_system(cells: Sequence[Cell], directory: Path, keeps_labs: bool) -> None:
-    """Play cells of one system, and print a line for each."""
+def play_system(cells: Sequence[Cell], directory: Path, keeps_labs: bool) -> list[Cell]:
+    """Play cells of one system, and print a line for each. Returns those that could not be played."""
+    unplayed = list(cells)
     for _remedy, group in itertools.groupby(enumerate(cells, 1), key=lambda entry: entry[1].remedy):
         numbered = list(group)
         example = make_example(numbered[0][1])
         try:
             for number, cell in numbered:
                 if _INTERRUPTED.is_set():
-                    return
+                    return unplayed
                 if is_usable(example, cell):
                     shutil.copytree(ARTEFACT, example.collection, dirs_exist_ok=True)
                 else:
@@ -66,6 +67,7 @@ def play_system(cells: Sequence[Cell], directory: Path, keeps_labs: bool) -> Non
                 record = play_cell(example, cell)
                 mark_healthy(example, record["verify_after"]["is_green"])
                 save_record(directory, cell, record)
+                unplayed.remove(cell)
                 lines = [f"{cell.system.name} {number}/{len(cells)} {cell.name}: {format_result(cell, record)}"]
                 print("\n    ".join([*lines, *list_failures(cell, record)]), flush=True)
         except RuntimeError as error:
@@ -73,6 +75,7 @@ def play_system(cells: Sequence[Cell], directory: Path, keeps_labs: bool) -> Non
         finally:
             if not keeps_labs:
                 example.remove()
+    return unplayed
 
 
 def _interrupt(_signal: int, _frame: object) -> None:
@@ -100,9 +103,12 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(arguments.jobs) as pool:
         directory = Path(scratch) if arguments.no_record else RECORDS
         due = [[cell for cell in cells if arguments.again or not is_done(cell, directory)] for cells in chosen]
-        list(pool.map(lambda cells: play_system(cells, directory, arguments.keep), due))
+        unplayed = list(itertools.chain(*pool.map(lambda cells: play_system(cells, directory, arguments.keep), due)))
         failed = [
-            f"{cell.system.name} {cell.name}" for cells in chosen for cell in cells if not is_done(cell, directory)
+            f"{cell.system.name} {cell.name}"
+            for cells in chosen
+            for cell in cells
+            if cell in unplayed or not is_done(cell, directory)
         ]
     if not arguments.no_record:
         write_page()

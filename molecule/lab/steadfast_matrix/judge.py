@@ -41,9 +41,4 @@ def list_harm(record: Record) -> list[str]:
         for name, milliseconds in record["twice_ms"].items()
         if milliseconds > HANDOVER_MS or name.endswith(".service")
     ]
-    return harm + [record["error"]] * bool(record["error"] and record["steps"] and has_settled(record))
-
-
-def has_settled(record: Record) -> bool:
-    """Return false if another node reported a problem for as long as the fault lasted. That may be right."""
-    return not record["error"].startswith("The cluster did not settle")
+    return harm + [record["error"]] * bool(record["error"] and record["steps"])

@@ -12,7 +12,7 @@ import jinja2
 from steadfast_examples import EXAMPLES, ROOT
 
 from .cells import IDLE, SERVING, SYSTEMS, Cell, System
-from .judge import has_settled, list_failures, list_harm
+from .judge import list_failures, list_harm
 from .limits import LIMITS, find_limit, list_all_cells
 from .records import RECORDS, Record, Step, load_records
 
@@ -29,8 +29,6 @@ def format_result(cell: Cell, record: Record | None) -> str:
         parts.append(f"{lost_writes} writes lost")
     if any(harm.startswith("two nodes") for harm in list_harm(record)):
         parts.append("two holders")
-    if not has_settled(record):
-        parts.append("a peer reports a problem until the heal")
     if record["verify_during"]:
         parts.append(f"verify is {'green' if record['verify_during']['is_green'] else 'red'}")
     return "; ".join(["**FAILED**"] * bool(list_failures(cell, record)) + parts)

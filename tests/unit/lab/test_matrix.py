@@ -9,6 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from steadfast_matrix import __main__ as program
 from steadfast_matrix.cells import IDLE, SERVING, SYSTEMS, Cell, list_cells
 from steadfast_matrix.judge import list_failures
 from steadfast_matrix.limits import LIMITS, find_limit, list_all_cells
@@ -49,6 +50,7 @@ def test_a_cell_within_its_budget_holds_also_with_a_hand_over() -> None:
         ({"steps": [{**GOOD, "verdict": "measured"}]}, "no budget"),
         ({"steps": [], "error": "no client"}, "nothing was measured: no client"),
         ({"error": "could not be healed"}, "could not be healed"),
+        ({"error": "The cluster did not settle"}, "did not settle"),
         ({"twice_ms": {"192.0.2.10": 900}}, "two nodes had 192.0.2.10"),
         ({"twice_ms": {"nginx.service": 100}}, "two nodes had nginx.service"),
         ({"verify_after": RED}, "red after the heal"),
@@ -102,3 +104,16 @@ def test_each_record_belongs_to_a_cell(system: str) -> None:
 
 def test_the_page_is_what_the_records_say() -> None:
     assert PAGE.read_text(encoding="utf-8") == render_page(), "run make docs"
+
+
+def test_an_old_record_does_not_count_for_a_cell_that_could_not_be_played(monkeypatch: pytest.MonkeyPatch) -> None:
+    def fail_to_build(*_arguments: object) -> None:
+        raise RuntimeError("no machines")
+
+    monkeypatch.setattr("sys.argv", ["matrix", "--again", "--keep", "--system=keepalived", "--cell=power/serving"])
+    monkeypatch.setattr(program, "is_done", lambda *_arguments: True)
+    monkeypatch.setattr(program, "is_usable", lambda *_arguments: False)
+    monkeypatch.setattr(program, "build_cluster", fail_to_build)
+    monkeypatch.setattr(program, "write_page", lambda: None)
+    monkeypatch.setattr("signal.signal", lambda *_arguments: None)
+    assert program.main() == 1
