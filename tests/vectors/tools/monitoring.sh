@@ -18,7 +18,8 @@ show cl_status listnodes -p
 show cl_status rscstatus -m
 show cl_status hbparameter -p deadtime
 show cl_status nodestatus no-such-node
-show cl_status clientstatus "$(uname -n)" ipfail
+# The C program waits only for a fraction of a second by default, and ends with code 13 on a busy machine.
+show cl_status clientstatus "$(uname -n)" ipfail 10000
 for node in $(cl_status listnodes -n); do
     show cl_status nodestatus "$node"
     for link in $(cl_status listhblinks "$node"); do
