@@ -163,7 +163,7 @@ options:
         type: list
         elements: str
       shards:
-        description: V(elasticsearch) only. Shards of the index. 1 unless set.
+        description: V(elasticsearch) only. Shards of the index; each attempt writes to all. 1 unless set.
         type: int
       replicas:
         description: V(elasticsearch) only. Copies of each shard besides the first. 1 unless set.

@@ -13,6 +13,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, NamedTuple, Optional
+from urllib.parse import parse_qsl
 
 from drill.model import Outcome
 from drill.probe.prober import Hub, Watched
@@ -26,6 +27,7 @@ class Asked(NamedTuple):
     body: Any
     user: str
     """name:password, empty for nobody."""
+    query: Mapping[str, str]
 
 
 Answers = Callable[[Asked], tuple[int, Any]]
@@ -48,8 +50,9 @@ class _Handler(BaseHTTPRequestHandler):
         text = self.rfile.read(int(self.headers.get("Content-Length") or 0))
         _kind, _blank, pair = self.headers.get("Authorization", "").partition(" ")
         user = base64.b64decode(pair).decode()
-        path = self.path.partition("?")[0]
-        status, data = self.server.answers(Asked(self.command, path, json.loads(text or b"null"), user))
+        path, _mark, query = self.path.partition("?")
+        asked = Asked(self.command, path, json.loads(text or b"null"), user, dict(parse_qsl(query)))
+        status, data = self.server.answers(asked)
         body = json.dumps(data).encode()
         self.send_response(status)
         self.send_header("Content-Length", str(len(body)))

@@ -26,6 +26,8 @@ class Effect(Enum):
     CRASH = "crash"
     #: the node is silent: power loss, cut, frozen daemon
     SILENCE = "silence"
+    #: the node cannot write; like SILENCE, unless the system has timers for it
+    FULL_DISK = "full disk"
     #: a service fails that the cluster watches
     SERVICE = "service"
     #: a node that was stopped or off comes back

@@ -26,9 +26,14 @@ class Index:
         self.made: list[str] = []
         self.refuses = False
         self.loses: set[int] = set()
+        self.shards = 1
+        self.blocked_shard = -1
+        self.write_count = 0
 
     def answers(self, asked: Asked) -> tuple[int, Any]:
         steps = asked.path.strip("/").split("/")
+        if steps[-1] == "_search_shards":
+            return 200, {"shards": [[{"shard": self.find_shard(asked)}]]}
         if asked.method == "GET":
             return (503, {"error": "no master"}) if self.refuses else (200, {"status": "green"})
         if asked.method == "DELETE":
@@ -39,11 +44,15 @@ class Index:
         if len(steps) == 1:
             self.made.append(steps[0])
             return 200, {"acknowledged": True}
-        if self.refuses:
+        self.write_count += 1
+        if self.refuses or self.find_shard(asked) == self.blocked_shard:
             return 503, {"error": {"type": "cluster_block_exception", "reason": "no master"}}
         if asked.body["number"] not in self.loses:
             self.documents[steps[2]] = asked.body
         return 201, {"result": "created"}
+
+    def find_shard(self, asked: Asked) -> int:
+        return int(asked.query["routing"]) // 2 % self.shards
 
     def found(self, query: Any) -> Any:
         after = (query.get("search_after") or [-1])[0]
@@ -117,6 +126,42 @@ def test_every_number_is_read_back_over_pages_and_lost_ones_are_not(
     assert hub.ends[4][0] is Outcome.OK
     assert read_documents(ReadRequest(prober.spec, "Run7")) == [0, 1, 2, 3, 5, 6, 7]
     assert index.made == []
+
+
+def test_an_attempt_needs_every_shard(index: Index) -> None:
+    index.shards, index.loses, hub = 3, {4}, Loop()
+    prober = DocumentProber(spec_of(index, shards=3), hub)
+    prober.open()
+    for seq in range(3):
+        prober.send(seq)
+    hub.run_until(lambda: len(hub.ends) == 3)
+    index.blocked_shard = 2
+    prober.send(3)
+    hub.run_until(lambda: 3 in hub.ends or "503" in prober._why.get(3, ""))
+    prober.close()
+    assert 3 not in hub.ends
+    assert read_documents(ReadRequest(prober.spec, "")) == [0, 2]
+
+
+def test_a_failed_node_gets_writes_again_only_when_it_has_a_master(index: Index) -> None:
+    other, hub = Index(), Loop()
+    with serving(other.answers) as other.port:
+        prober = DocumentProber(spec_of(index, seeds=[f"127.0.0.1:{other.port}"]), hub)
+        prober.open()
+
+        def write() -> None:
+            prober.send(seq := len(hub.ends))
+            hub.run_until(lambda: seq in hub.ends)
+
+        other.refuses = True
+        for _attempt in range(20):
+            write()
+        assert other.write_count == 1
+        other.refuses = False
+        while not other.documents:
+            assert len(hub.ends) < 20000
+            write()
+        prober.close()
 
 
 def test_a_node_that_is_cut_off_is_not_asked_what_there_is(index: Index) -> None:

@@ -21,8 +21,11 @@ _EFFECTS = {
     "service_stop": Effect.STOP,
     "reboot": Effect.REBOOT,
     "process_kill": Effect.CRASH,
-    **dict.fromkeys(("freeze", "power_off", "isolate", "cut", "nic_down", "unplug", "disk_full"), Effect.SILENCE),
+    **dict.fromkeys(("freeze", "power_off", "isolate", "cut", "nic_down", "unplug"), Effect.SILENCE),
+    "disk_full": Effect.FULL_DISK,
 }
+#: for a system that does not tell these effects apart
+_SIMILAR_EFFECTS = {Effect.REBOOT: Effect.STOP, Effect.FULL_DISK: Effect.SILENCE}
 #: After these faults, a node has gone on alone.
 _SPLITS = ("isolate", "cut", "freeze", "nic_down", "unplug")
 #: These run on ``drill_power_host``.
@@ -209,7 +212,7 @@ def _find_bound(profile: Optional[Profile], target: str, effect: Optional[Effect
     if target not in profile.bounds:
         return NO_OUTAGE
     bounds = profile.bounds[target]
-    return bounds.get(effect, bounds.get(Effect.STOP) if effect is Effect.REBOOT else None)
+    return bounds.get(effect) or bounds.get(_SIMILAR_EFFECTS.get(effect, effect))
 
 
 def _compute_watch_s(profile: Optional[Profile], effect: Optional[Effect], bound: Optional[Bound]) -> float:

@@ -2,20 +2,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Numbered documents, written to an Elasticsearch cluster as an application would: what fails is tried again elsewhere.
 
-An attempt is good when a node has acknowledged the document before the probe's timeout. Writing a number twice is
-harmless, since it is also the document's id. Requests block, so threads do the writing; a node that does not answer in
-half of the probe's timeout, ``PATIENCE_SECONDS`` at most, is given up and another one asked. After that it is left
-alone for a while, as client libraries do, unless all have failed.
+An attempt writes one document to each shard, and is good when all are acknowledged before the probe's timeout. So an
+outage lasts as long as any shard takes no writes. Writing a number twice is harmless, since it is also the document's
+id. Requests block, so threads do the writing; a node that does not answer in half of the probe's timeout,
+``PATIENCE_SECONDS`` at most, is given up and another one asked. It gets writes again when it has a master, or when all
+nodes have failed. Client libraries check their nodes in the same way.
 """
 
 from __future__ import annotations
 
 import base64
+import contextlib
 import http.client
 import itertools
 import json
 import ssl
+import threading
 import time
+from collections import Counter
 from typing import Any, NamedTuple, Optional
 
 from ..model import Detail, Outcome
@@ -27,7 +31,7 @@ from .writes import ReadError, ReadRequest, WriteProber
 
 PAUSE_SECONDS = 0.05
 PATIENCE_SECONDS = 2.0
-LEFT_ALONE_SECONDS = 5.0
+RECHECK_SECONDS = 0.2
 READ_PATIENCE_SECONDS = 10.0
 """For one answer before and after the writing, after which another node is asked."""
 HAS_MASTER = "/_cluster/health?master_timeout=1s&filter_path=status"
@@ -35,6 +39,8 @@ HAS_MASTER = "/_cluster/health?master_timeout=1s&filter_path=status"
 WORKERS = 16
 """More would only compete with the cluster for the processor; what is due while all are busy waits for its turn."""
 PAGE = 5000
+#: so many routing values are tried to reach each shard
+_ROUTINGS_PER_SHARD = 50
 
 
 class _Result(NamedTuple):
@@ -95,14 +101,17 @@ class DocumentProber(WriteProber):
         self._servers = list_servers(self.spec)
         self._turn = itertools.count()
         self._patience = min(PATIENCE_SECONDS, self.spec.timeout_us / 2_000_000)
-        self._failed_at: dict[Server, float] = {}
+        self._failed: set[Server] = set()
+        self._closed = threading.Event()
         self._index = _index(self.spec, self.run_id)
-        self._make_index()
+        self._routings = self._make_index()
         self._waiting: set[int] = set()
         """Attempts that may still be good; only the runner's own thread changes it."""
         self._why: dict[int, str] = {}
         self._crew: Crew[int, _Result] = Crew(self.hub, self._write, self._end)
         self._crew.start(WORKERS)
+        for server in self._servers:
+            threading.Thread(target=self._recheck, args=(server,), daemon=True).start()
 
     def send(self, seq: int) -> None:
         """Hand the document to whoever is free next."""
@@ -118,25 +127,34 @@ class DocumentProber(WriteProber):
     def close(self) -> None:
         """Let the threads go."""
         self._waiting.clear()
+        self._closed.set()
         self._crew.close()
 
-    def _make_index(self) -> None:
-        options = self.spec.options
-        settings = {"number_of_shards": options.get("shards", 1), "number_of_replicas": options.get("replicas", 1)}
+    def _make_index(self) -> list[int]:
+        """Return a routing value for each shard."""
+        shards, replicas = self.spec.options.get("shards", 1), self.spec.options.get("replicas", 1)
+        settings = {"number_of_shards": shards, "number_of_replicas": replicas}
         body = {"settings": settings, "mappings": {"properties": {"number": {"type": "long"}}}}
         problem = ""
         for server in self._servers:
             try:
                 ask(server, "GET", HAS_MASTER)
-                ask(server, "PUT", f"/{self._index}", body, READ_PATIENCE_SECONDS)
-                return
-            except ValueError as error:
-                if "resource_already_exists" in str(error):
-                    return
-                problem = str(error)
-            except OSError as error:
+                try:
+                    ask(server, "PUT", f"/{self._index}", body, READ_PATIENCE_SECONDS)
+                except ValueError as error:
+                    if "resource_already_exists" not in str(error):
+                        raise
+                return _find_routings(server, self._index, shards)
+            except (OSError, ValueError) as error:
                 problem = str(error)
         raise OSError(f"no node made the index {self._index}: {problem}")
+
+    def _recheck(self, server: Server) -> None:
+        while not self._closed.wait(RECHECK_SECONDS):
+            if server in self._failed:
+                with contextlib.suppress(OSError, ValueError):
+                    ask(server, "GET", HAS_MASTER)
+                    self._failed.discard(server)
 
     def _end(self, result: _Result) -> None:
         self._waiting.discard(result.seq)
@@ -144,9 +162,8 @@ class DocumentProber(WriteProber):
         self.hub.done(result.seq, result.outcome, result.detail)
 
     def _next_server(self) -> Server:
-        """Nodes in turn; one that has failed only after a while, or when all have."""
-        before = time.monotonic() - LEFT_ALONE_SECONDS
-        good = [server for server in self._servers if self._failed_at.get(server, before) <= before] or self._servers
+        """Nodes in turn; one that has failed only when all have."""
+        good = [server for server in self._servers if server not in self._failed] or self._servers
         return good[next(self._turn) % len(good)]
 
     def _write(self, seq: int) -> Optional[_Result]:
@@ -155,25 +172,37 @@ class DocumentProber(WriteProber):
         while seq in self._waiting:
             self._why[seq] = why
             server = self._next_server()
-            path = f"/{self._index}/_doc/{seq}?timeout={round(self._patience * 1000)}ms"
             try:
-                ask(server, "PUT", path, {"number": seq}, self._patience)
+                for number, routing in enumerate(self._routings, seq * len(self._routings)):
+                    query = f"routing={routing}&timeout={round(self._patience * 1000)}ms"
+                    ask(server, "PUT", f"/{self._index}/_doc/{number}?{query}", {"number": number}, self._patience)
                 return _Result(seq, Outcome.OK, {"by": server.address.host})
             except (OSError, ValueError) as error:
-                self._failed_at[server] = time.monotonic()
+                self._failed.add(server)
                 why = f"{server.address.host}: {error}"[:200]
             time.sleep(PAUSE_SECONDS)
         return None
 
 
+def _find_routings(server: Server, index: str, shards: int) -> list[int]:
+    routings: dict[int, int] = {}
+    for routing in range(_ROUTINGS_PER_SHARD * shards):
+        answer = ask(server, "GET", f"/{index}/_search_shards?routing={routing}")
+        routings.setdefault(answer["shards"][0][0]["shard"], routing)
+        if len(routings) == shards:
+            return list(routings.values())
+    raise ValueError(f"it has {len(routings)} shards, not {shards}")
+
+
 def read_documents(request: ReadRequest) -> list[int]:
-    """Every number that is found afterwards, and the index removed. Raises ReadError."""
+    """Return the attempts of which all documents are there, and remove the index. Raises ReadError."""
+    shards = request.spec.options.get("shards", 1)
     deadline = time.monotonic() + request.patience_s
     nodes, index = list_servers(request.spec), _index(request.spec, request.run_id)
     for server in itertools.cycle(nodes):
         try:
             ask(server, "GET", HAS_MASTER)
-            found = _read_from(server, index)
+            counts = Counter(number // shards for number in _read_from(server, index))
         except (OSError, ValueError) as error:
             if time.monotonic() > deadline:
                 raise ReadError(f"{server.address.host}: {error}") from None
@@ -184,7 +213,7 @@ def read_documents(request: ReadRequest) -> list[int]:
         except (OSError, ValueError):
             # What was found counts; an index that stays is only in the way.
             pass
-        return found
+        return [seq for seq, count in counts.items() if count == shards]
     raise ReadError("there is no node to ask")
 
 

@@ -8,7 +8,7 @@ from ...drill.probe.spec import Address, ProbeOptions
 from ...drill.profile import Bound, ClientFile, Effect, Profile
 from ...pipeline.drill import DrillQuery, format_timer
 from ...pipeline.errors import ValidationError
-from .settings import HTTP_TLS, SECURITY, get_http_port
+from .settings import HTTP_TLS, SECURITY, compute_full_disk_ms, get_http_port
 from .types import State
 
 #: Milliseconds for an election, and to promote replicas. No setting limits them.
@@ -26,10 +26,14 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     eligible = [node for node, own in query.states.items() if own["name"] in state["eligible"]]
     checks_ms = state["fault_detection_ms"]
     checks = format_timer("elasticsearch_fault_retries * (_fault_interval_ms + _fault_timeout_ms)", checks_ms)
-    waiting = "may wait for elasticsearch_publish_timeout_ms"
-    silence = Bound(state["longest_election_ms"] + _PROMOTION_MS, f"{checks}; then the master {waiting}")
+    silence = Bound(checks_ms + _PROMOTION_MS, checks)
     # Writes wait until the lost node is removed. For that, the checks of the new master have to fail, too.
-    master_silence = Bound(silence.outage_ms + checks_ms, f"{checks}; a new master checks as long again, and {waiting}")
+    master_silence = Bound(
+        state["longest_election_ms"] + checks_ms + _PROMOTION_MS,
+        f"{checks}; a new master checks as long again, and may wait for elasticsearch_publish_timeout_ms",
+    )
+    disk_ms = compute_full_disk_ms(state["settings"])
+    disk_checks = format_timer("monitor.fs.health.refresh_interval + cluster.info.update.interval", disk_ms)
     promotion = Bound(_PROMOTION_MS, "replicas become primary shards")
     recovery = Bound(_PROMOTION_MS, "shards are copied to the node that has returned")
     election = Bound(_ELECTION_MS + _PROMOTION_MS, "a new master is elected")
@@ -64,6 +68,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             node: {
                 **dict.fromkeys((Effect.STOP, Effect.CRASH), election if node == holder else promotion),
                 Effect.SILENCE: master_silence if node == holder else silence,
+                Effect.FULL_DISK: Bound(disk_ms + _PROMOTION_MS, f"indices are read-only meanwhile; {disk_checks}"),
                 Effect.RETURN: recovery,
                 Effect.REJOIN: recovery,
             }

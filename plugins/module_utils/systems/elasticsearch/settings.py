@@ -72,6 +72,13 @@ def compute_longest_election_ms(settings: Settings) -> int:
     )
 
 
+def compute_full_disk_ms(settings: Settings) -> int:
+    """Return how long a full disk can block writes: until its node leaves, and the master looks at the disks again."""
+    return _get_ms(settings, "monitor.fs.health.refresh_interval", 120000) + _get_ms(
+        settings, "cluster.info.update.interval", 30000
+    )
+
+
 def _get_ms(settings: Settings, name: str, default: int) -> int:
     match = re.fullmatch(r"([0-9]+)(ms|s|m)", str(settings.get(name, "")))
     return int(match.group(1)) * _MILLISECONDS[match.group(2)] if match else default
