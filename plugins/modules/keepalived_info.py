@@ -170,6 +170,12 @@ os_family:
   type: str
   returned: always
   sample: Debian
+failed_scripts:
+  description: The checks without a weight that fail. They are read only while an instance is in the state fault.
+  type: list
+  elements: str
+  returned: always
+  sample: [chk_nginx]
 not_checked:
   description: The lines of the configuration that this module does not understand, each with the reason.
   type: list

@@ -93,6 +93,14 @@ LIMITS: Sequence[Limit] = (
         "`molecule/lab/examples/hang_check.yml` has one.",
         preparation="examples/hang_check.yml",
     ),
+    Limit(
+        "heartbeat",
+        ("firewall/serving",),
+        "The holder cannot tell whether its firewall drops all input or only the heartbeats, and its peer still hears it.",
+        "ping",
+        "Name the router in `heartbeat_pings`.",
+        {"heartbeat_pings": [_ROUTER]},
+    ),
     replace(
         _KEEPALIVED,
         cells=("daemon-freeze/serving", "partition/serving", "partition/idle", "firewall/idle"),

@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import pytest
-from netns import VIP, Cluster, wait_for
+from netns import CLIENT_ADDRESS, VIP, Cluster, wait_for
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -39,6 +39,21 @@ def test_a_firewall_on_a_standby_costs_clients_nothing(tmp_path: Path, size: int
         assert cluster.holders() == holders
     finally:
         cluster.close()
+
+
+@pytest.mark.fault(
+    "A firewall on the holder drops all input, and there is a ping node",
+    "The holder releases the VIP, and its peer takes it. If only heartbeats are dropped, the VIP stays",
+)
+def test_a_holder_that_receives_nothing_gives_way(cluster: Cluster) -> None:
+    cluster.configure(extra=f"ping {CLIENT_ADDRESS}")
+    cluster.start()
+    cluster.n1.nft("chain i { type filter hook input priority 0; meta l4proto udp drop; }")
+    wait_for(lambda: "its firewall drops them" in cluster.n1.hbctl("status").stdout, "n1 notices", logs=cluster.logs)
+    assert not cluster.n1.events("input-dropped")
+    cluster.n1.nft("chain i { type filter hook input priority 0; policy drop; }")
+    wait_for(lambda: cluster.n2.has(VIP) and not cluster.n1.has(VIP), "n2 takes over", logs=cluster.logs)
+    assert cluster.n1.events("input-dropped")
 
 
 @pytest.mark.fault(

@@ -60,11 +60,12 @@ class Party:
 
 
 def _order(party: Party) -> tuple[bool, bool, bool, bool, int, bool, int]:
-    """Smaller is better. A deaf node comes first because it will take the group whatever we think; standing by and
-    lacking carrier are last resorts; then the operator's word, ping nodes, preference, configuration order."""
+    """Smaller is better. A deaf node comes first because it will take the group whatever we think, unless it knows
+    that it is unable; standing by and lacking carrier are last resorts; then the operator's word, ping nodes,
+    preference, configuration order."""
     entry = party.entry
     return (
-        not party.deaf,
+        not party.deaf or entry.unable,
         entry.unable,
         entry.standby,
         not entry.asked,

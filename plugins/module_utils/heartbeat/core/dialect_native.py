@@ -415,9 +415,9 @@ class NativeDialect:
     def _entry(self, key: str) -> Entry:
         hold = self._desk.hold(key)
         claim = self._claims.get(key, 0) if hold.holding() or hold.state is State.CLAIMING else 0
-        lost, group = self._desk.carrier_lost, self._desk.table.groups[key]
+        lost, group, earshot = self._desk.carrier_lost, self._desk.table.groups[key], self._clues.earshot
         is_unfit = self._desk.resetting or (bool(lost) and any(item.device in lost for item in group.addresses()))
-        is_unfit |= self._clues.battered(key) or self._clues.earshot.is_unlinked(group, self._views.list_running)
+        is_unfit |= self._clues.battered(key) or earshot.is_unlinked(group, self._views.list_running)
         is_former_here = not hold.holding() and self._desk.table.awaits(key)  # under its name before a reload
         return Entry(
             letter=Letter.RELEASING if is_former_here else gossip.letter(hold),
@@ -425,7 +425,7 @@ class NativeDialect:
             to=hold.to,
             standby=key in self._errands.standby,
             asked=key in self._errands.asked,
-            unable=is_unfit,
+            unable=is_unfit or earshot.is_firewalled(),
         )
 
     def _pings(self) -> int:

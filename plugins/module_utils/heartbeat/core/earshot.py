@@ -120,6 +120,15 @@ class Earshot:
             self._due(self._desk.now + self._desk.configuration.settings.keepalive_ms * MS)
         return True
 
+    def is_firewalled(self) -> bool:
+        """Does the firewall of this node drop all input? Then it serves no client, although its peers still hear it.
+
+        Dropped heartbeats alone do not show that: only their port may be closed, on all nodes."""
+        membership = self._desk.membership
+        if not membership.pings or membership.pings_up() or membership.alive():
+            return False
+        return bool(self._desk.silent_peers.list_filtered()) and self.in_the_dark()
+
     def steady(self) -> bool:
         """Have the interfaces of the groups, and this process, worked for a while without an interruption?"""
         now = self._desk.now

@@ -186,6 +186,7 @@ class ClueKeeper:
             in_use=letter in _MAY_TAKE and not me.entry.asked and self._desk.in_use(key, served=key in self._served),
             battered=letter is Letter.HELD and self.battered(key),
             stranded=letter is Letter.HELD and self.earshot.stranded(group),
+            firewalled=letter is Letter.HELD and self.earshot.is_firewalled(),
             carrier_just_lost=letter is Letter.HELD and self.earshot.may_be_cable_to_peer(group),
             stuck_due=hold.state is State.STUCK and self._stuck_due(key, hold.since_ns),
             wait_cold=waiting is not None and not self.is_due(waiting + COLD_NS),

@@ -54,7 +54,8 @@ class Clues:
     first. ``stranded``: its interface has had no carrier for a dead time. ``occupied``: the machine of a silent peer
     still serves it. ``failure_expired``: a failure is so old that the group may come here to escape a newer one.
     ``addressless``: it is stuck, and its addresses are not here. ``carrier_just_lost``: on one of its several
-    interfaces, and the peer may not have said yet that it has lost the same."""
+    interfaces, and the peer may not have said yet that it has lost the same. ``firewalled``: this node drops all
+    input."""
 
     adopt_due: bool = False
     offer_due: bool = False
@@ -79,6 +80,7 @@ class Clues:
     failure_expired: bool = False
     addressless: bool = False
     carrier_just_lost: bool = False
+    firewalled: bool = False
 
 
 @dataclass(frozen=True)
@@ -144,6 +146,8 @@ def _held(me: Party, others: Others, clues: Clues) -> Decision:
     if me.leaving:
         heir = willing or target(others, willing=False)
         return Decision(Act.GIVE, "shutdown", heir.name) if heir else Decision(Act.RELEASE, "shutdown-alone")
+    if clues.firewalled:
+        return Decision(Act.RELEASE, "input-dropped")
     asked = target((peer for peer in others if peer.entry.asked), willing=False)
     if asked:
         return Decision(Act.GIVE, "takeover-asked", asked.name)

@@ -64,6 +64,7 @@ CATALOGUE: dict[str, str] = {
     "takeover-asked": "{group}: to {peer}, which was asked to take it",
     "ping-better": "{group}: to {peer}, which reaches more ping nodes ({theirs} against {ours})",
     "carrier-lost": "{group}: to {peer}, because its interface here has no carrier, or reaches no peer",
+    "input-dropped": "{group}: released, because the firewall of this node drops heartbeats, and no ping node answers",
     "addresses-removed": "{group}: to {peer}, because another program keeps removing its addresses here",
     "shutdown": "{group}: to {peer}, because this node shuts down",
     "shutdown-alone": "{group}: released, because this node shuts down and no peer can take it",

@@ -1,15 +1,17 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Asks the running daemon for its JSON dump, and reads it."""
+"""Asks the running daemon for its dumps, and reads them."""
 
 from __future__ import annotations
 
 import json
 import os
+import re
 import shutil
+import signal
 import time
-from collections.abc import Mapping
-from typing import Any, Optional
+from collections.abc import Callable, Mapping
+from typing import Any, Optional, TypeVar
 
 from ...host.files import read_text
 from ...host.process import HostError, Run
@@ -18,7 +20,8 @@ from .types import InstanceState
 #: from keepalived's vrrp.h
 _STATES = {0: "init", 1: "backup", 2: "master", 3: "fault", 97: "deleted", 98: "stop"}
 #: Where the versions write the dump, below the root of the process: its /tmp may be private.
-_DUMP_PATHS = ("tmp/keepalived.json", "run/keepalived/keepalived.json", "run/keepalived.json")
+_DUMP_DIRECTORIES = ("tmp", "run/keepalived", "run")
+_T = TypeVar("_T")
 
 
 def request_dump(run: Run, pid: int, timeout_s: float) -> Optional[dict[str, InstanceState]]:
@@ -26,19 +29,40 @@ def request_dump(run: Run, pid: int, timeout_s: float) -> Optional[dict[str, Ins
     code, output, error_output = run([shutil.which("keepalived") or f"/proc/{pid}/exe", "--signum=JSON"])
     if code or not output.strip().isdigit():
         raise HostError(f"this keepalived has no JSON dump: {error_output.strip() or output.strip()}")
-    versions = {path: _read_version(path) for path in (f"/proc/{pid}/root/{name}" for name in _DUMP_PATHS)}
-    os.kill(pid, int(output))
+    return _request_file(pid, int(output), "keepalived.json", timeout_s, parse_dump)
+
+
+def request_failed_scripts(pid: int, timeout_s: float) -> list[str]:
+    """Return the names of the checks that fail. The JSON dump does not have them. Raises OSError."""
+    try:
+        return _request_file(pid, signal.SIGUSR1, "keepalived.data", timeout_s, parse_failed_scripts) or []
+    except HostError:
+        return []
+
+
+def _request_file(pid: int, number: int, name: str, timeout_s: float, parse: Callable[[str], _T]) -> Optional[_T]:
+    paths = (f"/proc/{pid}/root/{directory}/{name}" for directory in _DUMP_DIRECTORIES)
+    versions = {path: _read_version(path) for path in paths}
+    os.kill(pid, number)
     deadline, last_error = time.monotonic() + timeout_s, None
     while time.monotonic() < deadline:
         time.sleep(0.05)
         for path in (path for path, version in versions.items() if _read_version(path) not in (None, version)):
             try:
-                return parse_dump(read_text(path))
+                return parse(read_text(path))
             except HostError as error:  # The daemon may still be writing.
                 last_error = error
     if last_error:
         raise last_error
     return None
+
+
+def parse_failed_scripts(text: str) -> list[str]:
+    """Return the scripts without a weight that have failed, from keepalived.data. Raises HostError."""
+    if "------< Interfaces >------" not in text:
+        raise HostError("keepalived.data is not complete")
+    blocks = re.findall(r"(?m)^ VRRP Script = (.+)\n((?:   .*\n)*)", text)
+    return [name for name, lines in blocks if "Status = BAD" in lines and "Weight = 0" in lines]
 
 
 def parse_dump(text: str) -> dict[str, InstanceState]:

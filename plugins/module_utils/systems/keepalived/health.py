@@ -19,13 +19,18 @@ def find_node_problems(state: State, holds: Iterable[str] = ()) -> list[str]:
 
     ``holds`` are the instances that have to be master here.
     """
-    problems = [f"no node answers at {address}" for address, mac in state["neighbours"].items() if not mac]
+    is_waiting = _is_waiting(state)
+    problems = [
+        f"no node answers at {address}" for address, mac in state["neighbours"].items() if not (mac or is_waiting)
+    ]
     problems += [f"{name} has moved away from this node" for name in holds if name not in state["held_here"]]
     present = {entry["address"] for entries in state["interfaces"].values() for entry in entries}
     for name, instance in state["instances"].items():
         role = instance["state"]
-        if role == "fault" and not state["is_in_maintenance"]:
-            problems.append(f"{name} is in state fault: a check fails, or an interface is down")
+        if role == "fault" and not (state["is_in_maintenance"] or is_waiting):
+            failed = ", ".join(state["failed_scripts"])
+            cause = f"the check {failed} fails" if failed else "a check fails, or an interface is down"
+            problems.append(f"{name} is in state fault: {cause}")
         elif role not in ("master", "backup", "fault"):
             problems.append(f"{name} is in state {role}")
         missing = [address for address in instance["addresses"] if address not in present]
@@ -37,6 +42,11 @@ def find_node_problems(state: State, holds: Iterable[str] = ()) -> list[str]:
     return problems
 
 
+def _is_waiting(state: State) -> bool:
+    """Return whether only ``arp_check`` keeps the node in the state fault. It does what it should then."""
+    return bool(state["failed_scripts"]) and all(name.startswith("arp_check_") for name in state["failed_scripts"])
+
+
 def check_health(states: Mapping[str, State]) -> Health:
     """Judge a group at rest: each instance has one master, which all nodes find at its addresses."""
     health = _check_nodes({node: state for node, state in states.items() if not state["manual_stop"]})
@@ -46,6 +56,12 @@ def check_health(states: Mapping[str, State]) -> Health:
 def _check_nodes(states: Mapping[str, State]) -> Health:
     problems = [f"{node}: {problem}" for node, state in states.items() for problem in state["problems"]]
     problems += [f"{node}: keepalived.conf was changed by hand" for node, state in states.items() if state["is_edited"]]
+    problems += [
+        f"{node} hears no adverts, and waits because another machine answers for the VIP. Check that keepalived works "
+        "on the master, and that firewalls let VRRP through (IP protocol 112)"
+        for node, state in states.items()
+        if _is_waiting(state)
+    ]
     running = {node: state for node, state in states.items() if state["running"]}
     names = sorted({name for state in running.values() for name in state["instances"]})
     for name in names:
@@ -83,7 +99,9 @@ def list_ready_nodes(states: Mapping[str, State]) -> list[str]:
         node
         for node, state in states.items()
         if state["running"]
-        and not (state["is_in_maintenance"] or state["problems"] or any(_check_standby(node, states)))
+        and not (
+            state["is_in_maintenance"] or state["problems"] or _is_waiting(state) or any(_check_standby(node, states))
+        )
     ]
 
 

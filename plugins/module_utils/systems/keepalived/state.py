@@ -17,7 +17,7 @@ from ...host.packages import detect_os_family
 from ...host.process import HostError, Run, poll, read_arguments
 from ...pipeline.types import StateQuery
 from .checks import compute_check_s, find_maintenance_file, list_checked_names
-from .dump import request_dump
+from .dump import request_dump, request_failed_scripts
 from .header import parse_header
 from .health import find_node_problems
 from .parser import parse_config
@@ -141,6 +141,7 @@ def _read_once(run: Run, arguments: StateArguments, holds: Sequence[str]) -> Sta
         "neighbours": {},
         "os_family": detect_os_family(),
         "not_checked": unreadable,
+        "failed_scripts": [],
     }
     if not pid:
         return state
@@ -171,4 +172,6 @@ def _add_daemon_state(run: Run, state: State, expects_instances: bool, holds: Se
         "vips": sorted(vips.union(state["vips"])),
         "neighbours": network.resolve_neighbours(run, sorted(vips - present), _NEIGHBOUR_TIMEOUT_S),
     }
+    if not state["is_in_maintenance"] and any(instance["state"] == "fault" for instance in instances.values()):
+        running["failed_scripts"] = request_failed_scripts(state["pid"], _UNLIKELY_DUMP_TIMEOUT_S)
     return {**running, "problems": find_node_problems(running, holds)}

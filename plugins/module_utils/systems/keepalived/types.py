@@ -115,6 +115,7 @@ class State(DaemonState):
     neighbours: dict[str, str]
     os_family: OsFamily
     not_checked: list[str]
+    failed_scripts: list[str]
 
 
 class VrrpValues(TypedDict):

@@ -87,6 +87,25 @@ def test_problems_of_one_node(role: str, is_drained: bool, present: list[str], p
     assert [problem in message for message in problems] == ([True] if problem else [])
 
 
+def test_a_fault_is_told_with_its_check() -> None:
+    scripts = [("chk_nginx", 0, "BAD"), ("chk_router", 0, "GOOD"), ("chk_load", -10, "BAD")]
+    text = "".join(f" VRRP Script = {n}\n   Weight = {weight}\n   Status = {status}\n" for n, weight, status in scripts)
+    with pytest.raises(HostError):
+        dump.parse_failed_scripts(text)
+    failed = dump.parse_failed_scripts(f"{text}------< Interfaces >------\n")
+    assert health.find_node_problems(make_state("fault", failed_scripts=failed)) == [
+        "web is in state fault: the check chk_nginx fails"
+    ]
+
+
+def test_a_node_that_waits_for_a_silent_master_is_at_rest_but_the_group_is_not_healthy() -> None:
+    waiting = make_state("fault", failed_scripts=["arp_check_web"], neighbours={"2001:db8::100": ""})
+    assert health.find_node_problems(waiting) == []
+    assert "n2 hears no adverts" in " ".join(health.check_health({"n1": make_state("master"), "n2": waiting}).problems)
+    assert health.list_ready_nodes({"n2": waiting}) == []
+    assert health.find_node_problems({**waiting, "failed_scripts": ["arp_check_web", "chk_nginx"]})
+
+
 def test_an_address_without_an_answer_and_an_instance_that_had_to_stay_are_problems() -> None:
     backup = make_state("backup", neighbours={"192.0.2.1": "", "192.0.2.2": "aa"})
     assert health.find_node_problems(backup, ["web"]) == [
