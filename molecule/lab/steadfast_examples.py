@@ -100,7 +100,7 @@ class Example:
         subprocess.run(
             [sys.executable, HERE / "lab", "up", self.directory / "lab.yml"], check=True, capture_output=True
         )
-        self._write_inventory()
+        self.write_inventory()
         if self.name == "readme":
             subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", self.directory / "key"], check=True)
         if self.system == "elasticsearch":
@@ -174,7 +174,8 @@ class Example:
     def _lab_inventory(self) -> Path:
         return ROOT / "build" / "lab" / self.lab_name / "inventory.yml"
 
-    def _write_inventory(self) -> None:
+    def write_inventory(self) -> None:
+        """Write the operator's files from the page."""
         lab = yaml.safe_load(self._lab_inventory.read_text(encoding="utf-8"))["all"]
         example = yaml.safe_load(_replace_addresses(read_example(self.name), lab))
         if "all" not in example:

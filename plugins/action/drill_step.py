@@ -125,7 +125,7 @@ class ActionModule(ActionBase):
         if request.state:
             system = SYSTEMS[self._machine.settings.system]()
             query: StateQuery[CommonParams] = StateQuery(
-                None, self._variables.get_host_variable, host, request.state.absent
+                None, self._variables.get_host_variable, host, request.state.absent, request.state.is_fault_measured
             )
             arguments, started = {**system.build_state_arguments(query), "wait": request.state.wait_s}, time.time()
             reply.state = {**self._run_module(f"{system.name}_info", arguments), "read_between": [started, time.time()]}

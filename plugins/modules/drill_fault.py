@@ -127,6 +127,11 @@ options:
       unit:
         description: A systemd unit; C(.service) is added to a bare name.
         type: str
+      managed:
+        description:
+          - With V(service_stop) and V(service_start), a cluster starts the unit where it belongs. So this module never
+            starts it, because it may run on another node by then.
+        type: bool
       broken:
         description:
           - With V(service_stop), the unit cannot be started again before the fault heals, whoever tries. For
@@ -346,6 +351,7 @@ OPTIONS = {
     "delay_ms": {"type": "int"},
     "unit": {"type": "str"},
     "broken": {"type": "bool"},
+    "managed": {"type": "bool"},
     "pattern": {"type": "str"},
     "processes": {"type": "str", "choices": ["main", "all"]},
     "limit": {"type": "int"},

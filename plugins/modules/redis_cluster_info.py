@@ -106,8 +106,8 @@ problems_of_reachable:
   elements: str
   returned: always
   sample: []
-locked_users:
-  description: With O(write_test), the users that an operator has locked out of the instances of this node.
+instance_warnings:
+  description: With O(write_test), users that an operator has locked out, and each AOF that a full disk has damaged.
   type: list
   elements: str
   returned: always

@@ -33,6 +33,7 @@ NODE_OPTIONS: dict[str, Option] = {
     "node_manage_firewall": {"type": "bool"},
     "node_services": {"type": "dict"},
 }
+_NUMBERS = {"int": "a whole number", "float": "a number"}
 
 
 def to_builtin(value: Any) -> Any:
@@ -82,7 +83,10 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
         # The role's defaults are in task_vars already. Those of the spec only document them.
         spec = {key: entry for key, entry in _for_validator(option).items() if key not in ("default", "required")}
         result = ArgumentSpecValidator({name: spec}).validate({name: value})
-        errors += [f"{name}: {message}" for message in result.error_messages]
+        if result.error_messages and option.get("type") in _NUMBERS and "choices" not in option:
+            errors.append(f"{name}: {value!r} is not {_NUMBERS[option['type']]}. Write it without a unit")
+        else:
+            errors += [f"{name}: {message}" for message in result.error_messages]
         if not result.error_messages:
             variables[name] = _drop_unset(option, value, result.validated_parameters[name])
     raise_errors(errors)

@@ -31,7 +31,7 @@ NOTHING_PENDING = {
     **dict.fromkeys(("missing_packages", "upgrades", "restart_reasons", "cib_changes", "cib_moves", "undeclared"), ()),
     **dict.fromkeys(("certificate_reason", "pcs_reason")),
     **dict.fromkeys(("enabled_units", "active_resources", "join_moves", "new_addresses"), ()),
-    **dict.fromkeys(("environment_differs", "link_agent_differs"), False),
+    **dict.fromkeys(("environment_differs", "link_agent_differs", "boot_delay_differs"), False),
 }
 
 

@@ -29,7 +29,7 @@ def make_state(**changes: Any) -> dict[str, Any]:
         "other_instances": {},
         "cluster": None,
         "problems_of_reachable": [],
-        "locked_users": [],
+        "instance_warnings": [],
         "memory": {"bytes": 2**31, "source": "test"},
         "os_family": "Debian",
         **changes,

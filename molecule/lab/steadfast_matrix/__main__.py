@@ -7,7 +7,6 @@ from __future__ import annotations
 import argparse
 import fnmatch
 import itertools
-import shutil
 import signal
 import sys
 import tempfile
@@ -19,7 +18,7 @@ from pathlib import Path
 from steadfast_examples import ARTEFACT
 
 from .cells import SYSTEMS, Cell
-from .cluster import build_cluster, is_usable, make_example, mark_healthy
+from .cluster import build_cluster, is_usable, make_example, mark_healthy, update_cluster
 from .judge import list_failures
 from .limits import list_all_cells
 from .page import format_result, write_page
@@ -58,12 +57,12 @@ def play_system(cells: Sequence[Cell], directory: Path, keeps_labs: bool) -> lis
             for number, cell in numbered:
                 if _INTERRUPTED.is_set():
                     return unplayed
-                if is_usable(example, cell):
-                    shutil.copytree(ARTEFACT, example.collection, dirs_exist_ok=True)
+                if is_usable(example):
+                    mark_healthy(example, False)
+                    update_cluster(example, cell)
                 else:
                     print(f"{cell.system.name}: building the cluster; see {example.directory}/log", flush=True)
                     build_cluster(example, cell)
-                mark_healthy(example, False)
                 record = play_cell(example, cell)
                 mark_healthy(example, record["verify_after"]["is_green"])
                 save_record(directory, cell, record)

@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+import shutil
+
 from steadfast_examples import ARTEFACT, HERE, Example
 from steadfast_lab import LabError
 
@@ -18,14 +20,22 @@ def make_example(cell: Cell) -> Example:
     return Example(cell.system.name, f"mx{'-' if limit else ''}{cell.remedy}", limit.variables if limit else {})
 
 
-def is_usable(example: Example, cell: Cell) -> bool:
-    """Return whether the cluster is up, was healthy after its last cell, and has the present code of its system."""
+def is_usable(example: Example) -> bool:
+    """Return whether the cluster is up, and was healthy after its last cell."""
     try:
         example.lab.status()
     except LabError:
         return False
+    return (example.directory / "healthy").exists()
+
+
+def update_cluster(example: Example, cell: Cell) -> None:
+    """Give the operator the present artefact. Run its playbook if the system has changed. Raises RuntimeError."""
     is_current = compute_checksum(cell, example.collection) == compute_checksum(cell, ARTEFACT)
-    return is_current and (example.directory / "healthy").exists()
+    shutil.copytree(ARTEFACT, example.collection, dirs_exist_ok=True)
+    example.write_inventory()
+    if not is_current:
+        _run_playbooks(example, cell)
 
 
 def mark_healthy(example: Example, is_healthy: bool) -> None:
@@ -49,6 +59,10 @@ def build_cluster(example: Example, cell: Cell) -> None:
     limit = find_limit(cell) if cell.remedy else None
     if limit and limit.preparation:
         example.check_playbook(str(HERE / limit.preparation), by_lab=True)
+    _run_playbooks(example, cell)
+
+
+def _run_playbooks(example: Example, cell: Cell) -> None:
     example.check_playbook(f"steadfast.ha.{example.system}")
     system, arguments = find_drilled_system(cell)
     if system != example.system:

@@ -4,12 +4,22 @@
 
 from __future__ import annotations
 
+import re
+
 from .cells import Cell
 from .limits import find_limit
 from .records import Record
 
 #: In a hand-over, both nodes may have an address for a moment. A service never runs on both.
 HANDOVER_MS = 500
+#: a kind of fault -> what verify has to say while its outage lasts
+_CAUSES = {
+    "service_stop": "stopped",
+    "process_kill": "does not run",
+    "freeze": "no answer|does not (answer|react)",
+    "cut": "firewall",
+    "disk_full": "disk|space",
+}
 
 
 def list_failures(cell: Cell, record: Record) -> list[str]:
@@ -24,6 +34,8 @@ def list_failures(cell: Cell, record: Record) -> list[str]:
             failures.append("the outage lasts, but verify is not red")
         elif record["target"] not in verification["message"]:
             failures.append(f"verify does not name {record['target']}: {verification['message']}")
+        elif not re.search(_CAUSES.get(cell.fault.kind, "cable|reach"), verification["message"]):
+            failures.append(f"verify does not name the cause: {verification['message']}")
     if not record["verify_after"]["is_green"]:
         failures.append(f"verify is red after the heal: {record['verify_after']['message']}")
     return failures
@@ -34,7 +46,7 @@ def list_harm(record: Record) -> list[str]:
     harm = [
         f"{when}{'; '.join(step['reasons']) or 'the drill has no budget for this'}"
         for when, step in zip(("", "at its end: "), record["steps"])
-        if step["verdict"] != "pass"
+        if step["verdict"] != "pass" or step["budget_ms"] is None
     ]
     harm += [
         f"two nodes had {name} for {milliseconds / 1000:.1f} s"

@@ -71,6 +71,15 @@ _BALANCER_VIP: Mapping[str, object] = {
         {"name": "chk_apache", "service": "apache2.service", "check": ["/usr/bin/curl", "-m1", "http://127.0.0.1"]}
     ],
 }
+_HANG = Limit(
+    "heartbeat",
+    ("service-freeze/serving",),
+    "systemd calls a unit active while its processes hang.",
+    "hang",
+    "Run a unit beside it that asks for a page twice a second, and kills nginx after a timeout. "
+    "`molecule/lab/examples/hang_check.yml` has one.",
+    preparation="examples/hang_check.yml",
+)
 
 LIMITS: Sequence[Limit] = (
     Limit(
@@ -85,18 +94,19 @@ LIMITS: Sequence[Limit] = (
         preparation="examples/curl.yml",
     ),
     Limit(
-        "heartbeat",
-        ("service-freeze/serving",),
-        "systemd calls a unit active while its processes hang.",
-        "hang",
-        "Run a unit beside it that asks for a page twice a second, and kills nginx after a timeout. "
-        "`molecule/lab/examples/hang_check.yml` has one.",
-        preparation="examples/hang_check.yml",
+        "redis_cluster",
+        ("disk/serving", "disk/idle"),
+        "A master that cannot save refuses writes, but answers its peers, so Redis elects no replica.",
+        "fsync",
+        "With `redis_cluster_append_fsync: always`, it ends instead, and its replica is elected.",
+        {"redis_cluster_append_fsync": "always"},
     ),
+    _HANG,
+    replace(_HANG, system="pacemaker"),
     Limit(
         "heartbeat",
         ("firewall/serving",),
-        "The holder cannot tell whether its firewall drops all input or only the heartbeats, and its peer still hears it.",
+        "The holder cannot tell whether all input is dropped or only heartbeats, and its peer still hears it.",
         "ping",
         "Name the router in `heartbeat_pings`.",
         {"heartbeat_pings": [_ROUTER]},

@@ -17,7 +17,7 @@ from module_utils.drill.report.types import Run
 from steadfast_examples import HERE, Example
 
 from .cells import SERVING, Cell
-from .limits import find_drilled_system
+from .limits import find_drilled_system, find_limit
 from .records import Record, Step, Verification, compute_checksum
 from .watch import watch_holders
 
@@ -29,6 +29,8 @@ _ENDS = {
 }
 #: seconds in which verify has to become green, after a fault that the drill has not healed itself
 _RECOVERY_S = 60
+#: seconds that the drill waits for a cluster which is known not to recover
+_LIMITED_TIMEOUT_S = 40
 
 
 def play_cell(example: Example, cell: Cell) -> Record:
@@ -123,6 +125,8 @@ def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
         "drill_power_off_command": _format_lab_command(example, "power off $NODE"),
         "drill_power_on_command": _format_lab_command(example, "power on $NODE"),
     }
+    if find_limit(cell) and not cell.remedy:
+        variables["drill_timeout_seconds"] = _LIMITED_TIMEOUT_S
     return ["steadfast.ha.drill", "-e", json.dumps(variables), *arguments]
 
 

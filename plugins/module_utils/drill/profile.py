@@ -84,6 +84,10 @@ class Profile:
     bounds: Mapping[str, Mapping[Effect, Bound]]
     #: further daemons of the cluster itself; their loss is judged like that of ``units``
     other_units: Sequence[str] = ()
+    #: units that the cluster starts where they belong, so that the drill must not start them
+    managed_units: Sequence[str] = ()
+    #: runs on the broken node after a service has failed there, so that the cluster forgets the failure
+    cleanup_command: str = ""
     #: probes that are left out if they are not answered, for example because of a firewall
     optional_probes: Sequence[str] = ()
     #: name of a probe -> its limits beside the outage, such as ``lost_writes: 0``

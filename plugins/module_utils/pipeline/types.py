@@ -112,6 +112,8 @@ class StateQuery(Generic[ParamsT]):
     host: str
     #: members that are down on purpose
     absent: Sequence[str]
+    #: whether a drill has caused a fault, and has not cleaned up after it yet
+    is_fault_measured: bool = False
 
 
 @dataclass(frozen=True)

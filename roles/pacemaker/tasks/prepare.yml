@@ -5,11 +5,12 @@
 - name: Prepare the node for the resources
   when: inventory_hostname in __pacemaker_hosts.prepare
   block:
-    - name: Create the directory of the link monitor
+    - name: Create the directories of the link monitor and of the delay at boot
       ansible.builtin.file:
-        path: "{{ __pacemaker_render.config.link_agent.path | dirname }}"
+        path: "{{ __pacemaker_render.config[item].path | dirname }}"
         state: directory
         mode: "0755"
+      loop: [link_agent, boot_delay]
 
     - name: Install the link monitor
       ansible.builtin.copy:
@@ -17,6 +18,18 @@
         content: "{{ __pacemaker_render.config.link_agent.content }}"
         mode: "0755"
       diff: false
+
+    - name: Write Pacemaker's delay at boot
+      ansible.builtin.copy:
+        dest: "{{ __pacemaker_render.config.boot_delay.path }}"
+        content: "{{ __pacemaker_render.config.boot_delay.content }}"
+        mode: "0644"
+      register: __pacemaker_boot_delay
+
+    - name: Reload systemd  # noqa: no-handler
+      ansible.builtin.systemd_service:
+        daemon_reload: true
+      when: __pacemaker_boot_delay is changed
 
     # A unit that runs is not stopped: it may serve clients.
     - name: Disable the units that Pacemaker starts

@@ -361,7 +361,7 @@ def test_verify_names_users_that_cannot_log_in(machine: Machine) -> None:
     }
     state = read_state(machine.run, arguments)
     assert "cannot log in as other with a declared password" in state["problems"][0]
-    assert "cannot log in as off: it was switched off by hand" in state["locked_users"][0]
+    assert "cannot log in as off: it was switched off by hand" in state["instance_warnings"][0]
 
 
 def test_a_unit_that_was_disabled_by_hand_stays_so(machine: Machine) -> None:

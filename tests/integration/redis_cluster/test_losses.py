@@ -18,6 +18,7 @@ from unittest import mock
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster import state
+from module_utils.systems.redis_cluster.instance.aof import has_damaged_aof
 from module_utils.systems.redis_cluster.instance.snapshot import serve_snapshot
 from module_utils.systems.redis_cluster.resp import Client
 from module_utils.systems.redis_cluster.topology.execute import ExecutionError
@@ -276,6 +277,31 @@ def test_a_full_disk_is_named_beside_other_problems_and_in_a_failover(servers: A
         pytest.raises(ExecutionError, match=f"the failover is done, but an instance is down now: {master.name}"),
     ):
         fail_over(master.name, to_master=False)
+
+
+def test_an_aof_that_a_full_disk_has_damaged_is_found(servers: Any, cluster: Cluster) -> None:
+    master = cluster.masters[0]
+    folder, pid = servers.folder(master.address), servers.processes[master.address].pid
+    host, _colon, port = master.address.partition(":")
+
+    def wait_for(field: str) -> None:
+        servers.until(lambda: field in servers.ask(master.address, "INFO", "persistence"))
+
+    def is_damaged_after_rewrite() -> bool:
+        servers.ask(master.address, "BGREWRITEAOF")
+        wait_for("aof_rewrite_in_progress:0")
+        return has_damaged_aof(client, str(folder))
+
+    with Client(host, int(port), servers.credentials) as client:
+        assert not is_damaged_after_rewrite()
+        resource.prlimit(pid, resource.RLIMIT_FSIZE, (5, resource.RLIM_INFINITY))
+        cluster.send("SET", find_key_in(master.slots, "full"), "x")
+        wait_for("aof_last_write_status:err")
+        resource.prlimit(pid, resource.RLIMIT_FSIZE, (resource.RLIM_INFINITY,) * 2)
+        wait_for("aof_last_write_status:ok")
+        (aof,) = folder.glob("*/*.incr.aof")
+        assert has_damaged_aof(client, str(folder)) == (b"\0" in aof.read_bytes())
+        assert not is_damaged_after_rewrite()
 
 
 @slow

@@ -352,3 +352,24 @@ def test_a_killed_service_that_may_belong_to_another_address_is_left_to_the_clus
     world = World(replace(PROFILE, bounds={"n1": {Effect.SILENCE: SILENCE}}, vips=[VIP, "192.0.2.20"]))
     world.play(drills=group_steps([{"fault": "process_kill", "target": "holder", "options": {"unit": "db.service"}}]))
     assert "db.service" not in {request.node.get("start_unit") for _host, request in world.requests if request.node}
+
+
+@pytest.mark.parametrize(("unit", "is_managed"), [("nginx", True), ("cron", False)])
+def test_a_service_that_the_cluster_may_have_moved_is_not_started(unit: str, is_managed: bool) -> None:
+    world = World(replace(PROFILE, managed_units=["nginx.service"]))
+    stop: Any = {"fault": "service_stop", "target": "holder", "options": {"unit": unit}}
+    world.play(drills=group_steps([stop, {"fault": "service_start", "target": "last"}]))
+    assert [fault["options"].get("managed", False) for fault in world.list_faults()] == [is_managed] * 2
+
+
+def test_the_failure_of_a_service_is_tolerated_until_the_broken_node_has_cleaned_it_up() -> None:
+    world = World(replace(PROFILE, cleanup_command="forget"))
+    stop: Any = {"fault": "service_stop", "target": "n2", "options": {"unit": "nginx"}}
+    world.play(drills=group_steps([stop, {"fault": "service_start", "target": "last"}]))
+    readings = [
+        (host, request.state.is_fault_measured, (request.node or {}).get("heal_command", ""))
+        for host, request in world.requests
+        if request.state
+    ]
+    assert all(is_measured and not command for _host, is_measured, command in readings[3:-3])
+    assert readings[-3:] == [("n2", False, "forget"), ("n1", False, ""), ("n3", False, "")]

@@ -43,6 +43,13 @@ def test_a_stopped_service_is_started_again() -> None:
     assert not plan.instant
 
 
+def test_a_service_of_the_cluster_is_never_started() -> None:
+    stop, start = (
+        planned(kind, {"unit": UNIT}, unit="nginx", managed=True) for kind in ("service_stop", "service_start")
+    )
+    assert "systemctl start nginx.service" not in words_of((*stop.heal, *start.start))
+
+
 def test_a_broken_service_cannot_be_started_until_it_heals() -> None:
     plan = planned("service_stop", {"unit": UNIT}, unit="nginx", broken=True)
     drop_in = str(plan.start[0]["path"])

@@ -28,7 +28,7 @@ GOOD: Step = {
     "lost_writes": 0,
 }
 LASTING: Step = {**GOOD, "verdict": "fail", "has_recovered": False, "reasons": ["page: had not come back"]}
-RED = {"is_green": False, "message": "web1 does not answer at port 80"}
+RED = {"is_green": False, "message": "web1 does not answer at port 80. Check its firewall"}
 
 
 def make_record(**changes: object) -> Record:
@@ -68,6 +68,7 @@ def test_a_limit_excuses_the_outage_but_not_a_green_verify_and_not_the_remedy() 
     assert list_failures(replace(LIMITED, remedy=find_limit(LIMITED).remedy), record)
     assert list_failures(LIMITED, {**record, "verify_during": {"is_green": True, "message": ""}})
     assert list_failures(LIMITED, {**record, "verify_during": {**RED, "message": "something is wrong"}})
+    assert list_failures(LIMITED, {**record, "verify_during": {**RED, "message": "something is wrong on web1"}})
 
 
 def test_each_limit_names_cells_that_exist() -> None:

@@ -24,8 +24,11 @@ _FAULTS = (
     f"""grep -hE '"state": "({"|".join(IN_FORCE)})"' {ROOT_DIRECTORY}/*.json"""
     r' | grep -qF "\"target\": \"$NODE\""'
 )
-#: After these faults, the daemon of the node may be stopped. A node that was cut off may have been fenced.
+#: After these faults, the daemon of the node may be stopped. It stops with a unit that it needs, and a node that was
+#: cut off may have been fenced.
 _LEAVE_STOPPED = (
+    "service_stop",
+    "service_start",
     "process_kill",
     "power_off",
     "power_on",
@@ -40,8 +43,10 @@ _LEAVE_STOPPED = (
 
 
 def list_whole_nodes(machine: Machine) -> list[str]:
-    """Return the nodes without a fault."""
-    return [node for node in machine.settings.nodes if node not in machine.broken_nodes]
+    """Return the nodes without a fault. The one that had it is first, because the others may wait for its repair."""
+    target = machine.measurement.planned.target if machine.measurement else ""
+    nodes = [node for node in machine.settings.nodes if node not in machine.broken_nodes]
+    return sorted(nodes, key=lambda node: node != target)
 
 
 def list_settling_nodes(machine: Machine) -> list[str]:
@@ -54,14 +59,12 @@ def list_settling_nodes(machine: Machine) -> list[str]:
 def request_settling(machine: Machine, node: str) -> Request:
     """Wait until a node has no problem of its own."""
     settings = machine.settings
-    timeout_s = max(settings.timeout_seconds, 2 * machine.current.planned.watch_s)
-    # The nodes share this time, because clients may be without service all the while.
-    timeout_s = max(timeout_s - machine.round.waited_s, min(timeout_s, _FIRST_WAIT_S))
+    timeout_s = _share_time(machine, max(settings.timeout_seconds, 2 * machine.current.planned.watch_s))
     arguments = _build_arguments(machine, node, _get_settled_command(machine, node), timeout_s)
     absent = [other for other in settings.nodes if other not in list_settling_nodes(machine)]
     return Request(
         node=arguments if arguments["wait_command"] or "start_unit" in arguments else None,
-        state=StateRequest(timeout_s, absent) if settings.system else None,
+        state=StateRequest(timeout_s, absent, is_fault_measured=True) if settings.system else None,
         patience_s=timeout_s,
     )
 
@@ -69,7 +72,9 @@ def request_settling(machine: Machine, node: str) -> Request:
 def request_check(machine: Machine, node: str) -> Request:
     """Wait until a node is healthy, and read what the next drill and the report need."""
     settings, commands, measurement = machine.settings, machine.settings.get_commands(node), machine.measurement
-    timeout_s = settings.timeout_seconds if measurement else min(settings.timeout_seconds, _FIRST_WAIT_S)
+    timeout_s = (
+        _share_time(machine, settings.timeout_seconds) if measurement else min(settings.timeout_seconds, _FIRST_WAIT_S)
+    )
     is_whole_again = measurement is not None and not machine.faults
     arguments = _build_arguments(machine, node, commands.healthy or commands.settled * is_whole_again, timeout_s)
     wanted = {"holder": commands.holder, "about": "" if node in machine.about else commands.about}
@@ -77,7 +82,7 @@ def request_check(machine: Machine, node: str) -> Request:
     if measurement and node not in measurement.visited:
         wanted["log"] = commands.log or (_JOURNAL if arguments["environment"]["UNIT"] else "")
         if is_whole_again and node == measurement.planned.target:
-            arguments["heal_command"] = measurement.planned.step.get("heal_command", "")
+            arguments["heal_command"] = measurement.planned.heal_command
     arguments["commands"] = {name: command for name, command in wanted.items() if command}
     restore = machine.round.restore
     return Request(
@@ -85,7 +90,7 @@ def request_check(machine: Machine, node: str) -> Request:
         reads_clock=settings.may_break and node not in machine.clocks,
         restore=restore if restore and restore.node == node else None,
         node=arguments,
-        state=StateRequest(timeout_s, machine.broken_nodes) if settings.system else None,
+        state=StateRequest(timeout_s, machine.broken_nodes, bool(machine.faults)) if settings.system else None,
         patience_s=timeout_s if measurement else 0,
     )
 
@@ -122,6 +127,9 @@ def finish_settling(machine: Machine, assess: Assess) -> Phase:
 def finish_check(machine: Machine, assess: Assess) -> Phase:
     """Read the nodes again, or go on with what they say."""
     reading, machine.round = machine.round, Round()
+    # What a system chooses for a drill must not depend on the order of the reading.
+    reading.states = {node: reading.states[node] for node in machine.settings.nodes if node in reading.states}
+    reading.facts = {node: reading.facts[node] for node in machine.settings.nodes if node in reading.facts}
     is_whole = not machine.faults
     can_assess = reading.states and not reading.problems
     assessment = assess(reading.states, reading.facts if is_whole else {}) if can_assess else Assessment()
@@ -144,6 +152,11 @@ def finish_check(machine: Machine, assess: Assess) -> Phase:
     if machine.measurement:
         return Phase.JUDGE
     return Phase.END if machine.error else Phase.CLIENT
+
+
+def _share_time(machine: Machine, timeout_s: float) -> float:
+    """The nodes of a reading share the time, because clients may be without service all the while."""
+    return max(timeout_s - machine.round.waited_s, min(timeout_s, _FIRST_WAIT_S))
 
 
 def _describe_earlier_faults(facts: dict[str, NodeFacts]) -> list[str]:

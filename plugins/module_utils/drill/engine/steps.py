@@ -72,6 +72,8 @@ class PlannedStep:
     max_seconds: float
     #: a unit that the fault kills and that the cluster does not watch, so that the drill has to start it again; or ''
     restarts_unit: str = ""
+    #: runs on the target when all faults are healed
+    heal_command: str = ""
 
     @property
     def fault(self) -> str:
@@ -101,6 +103,11 @@ def plan_steps(
         )
         if not is_derived:
             seconds = max(seconds, _DEFAULT_S if is_healed else _UNTIL_RETURN_S)
+        is_managed = cluster.profile is not None and _is_among(options.get("unit", ""), cluster.profile.managed_units)
+        if is_managed and step["fault"] in ("service_stop", "service_start"):
+            options["managed"] = True
+        is_recorded = effect in (Effect.SERVICE, Effect.FULL_DISK)
+        cleanup = cluster.profile.cleanup_command if cluster.profile and is_recorded else ""
         planned.append(
             PlannedStep(
                 step=step,
@@ -115,6 +122,8 @@ def plan_steps(
                 watch_s=watch_s if is_derived else 0,
                 max_seconds=step.get("max_seconds") or settings.max_downtime or round(seconds),
                 restarts_unit=options.get("unit", "") if is_unwatched and step["fault"] == "process_kill" else "",
+                heal_command=step.get("heal_command")
+                or (before.heal_command if before and step["fault"] in RETURNS else cleanup),
             )
         )
     return planned
@@ -190,12 +199,14 @@ def _classify(
 ) -> Optional[Effect]:
     if step["fault"] in RETURNS:
         return Effect.REJOIN if before and before.fault in _SPLITS else Effect.RETURN
-    is_own_unit = options.get("unit", "").removesuffix(".service") in {
-        unit.removesuffix(".service") for unit in own_units
-    }
+    is_own_unit = _is_among(options.get("unit", ""), own_units)
     if step["fault"] in ("service_stop", "process_kill", "freeze") and not is_own_unit:
         return Effect.SERVICE
     return Effect.SILENCE if options.get("method") == "forced" else _EFFECTS.get(step["fault"])
+
+
+def _is_among(unit: str, units: Sequence[str]) -> bool:
+    return unit.removesuffix(".service") in {other.removesuffix(".service") for other in units}
 
 
 def _watches_services(profile: Optional[Profile]) -> bool:

@@ -162,6 +162,8 @@ class StateRequest:
     wait_s: float
     #: the nodes that are broken on purpose
     absent: Sequence[str]
+    #: see ``StateQuery``
+    is_fault_measured: bool = False
 
 
 @dataclass(frozen=True)

@@ -27,6 +27,10 @@ def require_running(unit: str, facts: Facts) -> None:
         raise Refusal(f"{unit} is not running on this node ({state['active']}): nothing would be broken.")
 
 
+def _start_unit(unit: str, arguments: Arguments) -> Step:
+    return run(["true"] if arguments.get("managed") else ["systemctl", "start", unit], seconds=JOB_SECONDS)
+
+
 def plan_stop(arguments: Arguments, facts: Facts) -> Plan:
     """Stop the unit, with ``broken`` so that it cannot be started again either; heal by starting it."""
     unit = unit_name(arguments["unit"])
@@ -46,7 +50,7 @@ def plan_stop(arguments: Arguments, facts: Facts) -> Plan:
         heal=(
             *mend,
             run(["systemctl", "reset-failed", unit], ok=()),
-            run(["systemctl", "start", unit], seconds=JOB_SECONDS),
+            _start_unit(unit, arguments),
         ),
         check=(run(["systemctl", "is-active", "--quiet", unit], ok=(3,)),),
         instant=False,
@@ -59,12 +63,12 @@ def plan_start(arguments: Arguments, facts: Facts) -> Plan:
     if facts["unit"]["load"] != "loaded":
         raise Refusal(f"There is no unit {unit} on this node ({facts['unit']['load'] or 'systemd does not answer'}).")
     return Plan(
-        words=f"starts {unit}",
-        start=(run(["systemctl", "start", unit], seconds=JOB_SECONDS),),
+        words=f"leaves the start of {unit} to the cluster" if arguments.get("managed") else f"starts {unit}",
+        start=(_start_unit(unit, arguments),),
         instant=False,
         ends=(("service_stop", {"unit": arguments["unit"]}),),
     )
 
 
-SERVICE_STOP = Kind("service_stop", ("unit", "broken"), plan_stop, _asks, needs=("unit",))
-SERVICE_START = Kind("service_start", ("unit",), plan_start, _asks, needs=("unit",), takes_node=False)
+SERVICE_STOP = Kind("service_stop", ("unit", "broken", "managed"), plan_stop, _asks, needs=("unit",))
+SERVICE_START = Kind("service_start", ("unit", "managed"), plan_start, _asks, needs=("unit",), takes_node=False)

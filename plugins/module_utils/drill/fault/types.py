@@ -13,6 +13,7 @@ class FaultOptions(TypedDict, total=False):
     delay_ms: int
     unit: str
     broken: bool
+    managed: bool
     pattern: str
     processes: str
     limit: int

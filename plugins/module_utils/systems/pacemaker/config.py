@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import hashlib
+import math
 from collections.abc import Iterator
 
 from ...pipeline.errors import ValidationError
@@ -15,14 +16,16 @@ from .corosync import qdevice
 from .corosync.changes import COMPARED_SECTIONS, compare_keys, find_secret_keys, needs_restart
 from .corosync.parser import Config as ParsedConfig
 from .corosync.parser import Keys, ParseError, index_nodes, parse_config
+from .corosync.timers import compute_detection_time, select_totem
 from .environment import parse_environment
-from .layout import LINK_AGENT_PATH, get_config_path
-from .types import Config, CorosyncValues, NodeChange, Params, State, Values
+from .layout import LINK_AGENT_PATH, get_boot_delay_path, get_config_path
+from .types import BootDelayValues, Config, CorosyncValues, NodeChange, Params, State, Values
 
 COROSYNC_CONF = Template("pacemaker", "corosync.conf.j2", CorosyncValues, "pacemaker_config_template")
 #: becomes a marked block in the distribution's file: its text, without the header
 ENVIRONMENT = Template("pacemaker", "pacemaker.j2", NoValues, "pacemaker_environment_template")
 LINK_AGENT = Template("pacemaker", "link.j2", NoValues)
+BOOT_DELAY = Template("pacemaker", "boot-delay.conf.j2", BootDelayValues)
 
 PacemakerHost = Host[Params, State, Values]
 
@@ -45,10 +48,13 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
         for node_id, node in index_nodes(state["corosync"]["loaded"]).items()
         if node.name in state["nodes"] and state["nodes"][node.name]["online"]
     }
+    delay_ms = 0 if configuration["without_fencing"] else compute_detection_time(select_totem(keys), len(nodes))
+    boot_delay = BootDelayValues(delay_seconds=math.ceil(delay_ms / 1000))
     return Config(
         corosync_conf=corosync_conf,
         environment=environment,
         link_agent=render(LINK_AGENT, NoValues(), LINK_AGENT_PATH),
+        boot_delay=render(BOOT_DELAY, boot_delay, get_boot_delay_path(params["layout"])),
         configuration=configuration,
         current_keys=state["corosync"]["loaded"] or state["corosync"]["file"]["keys"],
         current_addresses=state["cib"]["addresses"],

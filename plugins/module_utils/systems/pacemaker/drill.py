@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from ...drill.profile import NO_OUTAGE, Bound, Effect, Profile
 from ...pipeline.drill import DrillQuery, choose_vip, format_timer
-from .corosync.timers import compute_consensus_timeout, compute_token_timeout
+from .corosync.timers import compute_consensus_timeout, compute_token_timeout, select_totem
 from .serving import get_own_name
 from .types import State
 
@@ -62,13 +62,15 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         },
         vips=state["cib"]["addresses"],
         bystanders=bystanders,
+        managed_units=[local["unit"] for local in state["local"].values() if local["unit"]],
+        cleanup_command="crm_resource --cleanup",
         data_risk="without fencing, two nodes then write to the same storage" if has_storage and not is_fenced else "",
         warning="A node that is cut off or loses its power is fenced." if is_fenced else "",
     )
 
 
 def _compute_silence(state: State, start_ms: float) -> Bound:
-    totem = {key.removeprefix("totem."): value for key, value in state["corosync"]["loaded"].items()}
+    totem = select_totem(state["corosync"]["loaded"])
     token_ms, consensus_ms = (
         compute(totem, len(state["nodes"])) for compute in (compute_token_timeout, compute_consensus_timeout)
     )

@@ -51,6 +51,12 @@ def get_config_path(layout: Layout) -> str:
     return f"{layout['config_dir']}/corosync.conf"
 
 
+def get_boot_delay_path(layout: Layout) -> str:
+    """Return the path of the role's drop-in for Pacemaker's unit."""
+    unit = layout["services"]["pacemaker"].removesuffix(".service")
+    return f"/etc/systemd/system/{unit}.service.d/steadfast-boot-delay.conf"
+
+
 def get_key_path(layout: Layout) -> str:
     """Return the path of corosync's key."""
     return f"{layout['config_dir']}/authkey"

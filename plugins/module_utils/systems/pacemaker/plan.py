@@ -168,6 +168,8 @@ def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iter
     change, validation, state = cluster.configs[host]["change"], cluster.validations[host], cluster.states[host]
     if validation["link_agent_differs"]:
         yield Phase.PREPARE, Step(host, "install the link monitor", "it is missing, or has another version")
+    if validation["boot_delay_differs"]:
+        yield Phase.PREPARE, Step(host, "set Pacemaker's delay at boot", "a fenced node must not return too early")
     for unit in validation["enabled_units"]:
         yield Phase.PREPARE, Step(host, f"disable {unit} at boot", "Pacemaker starts it, and it must not run twice")
     if validation["certificate_reason"]:

@@ -7,7 +7,7 @@ from __future__ import annotations
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
 from .checks import check_configs
-from .config import COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, list_secrets, render_config
+from .config import BOOT_DELAY, COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, list_secrets, render_config
 from .drill import describe_drill
 from .health import check_health, list_served_addresses
 from .params import parse_params
@@ -19,7 +19,8 @@ from .values import compute_values
 def build_state_arguments(query: StateQuery[Params]) -> Arguments:
     """Return the arguments for pacemaker_info in a run. verify.yml tolerates less."""
     if query.params is None:
-        return {"absent": query.absent}
+        # A failure that the cluster has repaired is what a drill expects. It cleans that up after the heal.
+        return {"absent": query.absent, "tolerates": ["failures"] if query.is_fault_measured else []}
     # the playbook opens the firewall of qnetd after the role, and checks the device then
     checked_later = query.get_variable(query.host, "__pacemaker_checked_later") or []
     return {
@@ -33,7 +34,7 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
 
 PACEMAKER = System(
     name="pacemaker",
-    templates=(COROSYNC_CONF, ENVIRONMENT, LINK_AGENT),
+    templates=(COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, BOOT_DELAY),
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
     compute_values=compute_values,

@@ -353,12 +353,20 @@ class NodeChange(TypedDict):
     removed_nodes: list[KnownNode]
 
 
+class BootDelayValues(TypedDict):
+    """``computed`` in boot-delay.conf.j2."""
+
+    #: corosync's token and consensus timeouts; 0 without fencing
+    delay_seconds: int
+
+
 class Config(TypedDict):
     """The files of one node, and all that it needs to validate and apply them. Contains secrets."""
 
     corosync_conf: RenderedFile
     environment: RenderedFile
     link_agent: RenderedFile
+    boot_delay: RenderedFile
     #: that of the params, without the fence delay if corosync.conf lets only one node go on
     configuration: Configuration
     #: the keys of corosync before this run
@@ -397,6 +405,7 @@ class Validation(CommonValidation):
     upgrades: list[str]
     environment_differs: bool
     link_agent_differs: bool
+    boot_delay_differs: bool
     #: units of declared resources that start at boot
     enabled_units: list[str]
     #: declared resources that are active on this node already

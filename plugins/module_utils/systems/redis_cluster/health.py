@@ -19,7 +19,7 @@ def check_health(states: Mapping[str, State]) -> Health:
     warnings = [warning for state in states.values() if state["cluster"] for warning in state["cluster"]["warnings"]]
     # The pipeline warns of absent members itself.
     warnings = [warning for warning in warnings if not warning.endswith("is declared as down")]
-    warnings += [f"{node}: {warning}" for node, state in states.items() for warning in state["locked_users"]]
+    warnings += [f"{node}: {warning}" for node, state in states.items() for warning in state["instance_warnings"]]
     problems = [*node_problems, *list_cluster_problems(states)]
     stopped = [describe_stopped_by_hand(name) for name in _find_stopped_members(states)]
     if problems or not any(state["cluster"] for state in states.values()):

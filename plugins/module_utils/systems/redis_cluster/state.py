@@ -16,6 +16,7 @@ from ...pipeline.types import Findings, select_keys
 from .arguments import build_credentials, parse_desired_topology
 from .health import describe_stopped_by_hand
 from .instance import guard
+from .instance.aof import has_damaged_aof
 from .instance.local import LocalInstance, list_ports, read_saved_nodes
 from .replies import NodeLine, parse_fields, parse_nodes
 from .resp import Client, CommandError, Credentials, Unreachable
@@ -67,7 +68,7 @@ def read_state(run: Run, arguments: InfoArguments) -> State:
         other_instances={str(port): _read_instance(run, LocalInstance(layout, port))[0] for port in other_ports},
         cluster=cluster,
         problems_of_reachable=problems_of_reachable,
-        locked_users=warnings,
+        instance_warnings=warnings,
         memory=MemoryState(bytes=memory.bytes, source=memory.source),
         os_family=detect_os_family(),
     )
@@ -98,7 +99,7 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
 
 def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) -> tuple[InstanceState, Findings]:
     """Return the state of an instance, and what is wrong with it."""
-    logins = Findings()
+    logins, warnings = Findings(), []
     saved = read_saved_nodes(local.written.config.get("dir"))
     state = create_stopped_instance(next((line.id for line in saved if line.is_myself), ""))
     try:
@@ -117,13 +118,18 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
                 _write_as_client(local, client.credentials, state["tls_port"])
             if write_test and client.credentials.renamed.get("ACL") != "":
                 logins = check_logins(local.started.acl_text, client.call("ACL", "LIST"))
+            if write_test and has_damaged_aof(client, local.started.config.get("dir")):
+                warnings.append(
+                    "its AOF was damaged while the disk was full, so the next start would fail. No key is lost yet. "
+                    "When the disk has room, send BGREWRITEAOF to this instance"
+                )
     except (CommandError, Unreachable) as error:
         if isinstance(error, Unreachable) and error.is_refused and not state["running"]:
             state["is_stopped_by_hand"] = local.is_stopped_by_hand(run)
             return state, Findings(_explain_stopped(local, is_by_hand=state["is_stopped_by_hand"]))
         return {**state, "stopped": False}, Findings([f"port {local.port}: {error}"])
     return state, Findings(
-        *([f"port {local.port}: {text}" for text in texts] for texts in (logins.errors, logins.warnings))
+        *([f"port {local.port}: {text}" for text in texts] for texts in (logins.errors, [*logins.warnings, *warnings]))
     )
 
 

@@ -254,7 +254,7 @@ class State(CommonState):
     #: the problems of the cluster that remain if the members that do not answer count as down
     problems_of_reachable: list[str]
     #: a warning for each user that an operator has switched off or deleted
-    locked_users: list[str]
+    instance_warnings: list[str]
     memory: MemoryState
     os_family: OsFamily
 

@@ -7,7 +7,6 @@ The VIP of the balancers belongs to heartbeat or keepalived, and so do its drill
 
 from __future__ import annotations
 
-import ipaddress
 from collections.abc import Mapping
 
 from ...drill.probe.spec import ProbeOptions
@@ -15,11 +14,12 @@ from ...drill.profile import Bound, Effect, Profile
 from ...pipeline.drill import ANY_ANSWER, DrillQuery, format_timer
 from ...pipeline.errors import ValidationError
 from .catalina.state import format_unit
-from .health import collect_instances
+from .health import collect_instances, list_vips
 from .types import State
 
 #: Milliseconds until a Tomcat has taken a session over, or has sent all sessions to one that returns.
 _TAKEOVER_MS = 1000
+_APACHE_RESTART = Bound(1500, "systemd starts Apache again after a crash")
 #: A user waits for a slow answer. Each click that is due meanwhile counts as lost.
 _TIMEOUT_MS = 30000
 
@@ -27,7 +27,7 @@ _TIMEOUT_MS = 30000
 def describe_drill(query: DrillQuery[State]) -> Profile:
     """Return the profile of one page. Raises ValidationError."""
     vips = {
-        node: _list_vips(state)
+        node: list_vips(state)
         for node, state in query.states.items()
         if state["balancer"] and state["balancer"]["running"]
     }
@@ -49,12 +49,13 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     places = [worker["instance"].split("/") for worker in workers]
     holder, timeout_ms = places[0][0], workers[0]["timeout_ms"]
     peer_timeout_ms = instances[workers[0]["instance"]]["peer_timeout_ms"]
-    causes = [format_timer("mod_jk's ping_timeout + socket_connect_timeout", timeout_ms)]
-    causes += [format_timer("the time that a Tomcat waits for a silent peer", peer_timeout_ms)] * bool(peer_timeout_ms)
-    silence = Bound(timeout_ms + peer_timeout_ms + _TAKEOVER_MS, ", and ".join(causes))
+    ping = format_timer("mod_jk's ping_timeout + socket_connect_timeout", timeout_ms)
+    waiting = format_timer("the time that a Tomcat waits for a silent peer", peer_timeout_ms) if peer_timeout_ms else ""
+    silence = Bound(timeout_ms + peer_timeout_ms + _TAKEOVER_MS, ", and ".join(filter(None, [ping, waiting])))
     gone = Bound(_TAKEOVER_MS, "another Tomcat takes the session over")
     back = Bound(peer_timeout_ms + _TAKEOVER_MS, "the Tomcats connect to each other again")
     bounds = {Effect.STOP: gone, Effect.CRASH: gone, Effect.SILENCE: silence, Effect.RETURN: back, Effect.REJOIN: back}
+    of_peers = {**bounds, Effect.SILENCE: Bound(peer_timeout_ms + _TAKEOVER_MS, waiting)}
     is_fixed = page["address"] not in ("", "*", "0.0.0.0", "::", "_default_")
     address = query.vip or (
         page["address"] if is_fixed else (vips[asked] or [_find_own_address(query.states[asked])])[0]
@@ -84,7 +85,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         probes=[probe],
         limits={"user": {"lost_sessions": 0}} if peer_timeout_ms else {},
         # Each Tomcat waits until its peers have a copy of a session, so none is idle.
-        bounds={**{node: bounds for node, _name in places}, asked: {}},
+        bounds={**{node: of_peers for node, _name in places}, holder: bounds, asked: {Effect.SERVICE: _APACHE_RESTART}},
         vips=[vip for own in vips.values() for vip in own],
         bystanders=[node for node in vips if not query.states[node]["instances"]],
         warning=""
@@ -102,13 +103,3 @@ def _find_units(query: DrillQuery[State], names: Mapping[str, str]) -> dict[str,
 
 def _find_own_address(state: State) -> str:
     return state["address"] or state["names"][1]
-
-
-def _list_vips(state: State) -> list[str]:
-    """Return the IPv4 addresses that were added to an interface in the network of its first one."""
-    vips = []
-    for name, entries in state["interfaces"].items():
-        addresses = [ipaddress.ip_interface(f"{entry['address']}/{entry['prefix']}") for entry in entries]
-        ipv4 = [address for address in addresses if address.version == 4 and name != "lo"]
-        vips += [str(address.ip) for address in ipv4[1:] if address.ip in ipv4[0].network]
-    return vips

@@ -4,8 +4,9 @@
 
 from __future__ import annotations
 
+import ipaddress
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 
 from ...host.client import Endpoint
 from ...pipeline.types import Health
@@ -48,6 +49,16 @@ def list_served(state: State) -> list[str]:
     return [entry["address"] for entries in state["interfaces"].values() for entry in entries if state["balancer"]]
 
 
+def list_vips(state: State) -> list[str]:
+    """Return the IPv4 addresses that were added to an interface in the network of its first one."""
+    vips = []
+    for name, entries in state["interfaces"].items():
+        addresses = [ipaddress.ip_interface(f"{entry['address']}/{entry['prefix']}") for entry in entries]
+        ipv4 = [address for address in addresses if address.version == 4 and name != "lo"]
+        vips += [str(address.ip) for address in ipv4[1:] if address.ip in ipv4[0].network]
+    return vips
+
+
 def list_client_ports(state: State) -> list[Endpoint]:
     """Return where a balancer waits for clients."""
     return state["balancer"]["endpoints"] if state["balancer"] else []
@@ -87,8 +98,23 @@ def _check_service(states: Mapping[str, State]) -> list[str]:
     problems = [f"no Tomcat serves {path}/. Start one" for path in sorted(paths - served)]
     balancers = [state["balancer"] for state in states.values() if state["balancer"]]
     if balancers and not any(balancer["running"] for balancer in balancers):
-        problems.append("no balancer runs. Start Apache on one")
-    return problems
+        return [*problems, "no balancer runs. Start Apache on one"]
+    return problems + list(_check_stopped_balancers(states))
+
+
+def _check_stopped_balancers(states: Mapping[str, State]) -> Iterator[str]:
+    """Only a VIP takes the clients of a stopped Apache to another one."""
+    vips = {host: list_vips(state) for host, state in states.items() if state["balancer"]}
+    for host, state in states.items():
+        if not (state["balancer"] and state["balancer"]["is_stopped_by_hand"]):
+            continue
+        if vips[host]:
+            yield f"{host} has {vips[host][0]}, but its Apache was stopped by hand. Start it, or move the address"
+        elif not any(vips.values()):
+            yield (
+                f"{host}: Apache was stopped by hand, and the balancers share no VIP. So clients that use {host} are "
+                f"not served. Start it. If no client uses it now, add {host} to mod_jk_absent_members"
+            )
 
 
 def _check_redundancy(states: Mapping[str, State]) -> list[str]:

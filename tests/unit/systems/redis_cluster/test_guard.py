@@ -82,9 +82,14 @@ def test_the_files_of_the_last_two_starts_are_kept(data_dir: Path) -> None:
     assert [path.read_text() for path in sorted(data_dir.glob("before-start/*/aof/*.aof"))] == ["data 4", "data 5"]
 
 
-def test_a_full_disk_does_not_prevent_the_start(data_dir: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    with mock.patch("shutil.disk_usage", return_value=mock.Mock(free=1)):
+@pytest.mark.parametrize(("nodes", "delays"), [(MASTER + REPLICA, [mock.call(32)]), (MASTER, [])])
+def test_a_full_disk_only_delays_the_start_of_a_master_with_a_replica(
+    data_dir: Path, capsys: pytest.CaptureFixture[str], nodes: str, delays: list[object]
+) -> None:
+    (data_dir / "nodes.conf").write_text(nodes)
+    with mock.patch("shutil.disk_usage", return_value=mock.Mock(free=1)), mock.patch("time.sleep") as sleep:
         assert run_guard(data_dir) == 0
+    assert sleep.call_args_list == delays
     assert "too little free space" in capsys.readouterr().err
 
 

@@ -145,3 +145,17 @@ def test_verify_warns_of_given_up_redundancy_and_fails_without_service(world: Wo
     ]
     states["app1"]["instances"]["main"].update(is_stopped_by_hand=True, answers=False, serves=[])
     assert check_health(states).problems == ["no Tomcat serves /shop/. Start one"]
+
+
+@pytest.mark.parametrize(("holder", "problem"), [("", "share no VIP"), ("lb2", "has 192.0.2.10"), ("lb", "")])
+def test_a_stopped_apache_is_only_a_warning_if_another_one_has_the_vip(world: World, holder: str, problem: str) -> None:
+    states = {host: {**NEW_NODE, **state} for host, state in world.read_states(["app1"]).items()}
+    states["lb"]["balancer"]["workers"] = {}
+    states["lb2"] = {
+        **states["lb"],
+        "balancer": {**states["lb"]["balancer"], "running": False, "is_stopped_by_hand": True},
+    }
+    for host, own in (("lb", "192.0.2.1"), ("lb2", "192.0.2.2")):
+        addresses = [own, *["192.0.2.10"] * (host == holder)]
+        states[host]["interfaces"] = {"eth0": [{"address": address, "prefix": 24} for address in addresses]}
+    assert [problem in text for text in check_health(states).problems] == [True] * bool(problem)

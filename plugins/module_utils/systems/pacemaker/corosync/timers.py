@@ -22,6 +22,11 @@ _SETTLING = 100
 _REACTION = 1500
 
 
+def select_totem(keys: Mapping[str, str]) -> Totem:
+    """Return the options of the section totem, from keys as ``corosync-cmapctl`` names them."""
+    return {key.removeprefix("totem."): value for key, value in keys.items() if key.startswith("totem.")}
+
+
 def compute_token_timeout(totem: Totem, node_count: int) -> int:
     """Return after how long a silent node counts as lost: token + (nodes - 2) * token_coefficient."""
     coefficient = _get_option(totem, "token_coefficient", _TOKEN_COEFFICIENT)

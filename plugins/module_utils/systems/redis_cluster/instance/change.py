@@ -26,6 +26,7 @@ from ..topology.takeover import take_over
 from ..topology.transfer import call_all
 from ..types import InstanceConfig, NodeConfig, Preparation
 from ..unit import BOOT_MARKS
+from .aof import has_damaged_aof
 from .compare import ServerSettings, compare_instance
 from .data import keep_files, prepare_files
 from .guard import remove_record
@@ -79,8 +80,10 @@ class InstanceChange:
         with self._local.connect() as client:
             # An AOF that has a command under its former name cannot be loaded.
             renamed = client.credentials.renamed
-            needs_rewrite = renamed != self._wanted.config.renamed_commands and renamed.get("BGREWRITEAOF") != ""
-            if _wait_until_idle(client)["aof_enabled"] == "1" and needs_rewrite:
+            has_aof = _wait_until_idle(client)["aof_enabled"] == "1"
+            needs_rewrite = renamed != self._wanted.config.renamed_commands
+            needs_rewrite |= has_damaged_aof(client, self._local.started.config.get("dir"))
+            if has_aof and needs_rewrite and renamed.get("BGREWRITEAOF") != "":
                 client.call("BGREWRITEAOF")
                 _wait_until_idle(client)
             difference = compare_instance(self._wanted, tested, self._local.read_running(client))

@@ -29,6 +29,7 @@ COPIES = "before-start"
 MAX_COPIES = 2
 #: A copy is made only if this multiple of its size is free: one for the copy, two for the next snapshot and AOF.
 FREE_SPACE_FACTOR = 3
+FULL_DISK_BYTES = 2**20
 ADVICE = "Run the playbook redis_cluster_fix, which compares its keys with its shard first"
 
 
@@ -70,11 +71,7 @@ def remove_record(data_dir: str) -> None:
 
 def write_record(data_dir: Path, config_file: Path) -> None:
     """Write down what the next start is compared with. Raises OSError."""
-    config = config_file.read_text(encoding="utf-8", errors="replace")
-    address, appendonly = (
-        ["", *re.findall(rf"(?im)^\s*{name}\s+[\"']?([^\s\"']+)", config)][-1]
-        for name in ("cluster-announce-ip", "appendonly")
-    )
+    address, appendonly = (_read_setting(config_file, name) for name in ("cluster-announce-ip", "appendonly"))
     record = Record(
         directory=data_dir.name,
         address=address if address and _has_address(address) else "",
@@ -116,20 +113,39 @@ def link_data_files(data_dir: Path) -> None:
         os.link(path, link)
 
 
+def compute_start_delay_s(data_dir: Path, config_file: Path) -> float:
+    """Return how long a master on a full disk stays down, so that its replica is elected. Raises OSError, ValueError.
+
+    With ``appendfsync always`` it ends at the first write that it cannot save. Started at once, it would stay master.
+    """
+    nodes = data_dir / "nodes.conf"
+    if shutil.disk_usage(data_dir).free >= FULL_DISK_BYTES or not nodes.exists() or not _may_have_replicas(data_dir):
+        return 0
+    return 2 * int(_read_setting(config_file, "cluster-node-timeout") or 15000) / 1000 + 2
+
+
 def main(arguments: Sequence[str]) -> int:
-    """Return the exit code. A full disk is logged, and does not keep the server from starting."""
+    """Return the exit code. A full disk is logged, and may delay the start, but does not prevent it."""
     event, data_dir, config_file = arguments
     if refusal := find_refusal(data_dir):
         if event == "start":
             sys.stderr.write(f"The start is refused: {refusal}. {ADVICE}.\n")
         return int(event == "start")
     try:
+        if event == "start" and (delay_s := compute_start_delay_s(Path(data_dir), Path(config_file))):
+            sys.stderr.write(f"The disk is full. The start waits for {delay_s:g} s, so that a replica is elected.\n")
+            time.sleep(delay_s)
         write_record(Path(data_dir), Path(config_file))
         if event == "start":
             link_data_files(Path(data_dir))
     except (OSError, ValueError) as error:
         sys.stderr.write(f"The data in {data_dir} is not guarded: {error}\n")
     return 0
+
+
+def _read_setting(config_file: Path, name: str) -> str:
+    config = config_file.read_text(encoding="utf-8", errors="replace")
+    return str(["", *re.findall(rf"(?im)^\s*{name}\s+[\"']?([^\s\"']+)", config)][-1])
 
 
 def _read_record(data_dir: Path) -> Record:

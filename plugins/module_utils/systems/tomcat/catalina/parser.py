@@ -181,7 +181,8 @@ def _compute_peer_timeout_ms(engine: Element, reader: _AttributeReader) -> int:
     detectors = [
         entry for entry in engine.iter("Interceptor") if entry.get("className", "").endswith("FailureDetector")
     ]
-    sender_ms = max((reader.get_number(entry, "timeout", 3000) for entry in engine.iter("Transport")), default=3000)
+    # ParallelNioSender looks at its timeout only every five seconds, and no attribute changes that.
+    sender_ms = max([5000, *(reader.get_number(entry, "timeout", 3000) for entry in engine.iter("Transport"))])
     return sender_ms + max((reader.get_number(entry, "connectTimeout", 1000) for entry in detectors), default=0)
 
 
