@@ -373,3 +373,14 @@ def test_the_failure_of_a_service_is_tolerated_until_the_broken_node_has_cleaned
     ]
     assert all(is_measured and not command for _host, is_measured, command in readings[3:-3])
     assert readings[-3:] == [("n2", False, "forget"), ("n1", False, ""), ("n3", False, "")]
+
+
+def test_while_a_disk_is_full_the_client_judges_and_afterwards_the_nodes_do() -> None:
+    world = World()
+    steps: Any = [
+        {"fault": "disk_full", "target": "holder", "options": {"path": "/var"}},
+        {"fault": "heal", "target": "last"},
+    ]
+    world.play(drills=group_steps(steps), allow_data_loss=True)
+    readings = [request.state for _host, request in world.requests if request.state]
+    assert [reading.absent for reading in readings] == [[]] * 9

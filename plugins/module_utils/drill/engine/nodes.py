@@ -64,7 +64,7 @@ def request_settling(machine: Machine, node: str) -> Request:
     absent = [other for other in settings.nodes if other not in list_settling_nodes(machine)]
     return Request(
         node=arguments if arguments["wait_command"] or "start_unit" in arguments else None,
-        state=StateRequest(timeout_s, absent, is_fault_measured=True) if settings.system else None,
+        state=StateRequest(timeout_s, absent, is_fault_measured=True) if _can_judge_states(machine) else None,
         patience_s=timeout_s,
     )
 
@@ -90,7 +90,9 @@ def request_check(machine: Machine, node: str) -> Request:
         reads_clock=settings.may_break and node not in machine.clocks,
         restore=restore if restore and restore.node == node else None,
         node=arguments,
-        state=StateRequest(timeout_s, machine.broken_nodes, bool(machine.faults)) if settings.system else None,
+        state=StateRequest(timeout_s, machine.broken_nodes, bool(machine.faults))
+        if _can_judge_states(machine)
+        else None,
         patience_s=timeout_s if measurement else 0,
     )
 
@@ -152,6 +154,11 @@ def finish_check(machine: Machine, assess: Assess) -> Phase:
     if machine.measurement:
         return Phase.JUDGE
     return Phase.END if machine.error else Phase.CLIENT
+
+
+def _can_judge_states(machine: Machine) -> bool:
+    """A node with a full disk may leave and join again and again. Until it is healed, only the client can judge."""
+    return bool(machine.settings.system) and all(fault.planned.fault != "disk_full" for fault in machine.faults)
 
 
 def _share_time(machine: Machine, timeout_s: float) -> float:
