@@ -33,7 +33,21 @@ def example(request: pytest.FixtureRequest) -> Iterator[Example]:
 def list_leftovers(example: Example) -> list[str]:
     lab = example.lab
     on_nodes = [line for node in lab.state.nodes for line in lab.execute(node, "sh", "-c", LEFTOVERS)[1].splitlines()]
-    return [*on_nodes, *map(str, Path("/var/tmp").glob("steadfast-drill-*/*"))]
+    on_controller = Path("/var/tmp").glob("steadfast-drill-*/*")
+    return [*on_nodes, *(str(path) for path in on_controller if not is_of_another_lab(path, example))]
+
+
+def is_of_another_lab(run: Path, example: Example) -> bool:
+    """All controllers on this machine share /var/tmp."""
+    try:
+        targets = re.findall(r'"target": "([\d.]+)\.\d+"', "".join(path.read_text() for path in run.glob("*.json")))
+    except FileNotFoundError:
+        return True
+    return (
+        bool(targets)
+        and targets[0]
+        not in (example.directory / "lab-inventory.yml").read_text() + (example.directory / "inventory.yml").read_text()
+    )
 
 
 def test_the_drill_passes(example: Example) -> None:
