@@ -5,6 +5,8 @@
 bugfixes:
   - drill - the probe of Elasticsearch writes to every shard in each attempt, and keeps writes off a lost node.
   - drill - a service that the cluster manages is not started by the drill, and Pacemaker's record of its failure is cleaned up.
+  - drill - a node that is cut off no longer answers the ARP requests of its peers. Over SSH, that kept heartbeat from taking its services over.
+  - drill - the reports fail if the cluster is not healthy after a fault. A ``drill_max_downtime`` below the time of a failover is refused.
   - heartbeat - with ping nodes, a holder whose firewall drops all input releases its groups.
   - keepalived - verify names the check that has put an instance into the state fault.
   - mod_jk - verify fails if Apache was stopped by hand and no VIP takes its clients to another balancer.

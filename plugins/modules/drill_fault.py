@@ -174,7 +174,9 @@ options:
         description: Network interface of V(nic_down).
         type: str
       peers:
-        description: IP addresses or networks, for V(cut), V(icmp_drop) and V(loss). A multicast group can be named too.
+        description:
+          - IP addresses or networks, for V(cut), V(icmp_drop) and V(loss). A multicast group can be named too.
+          - With V(isolate), those that get no answer to ARP, although the node's own address stays open for SSH.
         type: list
         elements: str
       direction:

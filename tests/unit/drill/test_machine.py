@@ -384,3 +384,15 @@ def test_while_a_disk_is_full_the_client_judges_and_afterwards_the_nodes_do() ->
     world.play(drills=group_steps(steps), allow_data_loss=True)
     readings = [request.state for _host, request in world.requests if request.state]
     assert [reading.absent for reading in readings] == [[]] * 9
+
+
+def test_a_fault_that_would_heal_before_the_failover_is_refused() -> None:
+    world = World()
+    assert "Raise drill_max_downtime" in find_failure(world.play(max_downtime=1))
+    assert world.list_faults() == []
+
+
+def test_an_isolated_node_learns_the_addresses_of_its_peers() -> None:
+    world = World()
+    world.play(drills=group_steps([{"fault": "isolate", "target": "holder"}]))
+    assert world.list_faults()[0]["options"]["peers"] == ["10.0.0.2", "10.0.0.3"]

@@ -132,8 +132,18 @@ def test_one_drill_in_one_line_tells_what_its_verdict_rests_on(make_run: Make) -
 
 @pytest.mark.parametrize("extension", ["txt", "md", "html"])
 def test_the_timer_explains_the_outage(extension: str, make_run: Make, make_report: Make) -> None:
-    run = {**make_run(gap_us=4_700_000), "cause": "heartbeat_deadtime is 5 s"}
-    assert "4.7 s: heartbeat_deadtime is 5 s" in RENDERINGS[extension](make_report(run))
+    for budget_ms, text in ((5200, "4.7 s: heartbeat_deadtime is 5 s"), (650, "4.7 s, more than expected (heartbeat")):
+        run = {**make_run(gap_us=4_700_000, budgets={"*": budget_ms}), "cause": "heartbeat_deadtime is 5 s"}
+        assert text in RENDERINGS[extension](make_report(run))
+
+
+@pytest.mark.parametrize("extension", RENDERINGS)
+def test_a_cluster_that_has_not_recovered_fails_in_each_report(
+    extension: str, make_run: Make, make_report: Make
+) -> None:
+    report = make_report(make_run(error="The cluster is not healthy."))
+    assert report["verdict"] == "fail"
+    assert "The cluster is not healthy" in RENDERINGS[extension](report)
 
 
 def test_a_table_aligns() -> None:

@@ -174,6 +174,17 @@ def test_an_isolated_node_answers_only_for_ssh_at_its_own_address() -> None:
     assert not plan.needs_delay
 
 
+def test_an_isolated_node_answers_no_arp_of_a_peer_unless_ssh_comes_from_there() -> None:
+    facts = {"links": {"eth0": LINK}, "nft": True, "egress": True, "connection": SSH}
+    plan = planned("isolate", facts, peers=["192.0.2.12", "fe80::12", SSH["client"]])
+    assert [line.strip() for line in plan.shown.splitlines() if line.endswith(("accept", "drop"))][:4] == [
+        "arp saddr ip 0.0.0.0 drop",
+        "arp saddr ip 192.0.2.12 drop",
+        "ip6 saddr fe80::12 drop",
+        "ip daddr 192.0.2.11 tcp dport 2222 accept",
+    ]
+
+
 def test_without_nftables_an_isolated_node_loses_its_links_after_the_answer() -> None:
     plan = planned("isolate", {"links": {"eth0": LINK, "eth1": LINK}, "nft": False, "egress": False, "connection": SSH})
     assert words_of(plan.start) == ["ip link set dev eth0 down", "ip link set dev eth1 down"]

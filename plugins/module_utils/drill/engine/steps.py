@@ -185,7 +185,7 @@ def _fill_options(
         options["on_command"] = ["env", f"NODE={target}", *options["on_command"]]
     if fault in _BY_HOOK:
         options["hook_environment"] = dict(settings.power_environment)
-    if peers := step.get("from"):
+    if peers := step.get("from") or ["others"] * (fault == "isolate"):
         # A VIP moves, and a bridge of Docker has the same address on every node.
         shared = {settings.vip, *(cluster.profile.vips if cluster.profile else ()), *cluster.facts[target]["addresses"]}
         nodes = settings.nodes if "others" in peers else peers

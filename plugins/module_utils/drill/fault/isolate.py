@@ -9,11 +9,11 @@ for it. Only Ansible's SSH port stays open, so that the controller can end the f
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from . import nic
 from .model import Kind, Plan, Question, Refusal, run
-from .packets import removal, table_of
+from .packets import checked_peers, removal, table_of
 from .types import Arguments, Facts
 
 _ASKS: Mapping[str, Question] = {
@@ -37,6 +37,8 @@ def plan_isolation(arguments: Arguments, facts: Facts) -> Plan:
     lines = [f"create table netdev {table}", f"table netdev {table} {{"]
     for hook, own_end in (("ingress", "d"), ("egress", "s")):
         lines += [f"  chain {hook}_all {{", f"    type filter hook {hook} devices = {{ {devices} }} priority -500"]
+        peers = arguments.get("peers", ()) if hook == "ingress" else ()
+        lines += [f"    {rule} drop" for rule in _list_peer_rules(peers, facts["connection"])]
         lines += [f"    {rule} accept" for rule in _list_ssh_rules(facts["connection"], own_end)]
         lines += ["    counter drop", "  }"]
     script = "\n".join([*lines, "}", ""])
@@ -47,6 +49,16 @@ def plan_isolation(arguments: Arguments, facts: Facts) -> Plan:
         check=(run(["nft", "list", "table", "netdev", table], seconds=20),),
         shown=script,
     )
+
+
+def _list_peer_rules(peers: Sequence[str], connection: Mapping[str, str]) -> list[str]:
+    """A peer that gets an answer to ARP takes this machine for alive. Its probes have no sender (RFC 5227)."""
+    if not (peers and connection):
+        return []
+    client = ipaddress.ip_address(connection["client"].partition("%")[0])
+    addresses = [peer for peer in checked_peers(peers) if client not in ipaddress.ip_network(peer)]
+    rules = [f"ip6 saddr {peer}" if ":" in peer else f"arp saddr ip {peer}" for peer in addresses]
+    return ["arp saddr ip 0.0.0.0", *rules]
 
 
 def _list_ssh_rules(connection: Mapping[str, str], own_end: str) -> list[str]:
@@ -80,4 +92,4 @@ def _plan_links_down(facts: Facts) -> Plan:
     )
 
 
-ISOLATE = Kind("isolate", (), plan_isolation, lambda _arguments: _ASKS)
+ISOLATE = Kind("isolate", ("peers",), plan_isolation, lambda _arguments: _ASKS)

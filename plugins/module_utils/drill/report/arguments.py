@@ -54,6 +54,8 @@ class ReportArguments(TypedDict, total=False):
     budgets: Budgets
     cause: str
     notes: list[str]
+    #: why the series ends after this drill, or ''
+    error: str
 
 
 class ReportReply(TypedDict):
@@ -84,6 +86,7 @@ def read_run(arguments: ReportArguments) -> Run:
             budgets=parse_budgets(arguments.get("budgets", {})),
             cause=arguments.get("cause", ""),
             notes=arguments.get("notes", []),
+            error=arguments.get("error", ""),
         )
     )
 

@@ -21,8 +21,8 @@ from ..timeline.accounting import account
 from ..timeline.analysis import ProbeAnalysis, analyse
 from ..timeline.strip import latency_bins, state_segments
 from ..verdict.budget import Budget, budget_for
-from ..verdict.judge import Evidence, Result, judge, overall
-from ..verdict.measures import measures_of, measures_of_writes
+from ..verdict.judge import Evidence, Result, Row, judge, overall
+from ..verdict.measures import HEALTH, measures_of, measures_of_writes
 from .scale import focus_window
 from .schema import SCHEMA, SCHEMA_VERSION
 from .types import EventResult, ProbeResult, Report, Run, Span
@@ -58,6 +58,7 @@ class RunInput:
     budgets: Mapping[str, Budget] = field(default_factory=dict)
     cause: str = ""
     notes: Sequence[str] = ()
+    error: str = ""
 
 
 def new_report(title: str, now_ns: int, about: Optional[Mapping[str, str]] = None) -> Report:
@@ -100,6 +101,8 @@ def build_run(given: RunInput) -> Run:
         evidence = Evidence(measures, analysis.sent, analysis.ok, analysis.recovered, interval_us, analysis.hidden_us)
         rows += judge(spec["name"], evidence, budget_for(given.budgets, spec["name"], spec["kind"]))
         probes.append(_probe(spec, moved, analysis, measures))
+    if given.error:
+        rows.append(Row("cluster", HEALTH.name, None, None, Result.FAIL, given.error.rstrip(".")))
     footer = recording.footer or {}
     run: Run = {
         "id": given.run_id,

@@ -69,6 +69,9 @@ def explain_outage(run: Run) -> str:
     outage_us = find_longest_outage_us(run)
     if not outage_us:
         return "no outage"
+    is_breached = any(row["measure"] == "outage_us" and row["result"] == "fail" for row in run["verdicts"])
+    if is_breached and run.get("cause"):
+        return f"{format_seconds(outage_us / 1000)}, more than expected ({run['cause']}). See the events in the report"
     return ": ".join(filter(None, [format_seconds(outage_us / 1000), run.get("cause")]))
 
 

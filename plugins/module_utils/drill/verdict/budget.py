@@ -44,7 +44,7 @@ def parse_budgets(raw: Budgets) -> dict[str, Budget]:
     Values: a number, the outage in ms; or ``{outage_ms: …, errors: …, blind_ms: …}``.
     Raises BudgetError naming every mistake.
     """
-    keys = {measure.budget_key: measure for measure in MEASURES.values()}
+    keys = {measure.budget_key: measure for measure in MEASURES.values() if measure.budget_key}
     errors: list[str] = []
     found: dict[str, Budget] = {}
     for probe, value in raw.items():

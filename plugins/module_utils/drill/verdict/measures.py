@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from ..timeline.accounting import Account
 from ..timeline.analysis import ProbeAnalysis
 
-__all__ = ["MEASURES", "Measure", "measures_of", "measures_of_writes", "show_us"]
+__all__ = ["HEALTH", "MEASURES", "Measure", "measures_of", "measures_of_writes", "show_us"]
 
 
 @dataclass(frozen=True)
@@ -50,7 +50,10 @@ def show_us(value: int) -> str:
     return f"{sign}{size / 1_000_000:.1f} s"
 
 
+#: whether the cluster has recovered. It has no value and no budget, and is reported only if it fails.
+HEALTH = Measure("health", "", "health", False)
 _ROWS = (
+    HEALTH,
     Measure("outage_us", "outage_ms", "outage", True),
     Measure("longest_outage_us", "longest_outage_ms", "longest outage", True),
     Measure("errors", "errors", "attempts lost", False),
