@@ -371,7 +371,8 @@ def test_the_failure_of_a_service_is_tolerated_until_the_broken_node_has_cleaned
         for host, request in world.requests
         if request.state
     ]
-    assert all(is_measured and not command for _host, is_measured, command in readings[3:-3])
+    assert all(is_measured and not command for _host, is_measured, command in readings[3:-6])
+    assert readings[-6] == ("n2", True, "forget")
     assert readings[-3:] == [("n2", False, "forget"), ("n1", False, ""), ("n3", False, "")]
 
 
@@ -386,10 +387,17 @@ def test_while_a_disk_is_full_the_client_judges_and_afterwards_the_nodes_do() ->
     assert [reading.absent for reading in readings] == [[]] * 9
 
 
-def test_a_fault_that_would_heal_before_the_failover_is_refused() -> None:
+@pytest.mark.parametrize("budgets", [{}, {"*": 8000}])
+def test_a_fault_that_would_heal_before_the_failover_is_refused(budgets: Any) -> None:
     world = World()
-    assert "Raise drill_max_downtime" in find_failure(world.play(max_downtime=1))
+    assert "Raise drill_max_downtime" in find_failure(world.play(max_downtime=1, budgets=budgets))
     assert world.list_faults() == []
+
+
+def test_a_short_interruption_is_not_explained_by_the_timers_of_a_failover() -> None:
+    world = World()
+    world.play(drills=group_steps([{"fault": "isolate", "target": "holder", "max_seconds": 1}]))
+    assert world.list_reports()[0]["cause"].startswith("the fault ends by itself after 1 s")
 
 
 def test_an_isolated_node_learns_the_addresses_of_its_peers() -> None:

@@ -151,10 +151,10 @@ def _check_steps(machine: Machine, steps: Sequence[PlannedStep]) -> None:
         for name in (name for name in {**settings.budgets, **planned.step.get("budgets", {})} if name not in known):
             raise DrillError(f"A budget has no effect: there is no probe {suggest_word(name, known)}.")
         # A step with its own max_seconds may be a short interruption on purpose.
-        if planned.bound and "max_seconds" not in planned.step and 1000 * planned.max_seconds < planned.bound.outage_ms:
+        if planned.missed_failover_ms and not planned.step.get("max_seconds"):
             raise DrillError(
                 f"'{planned.title}' would heal before the cluster has failed over, which may take "
-                f"{format_seconds(planned.bound.outage_ms)}. Raise drill_max_downtime."
+                f"{format_seconds(planned.missed_failover_ms)}. Raise drill_max_downtime."
             )
         if planned.target == machine.client:
             raise DrillError(f"'{planned.title}' would break the client {machine.client}. Set another drill_client.")

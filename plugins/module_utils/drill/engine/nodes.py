@@ -62,8 +62,12 @@ def request_settling(machine: Machine, node: str) -> Request:
     timeout_s = _share_time(machine, max(settings.timeout_seconds, 2 * machine.current.planned.watch_s))
     arguments = _build_arguments(machine, node, _get_settled_command(machine, node), timeout_s)
     absent = [other for other in settings.nodes if other not in list_settling_nodes(machine)]
+    planned = machine.current.planned
+    if node == planned.target and planned.cleanup_command and not machine.faults:
+        # The service may move back now, and the probes have to see that.
+        arguments["heal_command"] = planned.cleanup_command
     return Request(
-        node=arguments if arguments["wait_command"] or "start_unit" in arguments else None,
+        node=arguments if arguments["wait_command"] or arguments.keys() & {"start_unit", "heal_command"} else None,
         state=StateRequest(timeout_s, absent, is_fault_measured=True) if _can_judge_states(machine) else None,
         patience_s=timeout_s,
     )
@@ -82,7 +86,8 @@ def request_check(machine: Machine, node: str) -> Request:
     if measurement and node not in measurement.visited:
         wanted["log"] = commands.log or (_JOURNAL if arguments["environment"]["UNIT"] else "")
         if is_whole_again and node == measurement.planned.target:
-            arguments["heal_command"] = measurement.planned.heal_command
+            planned = measurement.planned
+            arguments["heal_command"] = planned.step.get("heal_command") or planned.cleanup_command
     arguments["commands"] = {name: command for name, command in wanted.items() if command}
     restore = machine.round.restore
     return Request(

@@ -72,8 +72,10 @@ class PlannedStep:
     max_seconds: float
     #: a unit that the fault kills and that the cluster does not watch, so that the drill has to start it again; or ''
     restarts_unit: str = ""
-    #: runs on the target when all faults are healed
-    heal_command: str = ""
+    #: see ``Profile``; it runs when all faults are healed
+    cleanup_command: str = ""
+    #: milliseconds that a failover may take by the timers, if the dead man's switch heals the fault sooner; or 0
+    missed_failover_ms: float = 0
 
     @property
     def fault(self) -> str:
@@ -108,6 +110,10 @@ def plan_steps(
             options["managed"] = True
         is_recorded = effect in (Effect.SERVICE, Effect.FULL_DISK)
         cleanup = cluster.profile.cleanup_command if cluster.profile and is_recorded else ""
+        max_seconds = step.get("max_seconds") or settings.max_downtime or round(seconds)
+        lasts = step["fault"] not in (*RETURNS, "process_kill", "reboot")
+        missed_ms = bound.outage_ms if bound and lasts and 1000 * max_seconds < bound.outage_ms else 0
+        cause = f"the fault ends by itself after {max_seconds:g} s, which may be before a failover" if missed_ms else ""
         planned.append(
             PlannedStep(
                 step=step,
@@ -118,12 +124,12 @@ def plan_steps(
                 is_healed=is_healed,
                 budgets=budgets,
                 bound=bound if is_derived else None,
-                cause=bound.cause if bound else "",
+                cause=cause or (bound.cause if bound else ""),
                 watch_s=watch_s if is_derived else 0,
-                max_seconds=step.get("max_seconds") or settings.max_downtime or round(seconds),
+                max_seconds=max_seconds,
+                missed_failover_ms=missed_ms,
                 restarts_unit=options.get("unit", "") if is_unwatched and step["fault"] == "process_kill" else "",
-                heal_command=step.get("heal_command")
-                or (before.heal_command if before and step["fault"] in RETURNS else cleanup),
+                cleanup_command=before.cleanup_command if before and step["fault"] in RETURNS else cleanup,
             )
         )
     return planned
