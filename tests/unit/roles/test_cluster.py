@@ -30,6 +30,7 @@ STATUS = {
 }  # fmt: skip
 MASTER = {
     "running": True, "pid": 0, "is_foreign": False, "is_in_maintenance": False, "shared_hash": "1", "members": ["n1"],
+    "failed_scripts": [],
     "is_edited": False, "not_checked": [], "offers": [], "is_enabled": True, "manual_stop": "", "standby_offers": [],
     "macs": [], "neighbours": {}, "held_here": ["web"], "vips": [VIP], "os_family": "Debian",
     "default_interface": "eth0", "instances": {"web": {

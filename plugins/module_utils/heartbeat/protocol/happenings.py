@@ -22,7 +22,7 @@ _CODES_BY_KIND = {
     # ... is being handed to another one
     "given": "failback standby takeover-asked ping-better carrier-lost addresses-removed shutdown",
     # ... has been, or is, taken down here
-    "released": "shutdown-alone shutdown-unanswered handed-over deaf-peer swept vanished",
+    "released": "shutdown-alone shutdown-unanswered handed-over deaf-peer input-dropped swept vanished",
     # a planned move that was undone, or a hold that outlived a pause
     "kept": "target-gone target-silent woke-holding back-holding peer-back",
     "conflict": "conflict-lost conflict-won conflict-over address-by-hand address-stays address-at-peer address-own"
