@@ -99,6 +99,16 @@ def test_a_killed_web_server_is_started_again(example: Example) -> None:
     assert example.lab.execute("web1", "systemctl", "is-active", "nginx")[0] == 0
 
 
+@pytest.mark.parametrize("example", ["heartbeat", "pacemaker"], indirect=True)
+def test_a_service_that_cannot_start_moves_and_the_cluster_forgets_that(example: Example) -> None:
+    broken = {"fault": "service_stop", "options": {"unit": "nginx.service", "broken": True}}
+    # A start that fails takes longer than the restart for which the budget is derived.
+    series = [{**broken, "budgets": {"*": 60000}}, {"fault": "heal", "target": "last"}]
+    example.check_playbook(*COMMAND, "-e", json.dumps({"drill_series": series, "drill_report_dir": "build/broken"}))
+    assert [example.lab.execute(node, "systemctl", "is-active", "nginx")[0] for node in example.nodes].count(0) == 1
+    example.check_playbook(f"steadfast.ha.{example.system}_verify")
+
+
 @pytest.mark.parametrize("example", ["readme"], indirect=True)
 def test_an_interrupted_drill_heals_the_cluster_and_leaves_no_files(example: Example) -> None:
     with example.start_playbook(*COMMAND, "-e", "drill_fault=isolate", "-e", "drill_timeout_seconds=10") as process:
