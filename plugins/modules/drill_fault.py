@@ -129,9 +129,12 @@ options:
         type: str
       managed:
         description:
-          - With V(service_stop) and V(service_start), a cluster starts the unit where it belongs. So this module never
-            starts it, because it may run on another node by then.
+          - With V(service_stop) and V(service_start), a cluster starts the unit where it belongs. It may run on another
+            node by then. So this module starts it only while this node has O(options.vip).
         type: bool
+      vip:
+        description: With O(options.managed), the address that moves with the unit.
+        type: str
       broken:
         description:
           - With V(service_stop), the unit cannot be started again before the fault heals, whoever tries. For
@@ -354,6 +357,7 @@ OPTIONS = {
     "unit": {"type": "str"},
     "broken": {"type": "bool"},
     "managed": {"type": "bool"},
+    "vip": {"type": "str"},
     "pattern": {"type": "str"},
     "processes": {"type": "str", "choices": ["main", "all"]},
     "limit": {"type": "int"},

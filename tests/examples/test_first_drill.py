@@ -43,11 +43,8 @@ def is_of_another_lab(run: Path, example: Example) -> bool:
         targets = re.findall(r'"target": "([\d.]+)\.\d+"', "".join(path.read_text() for path in run.glob("*.json")))
     except FileNotFoundError:
         return True
-    return (
-        bool(targets)
-        and targets[0]
-        not in (example.directory / "lab-inventory.yml").read_text() + (example.directory / "inventory.yml").read_text()
-    )
+    inventories = "".join(path.read_text() for path in example.directory.glob("*inventory.yml"))
+    return bool(targets) and targets[0] not in inventories
 
 
 def test_the_drill_passes(example: Example) -> None:
@@ -107,6 +104,19 @@ def test_a_service_that_cannot_start_moves_and_the_cluster_forgets_that(example:
     example.check_playbook(*COMMAND, "-e", json.dumps({"drill_series": series, "drill_report_dir": "build/broken"}))
     assert [example.lab.execute(node, "systemctl", "is-active", "nginx")[0] for node in example.nodes].count(0) == 1
     example.check_playbook(f"steadfast.ha.{example.system}_verify")
+
+
+@pytest.mark.parametrize("example", ["pacemaker"], indirect=True)
+def test_a_service_that_the_cluster_does_not_restart_is_started_by_the_drill(example: Example) -> None:
+    manage = ("web1", "crm_resource", "--resource=web-server", "--meta", "--set-parameter=is-managed", "-v")
+    assert example.lab.execute(*manage, "false")[0] == 0
+    try:
+        series = [{"fault": "service_stop", "options": {"unit": "nginx.service"}, "budgets": {"*": 1000}}]
+        variables = {"drill_series": series, "drill_timeout_seconds": 15, "drill_report_dir": "build/unmanaged"}
+        assert "stops nginx.service" in example.run_playbook(*COMMAND, "-e", json.dumps(variables))[1]
+        assert [example.lab.execute(node, "systemctl", "is-active", "nginx")[0] for node in example.nodes].count(0) == 1
+    finally:
+        example.lab.execute(*manage, "true")
 
 
 @pytest.mark.parametrize("example", ["readme"], indirect=True)

@@ -360,6 +360,7 @@ def test_a_service_that_the_cluster_may_have_moved_is_not_started(unit: str, is_
     stop: Any = {"fault": "service_stop", "target": "holder", "options": {"unit": unit}}
     world.play(drills=group_steps([stop, {"fault": "service_start", "target": "last"}]))
     assert [fault["options"].get("managed", False) for fault in world.list_faults()] == [is_managed] * 2
+    assert ["vip" in fault["options"] for fault in world.list_faults()] == [is_managed] * 2
 
 
 def test_the_failure_of_a_service_is_tolerated_until_the_broken_node_has_cleaned_it_up() -> None:

@@ -43,7 +43,7 @@ def test_a_stopped_service_is_started_again() -> None:
     assert not plan.instant
 
 
-def test_a_service_of_the_cluster_is_never_started() -> None:
+def test_a_service_of_the_cluster_is_not_started_without_its_vip() -> None:
     stop, start = (
         planned(kind, {"unit": UNIT}, unit="nginx", managed=True) for kind in ("service_stop", "service_start")
     )

@@ -41,3 +41,10 @@ def test_strings_from_the_command_line_get_their_types() -> None:
 def test_an_error_names_the_variable(variables: dict[str, Any], error: str) -> None:
     with pytest.raises(collection_errors.ValidationError, match=error):
         resolve(**variables)
+
+
+def test_a_number_with_a_unit_gets_a_plain_message() -> None:
+    with pytest.raises(
+        collection_errors.ValidationError, match=r"x_ms: '2s' is not a number\. Write it without a unit"
+    ):
+        resolve_variables({"x_ms": {"type": "float"}}, {"x_ms": "2s"}, lambda value: value)

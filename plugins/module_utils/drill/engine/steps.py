@@ -105,9 +105,8 @@ def plan_steps(
         )
         if not is_derived:
             seconds = max(seconds, _DEFAULT_S if is_healed else _UNTIL_RETURN_S)
-        is_managed = cluster.profile is not None and _is_among(options.get("unit", ""), cluster.profile.managed_units)
-        if is_managed and step["fault"] in ("service_stop", "service_start"):
-            options["managed"] = True
+        if cluster.profile and step["fault"] in ("service_stop", "service_start"):
+            options.update(_build_start_options(cluster.profile, options.get("unit", "")))
         is_recorded = effect in (Effect.SERVICE, Effect.FULL_DISK)
         cleanup = cluster.profile.cleanup_command if cluster.profile and is_recorded else ""
         max_seconds = step.get("max_seconds") or settings.max_downtime or round(seconds)
@@ -209,6 +208,13 @@ def _classify(
     if step["fault"] in ("service_stop", "process_kill", "freeze") and not is_own_unit:
         return Effect.SERVICE
     return Effect.SILENCE if options.get("method") == "forced" else _EFFECTS.get(step["fault"])
+
+
+def _build_start_options(profile: Profile, unit: str) -> FaultOptions:
+    """With several addresses, it is not known which one the unit moves with."""
+    if not _is_among(unit, profile.managed_units):
+        return {}
+    return {"managed": True, "vip": profile.vips[0]} if len(set(profile.vips)) == 1 else {"managed": True}
 
 
 def _is_among(unit: str, units: Sequence[str]) -> bool:

@@ -12,6 +12,7 @@ __all__ = ["SERVICE_START", "SERVICE_STOP", "require_running"]
 
 # Longer than systemd's own default for a stop that hangs (TimeoutStopSec=90).
 JOB_SECONDS = 120.0
+_START_WITH_VIP = '[ -z "$(ip -oneline address show to "$1")" ] || systemctl start "$0"'
 
 
 def _asks(arguments: Arguments) -> Mapping[str, Question]:
@@ -28,7 +29,11 @@ def require_running(unit: str, facts: Facts) -> None:
 
 
 def _start_unit(unit: str, arguments: Arguments) -> Step:
-    return run(["true"] if arguments.get("managed") else ["systemctl", "start", unit], seconds=JOB_SECONDS)
+    if not arguments.get("managed"):
+        return run(["systemctl", "start", unit], seconds=JOB_SECONDS)
+    # A cluster that does not monitor the unit has not moved it, and will not start it either.
+    vip = arguments.get("vip")
+    return run(["sh", "-c", _START_WITH_VIP, unit, vip] if vip else ["true"], seconds=JOB_SECONDS)
 
 
 def plan_stop(arguments: Arguments, facts: Facts) -> Plan:
@@ -63,12 +68,12 @@ def plan_start(arguments: Arguments, facts: Facts) -> Plan:
     if facts["unit"]["load"] != "loaded":
         raise Refusal(f"There is no unit {unit} on this node ({facts['unit']['load'] or 'systemd does not answer'}).")
     return Plan(
-        words=f"leaves the start of {unit} to the cluster" if arguments.get("managed") else f"starts {unit}",
+        words=f"starts {unit}, unless the cluster may have moved it" if arguments.get("managed") else f"starts {unit}",
         start=(_start_unit(unit, arguments),),
         instant=False,
         ends=(("service_stop", {"unit": arguments["unit"]}),),
     )
 
 
-SERVICE_STOP = Kind("service_stop", ("unit", "broken", "managed"), plan_stop, _asks, needs=("unit",))
-SERVICE_START = Kind("service_start", ("unit", "managed"), plan_start, _asks, needs=("unit",), takes_node=False)
+SERVICE_STOP = Kind("service_stop", ("unit", "broken", "managed", "vip"), plan_stop, _asks, needs=("unit",))
+SERVICE_START = Kind("service_start", ("unit", "managed", "vip"), plan_start, _asks, needs=("unit",), takes_node=False)

@@ -14,6 +14,7 @@ class FaultOptions(TypedDict, total=False):
     unit: str
     broken: bool
     managed: bool
+    vip: str
     pattern: str
     processes: str
     limit: int
