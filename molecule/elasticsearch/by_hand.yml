@@ -27,6 +27,34 @@
       ansible.builtin.command: nft delete table inet scenario
       changed_when: true
 
+- name: Ask for data in RAM, and damage a file
+  hosts: node1
+  gather_facts: false
+  tasks:
+    - name: Expect that a data directory in RAM is refused
+      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
+      vars:
+        scenario_arguments: [steadfast.ha.elasticsearch, --extra-vars=elasticsearch_data_dir=/run/esdata]
+        scenario_passes: false
+        scenario_once: /run/esdata is in RAM
+
+    - name: Damage the file of the settings
+      ansible.builtin.shell: "echo 'bad: [' >> /etc/elasticsearch/elasticsearch.yml"
+      changed_when: true
+
+    - name: Expect that verify warns of that file
+      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
+      vars:
+        scenario_arguments: [steadfast.ha.elasticsearch_verify]
+        scenario_passes: true
+        scenario_once: is damaged, so the node may not start again
+
+    - name: Repair the file
+      ansible.builtin.lineinfile:
+        path: /etc/elasticsearch/elasticsearch.yml
+        line: "bad: ["
+        state: absent
+
 - name: Stop a node by hand
   hosts: node3
   gather_facts: false

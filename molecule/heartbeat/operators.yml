@@ -38,6 +38,47 @@
             if systemctl is-active heartbeat; then exit 1; fi
             systemctl start heartbeat
 
+        - name: Plan to take the service out of its group
+          playbook: heartbeat
+          options: [--check]
+          with:
+            <<: *running
+            heartbeat_deadtime: "6"
+            heartbeat_vip_groups:
+              - "{{ hostvars.node1.heartbeat_vip_groups[0] }}"
+              - "{{ hostvars.node1.heartbeat_vip_groups[1] | combine({'services': []}) }}"
+          says: node. reload steadfast-page(.service)? ends
+
+        - name: Install a service that does not start
+          shell: |
+            {{ on_all }} 'printf "[Service]\nType=oneshot\nExecStart=/bin/false\n" > /etc/systemd/system/broken.service; systemctl daemon-reload'; done
+        - name: Put it before the service of a group
+          playbook: heartbeat
+          with:
+            <<: *running
+            heartbeat_deadtime: "6"
+            heartbeat_vip_groups:
+              - "{{ hostvars.node1.heartbeat_vip_groups[0] }}"
+              - "{{ hostvars.node1.heartbeat_vip_groups[1] | combine({'services': ['broken.service', 'steadfast-page']}) }}"
+          fails: true
+          says: "^(?!(.*failed to start group){2}).*start of broken.service, and a failover if that fails.*failed to start group.*hbctl cleanup"
+        - name: See that clients are served
+          at: client
+          shell: timeout 30 bash -c 'until echo > /dev/tcp/{{ hostvars.node1.lab_networks.service.vips[1] }}/8080; do sleep 1; done'
+        - {name: Take it out again, playbook: heartbeat, with: {<<: *running, heartbeat_deadtime: "6"}}
+
+        - {name: Pause the monitoring, at: node1, shell: hbctl pause}
+        - {name: Verify with the pause, playbook: heartbeat_verify, says: monitoring is paused}
+        - name: End the pause, and mask the service on its standby
+          at: node1
+          shell: hbctl resume; mv /etc/systemd/system/steadfast-page.service /root; systemctl mask steadfast-page
+        - {name: Verify with the mask, playbook: heartbeat_verify, fails: true, says: "node1: it cannot start steadfast-page, which is masked"}
+        - {name: Unmask it, at: node1, shell: systemctl unmask steadfast-page; mv /root/steadfast-page.service /etc/systemd/system; systemctl daemon-reload}
+
+        - {name: Send a group away from its home, at: node1, shell: hbctl standby local}
+        - {name: Plan another dead time, playbook: heartbeat, options: [--check], with: *running, says: "^(?!.*moves to).*node2 reload nothing"}
+        - {name: Bring it home, at: node1, shell: hbctl takeover local}
+
         - name: Put both nodes on one machine of Hyper-V, and let them install updates
           shell: |
             {{ on_all }} 'mkdir /var/lib/hyperv; printf "PhysicalHostName\0\0hv1\0" > /var/lib/hyperv/.kvp_pool_3

@@ -10,7 +10,8 @@
       ansible.builtin.include_tasks: ../pacemaker/tasks/step.yml
       loop_control: {loop_var: step, label: "{{ step.name }}"}
       vars:
-        on_all: for node in node1 node2 node3; do env STEADFAST_LAB={{ hostvars.node1.lab_name }} {{ hostvars.node1.lab_driver }} exec $node -- sh -ec
+        lab: env STEADFAST_LAB={{ hostvars.node1.lab_name }} {{ hostvars.node1.lab_driver }}
+        on_all: for node in node1 node2 node3; do {{ lab }} exec $node -- sh -ec
       loop:
         - {name: Stop and disable the last backup, at: node3, shell: systemctl disable --now keepalived}
         - name: Change the group meanwhile
@@ -43,3 +44,20 @@
         - {name: Make the files look as if written by hand, shell: "{{ on_all }} 'sed -i.role /^#/d /etc/keepalived/keepalived.conf'; done"}
         - {name: Verify such a group, playbook: keepalived_verify, says: "this role did not write keepalived.conf, so the files were not compared"}
         - {name: Put the files back, shell: "{{ on_all }} 'mv /etc/keepalived/keepalived.conf.role /etc/keepalived/keepalived.conf'; done"}
+
+        - name: Move the configuration into an included file, and cut a backup off
+          shell: |
+            {{ on_all }} 'cd /etc/keepalived; mkdir conf.d; mv keepalived.conf conf.d/a.conf
+              echo "include /etc/keepalived/conf.d/*.conf" > keepalived.conf; systemctl reload keepalived'; done
+            {{ lab }} partition node3 node1,node2
+            {{ lab }} exec node3 -- timeout 60 sh -c 'until ip address | grep -F {{ hostvars.node1.lab_networks.service.vips[0] }}/; do sleep 1; done'
+        - {name: Verify with two masters, playbook: keepalived_verify, fails: true, says: web has 2 masters}
+        - name: Undo both
+          shell: |
+            {{ lab }} heal
+            {{ on_all }} 'cd /etc/keepalived; mv conf.d/a.conf keepalived.conf; rmdir conf.d; systemctl reload keepalived'; done
+        - name: Mistype an address
+          playbook: keepalived
+          with: {keepalived_instances: [{name: web, addresses: [{ip: 192.0.2.300}]}]}
+          fails: true
+          says: "keepalived_instances.*192.0.2.300.* is not an IP address"

@@ -10,7 +10,7 @@
     steps:
       - {name: Begin a maintenance, playbook: pacemaker_maintenance}
       - name: Declare a resource meanwhile
-        with: {pacemaker_resources: [{name: extra, agent: "ocf:pacemaker:Dummy"}]}
+        with: {pacemaker_resources: [&extra {name: extra, agent: "ocf:pacemaker:Dummy"}]}
         says: "Note: maintenance-mode is on"
       - {name: End the maintenance, playbook: pacemaker_maintenance, with: {maintenance: false}, says: "holds [^;]*extra"}
       - {name: Move the resource, playbook: pacemaker_move, with: &first {resource: extra, node: node1}}
@@ -23,6 +23,16 @@
           if cibadmin -Q | grep cli-prefer; then exit 1; fi
           crm_resource --move -r extra -N node1 --lifetime PT10S; sleep 11; crm_resource --wait
       - {name: Move it after that time, playbook: pacemaker_move, with: {resource: extra, node: node2}, says: "node2 holds [^;]*extra"}
+      - {name: Put it into a group, with: &group {pacemaker_resources: [*extra], pacemaker_groups: [{name: extras, members: [extra]}]}}
+      - name: Stop the group, and switch its management off
+        at: node1
+        shell: pcs resource disable extras --wait; pcs resource meta extras is-managed=false maintenance=true
+      - {name: Run the playbook with that group, with: *group}
+      - name: See that the three switches stay, and take the group away
+        at: node1
+        shell: |
+          test "$(cibadmin --query --xpath '//group[@id="extras"]/meta_attributes' | grep -cE 'target-role|is-managed|maintenance')" = 3
+          pcs resource ungroup extras
       - name: Leave the cluster as a run does that ends between stop and start
         at: node1
         shell: crm_attribute -t crm_config -n maintenance-mode --id=steadfast-maintenance-mode -v true; crm_resource --wait; pcs cluster stop --all

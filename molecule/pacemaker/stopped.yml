@@ -17,7 +17,8 @@
         with: {pacemaker_scope: full, pacemaker_corosync_logging: {syslog_priority: info}}
         says: "left alone: location constraint location-web-node2--INFINITY.*node3. corosync.service was stopped by hand and stays stopped"
       - {name: Try to restart the whole cluster, with: {pacemaker_cluster_name: other}, fails: true, says: would fence node3}
-      - {name: Verify without these nodes, playbook: pacemaker_verify, says: "if node1 fails, no other node may run web"}
+      - {name: Verify without these nodes, playbook: pacemaker_verify, says: "keep these resources off node2.*if node1 fails, no other node may run web"}
+      - {name: Clean up without these nodes, playbook: pacemaker_cleanup, with: {node: node1}, says: "node3 is offline, and cannot take over"}
       - name: See that it has the file and stays stopped, and follow the advice
         at: node3
         shell: |

@@ -110,6 +110,8 @@
             {{ tools }}
             on node1 ip link set eth0 down
             eventually serves node2
+            has_no_vip() { ! on node1 ip address | grep -qF {{ network.vips[0] }}/; }
+            eventually has_no_vip
             on node1 ip link set eth0 up
             on node1 crm_resource --cleanup
         - name: Give a link an address that resolves to the loopback interface

@@ -10,6 +10,9 @@
 - name: Lose the third party
   ansible.builtin.import_playbook: third_party.yml
 
+- name: Leave alone what an operator has stopped
+  ansible.builtin.import_playbook: stopped_helpers.yml
+
 - name: Give the third party more time
   ansible.builtin.import_playbook: device.yml
 
@@ -18,6 +21,9 @@
 
 - name: Play the common faults on a pair without the third party
   ansible.builtin.import_playbook: common_faults.yml
+
+- name: Lose the only link
+  ansible.builtin.import_playbook: one_link.yml
 
 - name: Rename a host
   ansible.builtin.import_playbook: ../pacemaker/renamed.yml

@@ -7,7 +7,7 @@
 - name: Wait until the cluster is healthy
   steadfast.ha.pacemaker_info:
     wait: "{{ ansible_check_mode | ternary(0, 30) }}"
-    absent: "{{ pacemaker_absent_members | default([]) }}"
+    absent: "{{ pacemaker_absent_members | default([]) + operation_offline | default([]) }}"
     tolerates: [failures, maintenance, probes, takeover]
     layout: "{{ __pacemaker_params.params.layout | default(omit) }}"
   register: operation_state

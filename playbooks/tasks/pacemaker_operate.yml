@@ -14,7 +14,7 @@
 
 - name: Read the state of the node
   steadfast.ha.pacemaker_info:
-  register: operation_state
+  register: operation_before
 
 # The first node does it. The others find it done.
 - name: Ask the cluster for {{ operation }}
@@ -26,7 +26,18 @@
   vars:
     operation_host: "{{ query('ansible.builtin.inventory_hostnames', node) | first }}"
   throttle: 1
-  when: operation_state.running
+  when: operation_before.running
 
+- name: Warn about the nodes that are offline
+  ansible.builtin.debug:
+    msg: "WARNING: {{ operation_offline | join(', ') }} is offline, and cannot take over."
+  vars: &offline
+    operation_offline: "{{ operation_before.nodes | dict2items | rejectattr('value.online') | map(attribute='key') | list }}"
+  when:
+    - inventory_hostname == ansible_play_hosts[0]
+    - operation_offline | length > 0
+
+# The operation has not taken them offline. A node that is lost and not fenced still fails the check.
 - name: Check the health of the cluster
   ansible.builtin.import_tasks: pacemaker_health.yml
+  vars: *offline

@@ -108,6 +108,11 @@ options:
       - Exactly V(yes, I accept losing quorum) lets a fault start that leaves fewer members than O(quorum), or that does
         not know O(members).
     type: str
+  recovery_command:
+    description:
+      - A shell command that runs after the healing, unless O(state=healed) names this fault by its O(id).
+      - It does what an interrupted caller would have done next. With it, V(process_kill) has to be healed, too.
+    type: str
   keep_record:
     description: Whether O(state=report) still lists the fault when it is over. If not, no file of it stays.
     type: bool
@@ -389,6 +394,7 @@ ARGUMENTS = {
     "quorum": {"type": "int"},
     "faulted": {"type": "list", "elements": "str", "default": []},
     "accept_quorum_loss": {"type": "str"},
+    "recovery_command": {"type": "str"},
     "keep_record": {"type": "bool", "default": True},
     "options": {"type": "dict", "default": {}, "options": OPTIONS},
 }

@@ -71,7 +71,7 @@ def main() -> None:
             "wait": {"type": "float", "default": 600},
         }
     )
-    run_on_node(module, lambda node: {"changed": states[module.params["state"]](node.client)})
+    run_on_node(module, lambda node: {"changed": states[module.params["state"]](node.client), "is_done": True})
 
 
 if __name__ == "__main__":

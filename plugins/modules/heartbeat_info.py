@@ -72,6 +72,12 @@ running:
   type: bool
   returned: always
   sample: true
+service_errors:
+  description: Why this node could not start a service of a group.
+  type: list
+  elements: str
+  returned: when the daemon answers
+  sample: []
 manual_stop:
   description: If it was stopped or masked by hand, a warning with the command that starts it. Otherwise empty.
   type: str

@@ -153,6 +153,11 @@ unfenced:
   elements: str
   returned: always
   sample: []
+stopped_helpers:
+  description: For V(pcsd) and V(qdevice), if it was stopped by hand while the cluster runs, a warning.
+  type: dict
+  returned: always
+  sample: {}
 manual_stop:
   description: If it was stopped or masked by hand, a warning with the command that starts it. Otherwise empty.
   type: str
@@ -231,7 +236,10 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.hea
     list_awaited_nodes,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import LAYOUT_OPTION
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.serving import check_failover
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.serving import (
+    check_failover,
+    check_fence_devices,
+)
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.state import read_state
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.types import State
 
@@ -270,8 +278,8 @@ def main() -> None:
 
     try:
         state = poll(read, is_final, params["wait"], 1)
-        if params["simulates_failover"]:
-            findings = check_failover(cli, state)
+        for check in (check_failover, check_fence_devices) if params["simulates_failover"] else ():
+            findings = check(cli, state)
             state["problems"] += findings.errors
             state["lost_redundancy"] += findings.warnings
         result = dict(state)

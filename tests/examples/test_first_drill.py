@@ -119,11 +119,11 @@ def test_a_service_that_the_cluster_does_not_restart_is_started_by_the_drill(exa
         example.lab.execute(*manage, "true")
 
 
-@pytest.mark.parametrize("example", ["readme"], indirect=True)
-def test_an_interrupted_drill_heals_the_cluster_and_leaves_no_files(example: Example) -> None:
-    with example.start_playbook(*COMMAND, "-e", "drill_fault=isolate", "-e", "drill_timeout_seconds=10") as process:
+def interrupt_drill(example: Example, variables: dict[str, object], words: str) -> None:
+    """Press Ctrl-C when the drill has printed these words."""
+    with example.start_playbook(*COMMAND, "-e", json.dumps(variables)) as process:
         assert process.stdout
-        next(line for line in process.stdout if "cuts the node off" in line)
+        next(line for line in process.stdout if words in line)
         os.killpg(process.pid, signal.SIGINT)
         try:
             process.communicate(timeout=5)
@@ -131,9 +131,26 @@ def test_an_interrupted_drill_heals_the_cluster_and_leaves_no_files(example: Exa
             # ansible-core 2.19 can hang if the signal comes while a worker prints.
             os.killpg(process.pid, signal.SIGKILL)
     assert list_leftovers(example)
-    assert "an earlier drill is in force on web1" in example.run_playbook(*COMMAND)[1]
+
+
+def wait_until_healed(example: Example) -> None:
     deadline = time.monotonic() + 600
     while list_leftovers(example):
         assert time.monotonic() < deadline
         time.sleep(2)
-    example.check_playbook("steadfast.ha.heartbeat_verify")
+    example.check_playbook(f"steadfast.ha.{example.system}_verify")
+
+
+@pytest.mark.parametrize("example", ["readme"], indirect=True)
+def test_an_interrupted_drill_heals_the_cluster_and_leaves_no_files(example: Example) -> None:
+    interrupt_drill(example, {"drill_fault": "isolate", "drill_timeout_seconds": 10}, "cuts the node off")
+    assert "an earlier drill is in force on web1" in example.run_playbook(*COMMAND)[1]
+    wait_until_healed(example)
+
+
+@pytest.mark.parametrize("example", ["heartbeat", "pacemaker"], indirect=True)
+def test_after_an_interrupted_drill_the_cluster_forgets_the_failure_of_its_service(example: Example) -> None:
+    series = [{"fault": "service_stop", "options": {"unit": "nginx.service", "broken": True}}]
+    interrupt_drill(example, {"drill_series": series, "drill_timeout_seconds": 10}, "stops nginx.service")
+    wait_until_healed(example)
+    assert [example.lab.execute(node, "systemctl", "is-active", "nginx")[0] for node in example.nodes].count(0) == 1

@@ -18,7 +18,7 @@ VIP, KEY = "192.0.2.100", "IPaddr::192.0.2.100"
 GROUP = {"node": "n1", "addresses": [{"ip": VIP}]}
 _LISTS = ("reasons", "missing", "metrics_reasons", "split_brain_risks", "removed_addresses", "foreign_files")
 UNCHANGED = {
-    **{name: [] for name in (*_LISTS, "new_addresses", "ending_services", "restarted_services")},
+    **{name: [] for name in (*_LISTS, "new_addresses", "ending_services", "starting_services", "restarted_services")},
     "action": "none", "former_members": {}, "configuration_hash": "2", "migration": None, "is_new": False,
     "moving_addresses": {}, "new_targets": [],
 }  # fmt: skip

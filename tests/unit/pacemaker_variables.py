@@ -39,6 +39,7 @@ def make_bare_state() -> dict[str, Any]:
         "cib": summarize_cib(None),
         "corosync": {**corosync, "file": summarize_file("", "")},
         "units": {service: {"pid": 0, "is_enabled": False} for service in DEFAULT_LAYOUT["services"]},
+        "stopped_helpers": {},
         "interfaces": {},
         "local": {},
         "offers": [],

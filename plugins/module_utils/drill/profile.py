@@ -24,7 +24,9 @@ class Effect(Enum):
     REBOOT = "reboot"
     #: its process ends, and the kernel closes its connections
     CRASH = "crash"
-    #: the node is silent: power loss, cut, frozen daemon
+    #: the daemon hangs, and its node goes on serving; like SILENCE, unless the system has a shorter bound
+    HANG = "hang"
+    #: the node is silent: power loss, cut
     SILENCE = "silence"
     #: the node cannot write; like SILENCE, unless the system has timers for it
     FULL_DISK = "full disk"
@@ -43,6 +45,8 @@ class Bound:
     outage_ms: float
     #: the timers behind it, such as ``heartbeat_deadtime is 5 s``; empty if clients should notice nothing
     cause: str = ""
+    #: how long clients may still be served before the outage begins
+    delay_ms: float = 0
 
 
 NO_OUTAGE = Bound(REACTION_MS)
@@ -84,8 +88,8 @@ class Profile:
     bounds: Mapping[str, Mapping[Effect, Bound]]
     #: further daemons of the cluster itself; their loss is judged like that of ``units``
     other_units: Sequence[str] = ()
-    #: units that the cluster starts where they belong, so that the drill must not start them
-    managed_units: Sequence[str] = ()
+    #: a unit that the cluster starts where it belongs -> an address that it moves with, or ''
+    managed_units: Mapping[str, str] = field(default_factory=dict)
     #: runs on the broken node after a service has failed there, so that the cluster forgets the failure
     cleanup_command: str = ""
     #: probes that are left out if they are not answered, for example because of a firewall

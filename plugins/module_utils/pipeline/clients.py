@@ -169,8 +169,8 @@ def _judge(endpoint: Endpoint, service: _Service, client: str, answers: Mapping[
     # With direct routing every node has the VIP on lo, and reaches only itself.
     if outside["error"] and not outside["is_local"]:
         return (
-            f"{place} answers on {holder} itself, but {client} gets: {outside['error']}. Check the firewall and the "
-            f"cable of {holder}. If other nodes must not reach this port, leave it out of {VARIABLE}"
+            f"{place} answers on {holder} itself, but {client} gets: {outside['error']}. Check the firewall of "
+            f"{holder}, and the cables of both. If other nodes must not reach this port, leave it out of {VARIABLE}"
         )
     return ""
 

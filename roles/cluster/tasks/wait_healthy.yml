@@ -10,7 +10,17 @@
     expected: "{{ cluster_turn.expected | default({}) }}"
   register: __cluster_state
 
+# At the end of a turn, the role stops the run with this reason. A failure here would print it a second time.
+- name: Record why this node is not healthy
+  ansible.builtin.set_fact:
+    __cluster_failure: "on {{ inventory_hostname }}: {{ __cluster_reason }}"
+  vars: &reason
+    __cluster_reason: "{{ __cluster_state.problems | join('; ') }}. See {{ __cluster_plan.logs }} on this node."
+    __cluster_ends_turn: "{{ __cluster_turn_number is defined and __cluster_turn.tasks[-1] == 'wait_healthy' }}"
+  when: __cluster_state.problems | length > 0 and __cluster_ends_turn | bool
+
 - name: Fail unless this node is healthy
   ansible.builtin.fail:
-    msg: "{{ __cluster_state.problems | join('; ') }}. See {{ __cluster_plan.logs }} on this node."
-  when: __cluster_state.problems | length > 0
+    msg: "{{ __cluster_reason }}"
+  vars: *reason
+  when: __cluster_state.problems | length > 0 and not __cluster_ends_turn | bool

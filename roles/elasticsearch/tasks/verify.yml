@@ -22,6 +22,19 @@
   module_defaults:
     group/steadfast.ha.elasticsearch: "{{ __elasticsearch_login }}"
   when: inventory_hostname not in __elasticsearch_params.params.leaving and __cluster_state.running
+  # The next task prints the reasons of all nodes once.
+  register: __elasticsearch_write
+  failed_when: false
+
+- name: Stop if a node does not serve
+  steadfast.ha.cluster_stop:
+    msg: >-
+      Clients are not served: {{ __elasticsearch_failed | map(attribute='msg', default='a module has crashed') | join('; ') }}.
+      After a timeout, check that each node reaches every other one on the transport port. Otherwise, see GET _cluster/settings.
+  vars:
+    __elasticsearch_failed: >-
+      {{ ansible_play_hosts | map('extract', hostvars, '__elasticsearch_write') | reject('skipped') | rejectattr('is_done', 'defined') | list }}
+  when: __elasticsearch_failed | length > 0
 
 - name: Show how long an election can take
   ansible.builtin.debug:

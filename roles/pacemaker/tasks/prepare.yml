@@ -12,11 +12,12 @@
         mode: "0755"
       loop: [link_agent, boot_delay]
 
-    - name: Install the link monitor
+    - name: Install the link monitor and its fence agent
       ansible.builtin.copy:
-        dest: "{{ __pacemaker_render.config.link_agent.path }}"
-        content: "{{ __pacemaker_render.config.link_agent.content }}"
+        dest: "{{ __pacemaker_render.config[item].path }}"
+        content: "{{ __pacemaker_render.config[item].content }}"
         mode: "0755"
+      loop: [link_agent, link_fence_agent]
       diff: false
 
     - name: Write Pacemaker's delay at boot

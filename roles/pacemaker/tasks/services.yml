@@ -13,6 +13,14 @@
   diff: false
   when: __pacemaker_validation.validation.environment_differs
 
+# See STOP_MARK in host/systemd.py. If the device is declared again, that run starts the client.
+- name: Mark the stop of the client of the quorum device as ours
+  ansible.builtin.file:
+    path: /run/steadfast-stopped-{{ __pacemaker_layout.services.qdevice }}
+    state: touch
+    mode: "0644"
+  when: __pacemaker_change.removes_qdevice
+
 - name: Disable the client of the quorum device
   ansible.builtin.systemd_service:
     name: "{{ __pacemaker_layout.services.qdevice }}"

@@ -6,7 +6,7 @@ import pytest
 
 from drill.model import Outcome
 from drill.probe.http import HttpCheck
-from drill.probe.http_wire import HttpError, Response, ResponseReader, request_bytes
+from drill.probe.http_wire import ConnectionEnded, HttpError, Response, ResponseReader, request_bytes
 
 EXAMPLES = {
     "length": (b"HTTP/1.1 200 OK\r\nContent-Length: 5\r\nX-A: 1\r\n\r\nhello", 200, b"hello"),
@@ -53,7 +53,7 @@ def test_without_a_length_the_end_of_the_connection_ends_the_body() -> None:
 def test_a_connection_that_ends_early_says_where(data: bytes, said: str) -> None:
     reader = ResponseReader()
     reader.feed(data)
-    with pytest.raises(HttpError, match=said):
+    with pytest.raises(ConnectionEnded, match=said):
         reader.finish()
 
 

@@ -96,7 +96,7 @@ class World:
             kind = fault.get("kind", "")
             ended = {"power_on": "power_off", "service_start": "service_stop"}.get(kind), fault.get("target")
             self.faults = {key: value for key, value in self.faults.items() if key != fault["id"] and value != ended}
-            if kind and KINDS[kind].takes_node and kind != "process_kill":
+            if kind and KINDS[kind].takes_node and (kind != "process_kill" or fault["recovery_command"]):
                 self.faults[fault["id"]], reply.fault["heals"] = (kind, fault["target"]), True
         if request.report:
             verdict = self.verdicts.pop(0) if self.verdicts else "pass"
@@ -356,11 +356,11 @@ def test_a_killed_service_that_may_belong_to_another_address_is_left_to_the_clus
 
 @pytest.mark.parametrize(("unit", "is_managed"), [("nginx", True), ("cron", False)])
 def test_a_service_that_the_cluster_may_have_moved_is_not_started(unit: str, is_managed: bool) -> None:
-    world = World(replace(PROFILE, managed_units=["nginx.service"]))
+    world = World(replace(PROFILE, managed_units={"nginx.service": VIP}, vips=["192.0.2.20", VIP]))
     stop: Any = {"fault": "service_stop", "target": "holder", "options": {"unit": unit}}
     world.play(drills=group_steps([stop, {"fault": "service_start", "target": "last"}]))
     assert [fault["options"].get("managed", False) for fault in world.list_faults()] == [is_managed] * 2
-    assert ["vip" in fault["options"] for fault in world.list_faults()] == [is_managed] * 2
+    assert [fault["options"].get("vip") == VIP for fault in world.list_faults()] == [is_managed] * 2
 
 
 def test_the_failure_of_a_service_is_tolerated_until_the_broken_node_has_cleaned_it_up() -> None:
@@ -405,3 +405,25 @@ def test_an_isolated_node_learns_the_addresses_of_its_peers() -> None:
     world = World()
     world.play(drills=group_steps([{"fault": "isolate", "target": "holder"}]))
     assert world.list_faults()[0]["options"]["peers"] == ["10.0.0.2", "10.0.0.3"]
+
+
+@pytest.mark.parametrize(
+    ("step", "expected"),
+    [
+        ({"fault": "service_stop", "options": {"unit": "nginx"}}, ["systemctl start ha.service", "forget"]),
+        ({"fault": "process_kill"}, ["systemctl start ha.service"]),
+        ({"fault": "isolate", "heal_command": "mine"}, ["systemctl start ha.service", "mine"]),
+        ({"fault": "reboot"}, []),
+    ],
+)
+def test_the_dead_mans_switch_does_what_an_interrupted_drill_has_left(step: Any, expected: list[str]) -> None:
+    world = World(replace(PROFILE, cleanup_command="forget"))
+    world.play(drills=group_steps([{"target": "holder", **step}]))
+    assert (world.list_faults()[0]["recovery_command"].splitlines()[1:], world.faults) == (expected, {})
+
+
+def test_an_outage_that_begins_late_is_waited_for() -> None:
+    world = World(replace(PROFILE, bounds={"n1": {Effect.HANG: Bound(3000, delay_ms=9000)}}))
+    world.play(drills=group_steps([{"fault": "freeze", "target": "holder"}]))
+    assert world.list_reports()[0]["budgets"]["ping"]["outage_ms"] == 3000
+    assert [request.probe.get("watch_seconds") for _host, request in world.requests if request.probe][-1] == 12

@@ -275,3 +275,13 @@ def test_a_fault_of_a_drill_leaves_no_file(place: Place, victim: dict[str, Any],
     if healer == "operator":
         assert "t0" in answer.healed({"id": "a"}, place, False)
     wait(lambda: not os.path.exists(place.directory) and not stopped(victim), "healed, and all files removed")
+
+
+@pytest.mark.parametrize(("fault_id", "expected"), [("a", False), (None, True)])
+def test_the_recovery_runs_unless_the_caller_heals_its_own_fault(
+    fault_id: str | None, expected: bool, place: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    planning(monkeypatch, Plan("x", (run(["true"]),)))
+    assert answer.started(request(recovery_command=f"touch {tmp_path}/done; false"), place, False)["heals"]
+    assert answer.healed({"id": fault_id}, place, False)["healed"] == ["a"]
+    assert (tmp_path / "done").exists() == expected

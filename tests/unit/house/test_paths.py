@@ -16,6 +16,8 @@ FIXED = re.compile(
 #: file -> why it has paths
 EXCEPTIONS = {
     "cluster/tasks/remove_members.yml": "the mark of a stop has to be gone after a reboot",
+    "pacemaker/tasks/services.yml": "the mark of a stop has to be gone after a reboot",
+    "pacemaker/templates/fence-link.j2": "reads the state of the link monitor",
     "pacemaker/layout.py": "defaults of variables",
     "pacemaker/templates/link.j2": "the state of the agent has to be gone after a reboot",
     "elasticsearch/local.py": "defaults for modules that run without the role, and the layout of the package",

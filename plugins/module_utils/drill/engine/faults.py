@@ -4,8 +4,12 @@
 
 from __future__ import annotations
 
+import shlex
+
+from .nodes import find_stopped_unit
 from .series import RETURNS
 from .state import ActiveFault, Machine, Phase
+from .steps import get_unit
 from .types import Assess, Reply, Request
 
 #: a return -> the fault that it ends
@@ -37,6 +41,7 @@ def request_fault(machine: Machine, host: str) -> Request:
             "faulted": machine.broken_nodes,
             "accept_quorum_loss": planned.step.get("accept_quorum_loss") or settings.accept_quorum_loss,
             "max_seconds": planned.max_seconds,
+            "recovery_command": _build_recovery_command(machine),
             "keep_record": False,
             "options": planned.options,
         },
@@ -100,6 +105,20 @@ def take_healing(machine: Machine, host: str, reply: Reply) -> None:
             f"'{fault.planned.title}' could not be healed on {host}: {reply.error.rstrip('.')}. "
             f"Look at {fault.planned.target}. If it was fenced and is off, switch it on"
         )
+
+
+def _build_recovery_command(machine: Machine) -> str:
+    """Return what the phase CHECK does on the broken node, for the case that the drill does not get so far."""
+    planned = machine.current.planned
+    # Nothing heals these later, so a dead man's switch for them would fire into the next drill.
+    is_over = planned.fault in (*RETURNS, "reboot") or (planned.fault == "process_kill" and not planned.is_healed)
+    unit, cleanup = find_stopped_unit(machine), planned.step.get("heal_command") or planned.cleanup_command
+    if is_over or planned.host != planned.target or not (unit or cleanup):
+        return ""
+    node, own_unit = shlex.quote(planned.target), get_unit(machine.settings, machine.cluster, planned.target)
+    variables = f"export NODE={node} TARGET={node} UNIT={shlex.quote(own_unit)}"
+    start = f"systemctl start {shlex.quote(unit)}" if unit else ""
+    return "\n".join(filter(None, [variables, start, cleanup]))
 
 
 def _request_end(machine: Machine, fault: ActiveFault) -> Request:

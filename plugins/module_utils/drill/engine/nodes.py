@@ -161,6 +161,14 @@ def finish_check(machine: Machine, assess: Assess) -> Phase:
     return Phase.END if machine.error else Phase.CLIENT
 
 
+def find_stopped_unit(machine: Machine) -> str:
+    """Return the unit that the present fault may leave stopped on its node, or ''."""
+    planned = machine.current.planned
+    unit = get_unit(machine.settings, machine.cluster, planned.target)
+    is_left = machine.settings.system and unit and planned.fault in _LEAVE_STOPPED
+    return (planned.restarts_unit or unit) if is_left else ""
+
+
 def _can_judge_states(machine: Machine) -> bool:
     """A node with a full disk may leave and join again and again. Until it is healed, only the client can judge."""
     return bool(machine.settings.system) and all(fault.planned.fault != "disk_full" for fault in machine.faults)
@@ -207,7 +215,6 @@ def _build_arguments(machine: Machine, node: str, wait_command: str, timeout_s: 
     if measurement:
         offset_ns = machine.clocks[node]["offset_ns"] if node in machine.clocks else 0
         environment["SINCE"] = str((measurement.began_ns + offset_ns) // 10**9)
-        planned = measurement.planned
-        if machine.settings.system and unit and node == planned.target and planned.fault in _LEAVE_STOPPED:
-            arguments["start_unit"] = planned.restarts_unit or unit
+        if node == measurement.planned.target and (stopped := find_stopped_unit(machine)):
+            arguments["start_unit"] = stopped
     return arguments

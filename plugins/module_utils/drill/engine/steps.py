@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Optional, Union
 
 from ..fault.types import FaultOptions
@@ -21,11 +21,12 @@ _EFFECTS = {
     "service_stop": Effect.STOP,
     "reboot": Effect.REBOOT,
     "process_kill": Effect.CRASH,
-    **dict.fromkeys(("freeze", "power_off", "isolate", "cut", "nic_down", "unplug"), Effect.SILENCE),
+    "freeze": Effect.HANG,
+    **dict.fromkeys(("power_off", "isolate", "cut", "nic_down", "unplug"), Effect.SILENCE),
     "disk_full": Effect.FULL_DISK,
 }
 #: for a system that does not tell these effects apart
-_SIMILAR_EFFECTS = {Effect.REBOOT: Effect.STOP, Effect.FULL_DISK: Effect.SILENCE}
+_SIMILAR_EFFECTS = {Effect.REBOOT: Effect.STOP, Effect.FULL_DISK: Effect.SILENCE, Effect.HANG: Effect.SILENCE}
 #: After these faults, a node has gone on alone.
 _SPLITS = ("isolate", "cut", "freeze", "nic_down", "unplug")
 #: These run on ``drill_power_host``.
@@ -95,7 +96,7 @@ def plan_steps(
         own_units = [get_unit(settings, cluster, target), *(cluster.profile.other_units if cluster.profile else ())]
         effect = _classify(step, options, own_units, before)
         bound = _find_bound(cluster.profile, target, effect)
-        bound = bound and Bound(bound.outage_ms * settings.budget_factor, bound.cause)
+        bound = bound and replace(bound, outage_ms=bound.outage_ms * settings.budget_factor)
         is_unwatched = effect is Effect.SERVICE and not _watches_services(cluster.profile)
         budgets, is_derived = _merge_budgets(settings, cluster, step, probes, bound)
         is_healed = following is None or step.get("heal", following["fault"] not in RETURNS)
@@ -111,7 +112,8 @@ def plan_steps(
         cleanup = cluster.profile.cleanup_command if cluster.profile and is_recorded else ""
         max_seconds = step.get("max_seconds") or settings.max_downtime or round(seconds)
         lasts = step["fault"] not in (*RETURNS, "process_kill", "reboot")
-        missed_ms = bound.outage_ms if bound and lasts and 1000 * max_seconds < bound.outage_ms else 0
+        failover_ms = bound.delay_ms + bound.outage_ms if bound else 0
+        missed_ms = failover_ms if lasts and 1000 * max_seconds < failover_ms else 0
         cause = f"the fault ends by itself after {max_seconds:g} s, which may be before a failover" if missed_ms else ""
         planned.append(
             PlannedStep(
@@ -211,10 +213,11 @@ def _classify(
 
 
 def _build_start_options(profile: Profile, unit: str) -> FaultOptions:
-    """With several addresses, it is not known which one the unit moves with."""
-    if not _is_among(unit, profile.managed_units):
-        return {}
-    return {"managed": True, "vip": profile.vips[0]} if len(set(profile.vips)) == 1 else {"managed": True}
+    """A unit of the cluster may be started only where its address is."""
+    for name, address in profile.managed_units.items():
+        if _is_among(unit, [name]):
+            return {"managed": True, "vip": address} if address else {"managed": True}
+    return {}
 
 
 def _is_among(unit: str, units: Sequence[str]) -> bool:
@@ -241,7 +244,7 @@ def _find_bound(profile: Optional[Profile], target: str, effect: Optional[Effect
 def _compute_watch_s(profile: Optional[Profile], effect: Optional[Effect], bound: Optional[Bound]) -> float:
     """The loss of a standby node can hurt only when the others notice it. That takes as long as for the holder."""
     of_holder = _find_bound(profile, profile.holder, effect) if profile else None
-    seconds = max(entry.outage_ms for entry in (of_holder, bound, NO_OUTAGE) if entry) / 1000
+    seconds = max(entry.delay_ms + entry.outage_ms for entry in (of_holder, bound, NO_OUTAGE) if entry) / 1000
     return max(seconds, _FAILBACK_S) if effect is Effect.REJOIN else seconds
 
 

@@ -40,7 +40,7 @@ def started(asked: Arguments, place: Place, dry_run: bool) -> FaultReply:
         "changed": True,
         "words": plan.words,
         "notes": list(plan.notes),
-        "heals": bool(plan.heal),
+        "heals": prepared.needs_healing,
         "diff": {"before": f"{target}: whole\n", "after": f"{target}: {plan.words}\n{plan.shown}"},
     }
     if dry_run:
@@ -65,7 +65,9 @@ def healed(asked: Arguments, place: Place, dry_run: bool) -> FaultReply:
         if fault["state"] not in IN_FORCE:
             continue
         try:
-            was_in_force, entry = (True, None) if dry_run else engine.heal(place, fault["id"], by="operator")
+            was_in_force, entry = (
+                (True, None) if dry_run else engine.heal(place, fault["id"], "operator", recovers=not asked.get("id"))
+            )
             done += [fault["id"]] if was_in_force else []
             if was_in_force and entry:
                 begin, end = entry["healing"]["from"], entry["healing"]["to"]

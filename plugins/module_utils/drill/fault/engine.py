@@ -17,7 +17,7 @@ from typing import Optional
 from . import look, record, switch
 from .carry_out import carry_out, passes
 from .kinds import KINDS
-from .model import FaultError, Kind, Plan, Refusal, Step
+from .model import FaultError, Kind, Plan, Refusal, Step, run
 from .payload import build_payload
 from .place import Place
 from .record import IN_FORCE, Record
@@ -26,6 +26,7 @@ from .types import Arguments, FaultStatus
 
 __all__ = ["Prepared", "heal", "inject", "prepare", "report", "start"]
 
+RECOVERY_SECONDS = 300.0
 DELAY_MS = 1000
 """How long the answer gets to reach the controller before a fault that would stop it."""
 
@@ -38,6 +39,17 @@ class Prepared:
     plan: Plan
     asked: Arguments
     delay_ms: int
+
+    @property
+    def recovery(self) -> list[Step]:
+        """What follows the healing if the caller is gone. If it fails, the fault is over all the same."""
+        command = self.asked.get("recovery_command")
+        return [run(["sh"], stdin=command, ok=(), seconds=RECOVERY_SECONDS)] if command else []
+
+    @property
+    def needs_healing(self) -> bool:
+        """Whether the fault stays in force until it is healed."""
+        return bool(self.plan.heal or self.recovery)
 
 
 def prepare(asked: Arguments, place: Place) -> Prepared:
@@ -80,6 +92,7 @@ def start(prepared: Prepared, place: Place) -> Record:
         "deadline_ns": time.monotonic_ns() + round((seconds + prepared.delay_ms / 1000) * 10**9),
         "start": list(plan.start),
         "heal": list(plan.heal),
+        "recovery": prepared.recovery,
         "check": list(plan.check),
         "ends": [(kind, dict(arguments)) for kind, arguments in plan.ends],
         "switch": {},
@@ -91,7 +104,7 @@ def start(prepared: Prepared, place: Place) -> Record:
         with open(place.program(fault_id), "wb") as program:
             program.write(build_payload())
         record.save(place, noted)
-    if plan.heal:
+    if prepared.needs_healing:
         try:
             noted["switch"] = switch.arm(place, fault_id, seconds + prepared.delay_ms / 1000)
         except BaseException:
@@ -142,7 +155,7 @@ def inject(place: Place, fault_id: str) -> Record:
         latest.update({"t0": t0, "done": after, "uncertainty_ns": uncertainty_ns})
         overtaken = latest["state"] not in IN_FORCE
         if not overtaken:
-            latest["state"] = "started" if noted["heal"] else "over"
+            latest["state"] = "started" if noted["heal"] or noted["recovery"] else "over"
         record.save(place, latest)
     if latest["state"] == "over":
         _remove_files(place, latest)
@@ -187,9 +200,10 @@ def _end_others(place: Place, noted: Record) -> None:
                     _finish(place, other, by=noted["id"], errors=[])
 
 
-def heal(place: Place, fault_id: str, by: str) -> tuple[bool, Optional[Record]]:
+def heal(place: Place, fault_id: str, by: str, *, recovers: bool = False) -> tuple[bool, Optional[Record]]:
     """Heal a fault, whoever asks, as often as anybody asks; returns whether there was anything to heal.
 
+    With ``recovers``, its recovery command follows.
     Raises FaultError when a step failed; the others were performed all the same, and the switch stays armed.
     """
     if not os.path.isdir(place.directory) or record.load(place, fault_id) is None:
@@ -206,6 +220,10 @@ def heal(place: Place, fault_id: str, by: str) -> tuple[bool, Optional[Record]]:
         if errors:
             record.save(place, noted)
             raise FaultError(f"fault {fault_id} is not healed: {'; '.join(errors)}")
+        # A record of an older version has no recovery.
+        for step in noted.get("recovery", ()) if recovers else ():
+            with contextlib.suppress(FaultError):
+                carry_out(step)
         noted["state"] = "healed"
         _finish(place, noted, by=by, errors=[])
         return True, noted
@@ -226,7 +244,7 @@ def _finish(place: Place, noted: Record, *, by: str, errors: list[str]) -> None:
     """Store the end of a fault, without what only its healing needed, and take the switch back."""
     noted.setdefault("healing", {"from": _now(), "to": _now(), "by": by, "errors": errors})
     # Hooks may carry secrets; nobody needs them any more.
-    noted["start"], noted["heal"] = [], []
+    noted["start"], noted["heal"], noted["recovery"] = [], [], []
     record.save(place, noted)
     switch.disarm(noted["switch"])
     _remove_files(place, noted)

@@ -47,7 +47,7 @@ def _heal(directory: str, fault_id: str) -> int:
         if attempt:
             time.sleep(RETRY_SECONDS)
         try:
-            engine.heal(place, fault_id, by="switch")
+            engine.heal(place, fault_id, by="switch", recovers=True)
         except (FaultError, OSError) as error:
             sys.stderr.write(f"{error}\n")
         else:

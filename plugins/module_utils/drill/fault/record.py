@@ -37,6 +37,8 @@ class Record(TypedDict, total=False):
     deadline_ns: int
     start: list[Step]
     heal: list[Step]
+    #: follows ``heal`` if the caller is gone
+    recovery: list[Step]
     check: list[Step]
     ends: list[tuple[str, dict[str, str]]]
     switch: Switch

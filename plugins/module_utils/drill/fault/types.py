@@ -46,6 +46,7 @@ class _CommonArguments(TypedDict, total=False):
     quorum: Optional[int]
     faulted: list[str]
     accept_quorum_loss: str
+    recovery_command: str
     keep_record: bool
 
 

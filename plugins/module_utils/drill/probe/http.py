@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 
 from ..model import Detail, Outcome
 from .connecting import Connection, open_connection
-from .http_wire import HttpError, Response, ResponseReader, request_bytes
+from .http_wire import ConnectionEnded, HttpError, Response, ResponseReader, request_bytes
 from .prober import Answer, Endpoint, Prober, outcome_of, resolve
 from .spec import ProbeOptions
 
@@ -128,6 +128,8 @@ class _Exchange:
             self._wait(selectors.EVENT_READ)
         except ssl.SSLWantWriteError:
             self._wait(selectors.EVENT_WRITE)
+        except (ConnectionEnded, ssl.SSLEOFError) as error:
+            self.prober.end(self.seq, Outcome.RESET, {"why": str(error)[:120]})
         except (HttpError, ssl.SSLError) as error:
             self.prober.end(self.seq, Outcome.WRONG, {"why": str(error)[:120]})
         except OSError as error:

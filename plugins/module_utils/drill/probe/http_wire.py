@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Optional
 
-__all__ = ["HttpError", "Response", "ResponseReader", "request_bytes"]
+__all__ = ["ConnectionEnded", "HttpError", "Response", "ResponseReader", "request_bytes"]
 
 HEAD_LIMIT = 64 * 1024
 BODY_LIMIT = 1024 * 1024
@@ -16,6 +16,10 @@ BODY_LIMIT = 1024 * 1024
 
 class HttpError(ValueError):
     """The server said something that is not HTTP, or too much of it."""
+
+
+class ConnectionEnded(HttpError):
+    """The server has closed the connection before its answer was complete. That is no answer, not a wrong one."""
 
 
 @dataclass(frozen=True)
@@ -70,14 +74,14 @@ class ResponseReader:
         return bytes(self._data[self._end :])
 
     def finish(self) -> Response:
-        """The connection has ended: the response if that completes it. Raises HttpError."""
+        """The connection has ended: the response if that completes it. Raises ConnectionEnded, HttpError."""
         if self._body_at is None:
-            raise HttpError(
+            raise ConnectionEnded(
                 "closed before the answer's head was complete" if self._data else "closed without an answer"
             )
         body = self._body(self._body_at, at_end=True)
         if body is None:
-            raise HttpError("closed in the middle of the body")
+            raise ConnectionEnded("closed in the middle of the body")
         return Response(self._status, self._headers, body)
 
     def _read_head(self) -> Optional[int]:

@@ -17,6 +17,12 @@ _ALL_ADDRESSES = {"0.0.0.0", "0", "::"}
 #: Settings that decide which requests a node accepts, and how it answers them.
 _FOR_REQUESTS = ("http.", "rest.", "action.", "search.", "script.", "reindex.", "indices.query.", "xpack.security.auth")
 _FOR_PLACEMENT = ("node.attr.", "cluster.routing.")
+#: Settings about the cluster and the node themselves. What clients notice of them has rules of its own.
+_FOR_NODES = (
+    *(f"cluster.{name}" for name in ("name", "fault_detection.", "election.", "publish.", "follower_lag.", "initial_")),
+    *(f"network.{name}" for name in ("host", "bind_host", "publish_host")),
+    *"discovery. indices.recovery. node. path. transport. bootstrap. logger. gateway. xpack.security.".split(),
+)
 _HTTP_CERTIFICATE = tuple(f"xpack.security.http.ssl.{name}" for name in ("certificate", "keystore.path"))
 #: kind of an API object -> what it means for clients if one is changed or removed
 _OBJECT_EFFECTS = {
@@ -37,6 +43,8 @@ def list_node_effects(cluster: ElasticsearchCluster, host: str) -> list[str]:
     changed = [name for name in validation["changed_settings"] if name not in FOR_CLIENTS]
     if names := [name for name in changed if name.startswith(_FOR_REQUESTS)]:
         effects.append(f"requests may get other answers ({shorten_reasons(names)})")
+    if names := [name for name in changed if not name.startswith((*_FOR_REQUESTS, *_FOR_PLACEMENT, *_FOR_NODES))]:
+        effects.append(f"not known: requests may fail or get slower ({shorten_reasons(names)})")
     if any(name.startswith(_FOR_PLACEMENT) for name in changed):
         effects.append("shards may move, and slow requests down")
     if state["settings"].get(HTTP_TLS) == "true" and any(name in _HTTP_CERTIFICATE for name in changed):

@@ -140,6 +140,9 @@ def check_health(states: Mapping[str, State]) -> Health:
         problems = (
             [*problems, *notes] if joined else ["clients are not served: no node has a master", *notes, *problems]
         )
+    notes += group_by_message({host: state["boot_warnings"] for host, state in states.items()})
+    for view in (view for view in list(joined.values())[:1] if view["closed_indices"]):
+        notes.append(f"clients cannot use the closed index {shorten_reasons(view['closed_indices'])}")
     health = Health(problems, describe_cluster(states), notes)
     for view in list(joined.values())[:1]:
         health = health.add(Findings(check_write_blocks(view), list_lost_redundancy(view)))

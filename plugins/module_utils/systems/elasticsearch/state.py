@@ -20,14 +20,15 @@ from .api import ApiError, Client, Unreachable
 from .local import LOCAL_NODE, PACKAGE_DATA, ROLE_MARK, Node, read_version
 from .settings import FOR_CLIENTS, SHARED, compute_fault_detection_ms, compute_longest_election_ms
 from .types import NodeView, Params, State, View
+from .yaml_reader import YamlError, read_entries
 
 _FILTER = (
     "blocks,master_node,nodes.*.name,metadata.cluster_uuid,metadata.cluster_coordination,"
     "metadata.indices.*.settings.index.auto_expand_replicas,routing_table"
 )
-#: Elasticsearch's numbers for blocks: of the cluster, with the settings behind them; and of an index on a full disk
+#: Elasticsearch's numbers for blocks: of the cluster, with the settings behind them; and of a full or closed index
 _READ_ONLY_BLOCKS = {"6": "cluster.blocks.read_only", "13": "cluster.blocks.read_only_allow_delete"}
-_FLOOD_BLOCK = "12"
+_FLOOD_BLOCK, _CLOSED_BLOCK = "12", "4"
 #: the variables that the module takes
 _OPTIONS = ("user", "password", "service_name", "work_dir")
 #: the view of a node that does not answer
@@ -49,6 +50,7 @@ NO_VIEW: View = {
     "cluster_settings": {},
     "read_only_settings": [],
     "flooded_indices": [],
+    "closed_indices": [],
 }
 
 
@@ -101,6 +103,7 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         "fault_detection_ms": compute_fault_detection_ms(node.settings),
         "ca_file": node.ca_file,
         "is_foreign": bool(data and node.settings) and ROLE_MARK not in node.unit_text and not node.is_masked,
+        "boot_warnings": _check_boot(node) if view["running"] else [],
         "data": data,
         "joined": service.joined_file if os.path.exists(service.joined_file) else joined_unit,
         "service_name": service.service_name,
@@ -109,6 +112,17 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         "default_interface": network.read_default_interface(node.run),
         "os_family": detect_os_family(),
     }
+
+
+def _check_boot(node: Node) -> list[str]:
+    warnings, path = [], f"{node.config_dir}/elasticsearch.yml"
+    if node.unit.get("UnitFileState") == "disabled":
+        warnings.append(f"{node.service.unit_name} does not start at boot. See elasticsearch_enabled")
+    try:
+        read_entries(read_text(path))
+    except YamlError as error:
+        warnings.append(f"{path}:{error.line} is damaged, so the node may not start again. Run the playbook")
+    return warnings
 
 
 def read_view(client: Client) -> View:
@@ -142,6 +156,7 @@ def read_view(client: Client) -> View:
             name for number, name in _READ_ONLY_BLOCKS.items() if number in blocks.get("global", ())
         ],
         "flooded_indices": sorted(name for name, own in blocks.get("indices", {}).items() if _FLOOD_BLOCK in own),
+        "closed_indices": sorted(name for name, own in blocks.get("indices", {}).items() if _CLOSED_BLOCK in own),
         **shards.summarize_shards(
             cluster_state, lambda shard: client.call("POST", "/_cluster/allocation/explain", shard), settings
         ),

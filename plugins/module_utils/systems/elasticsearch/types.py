@@ -142,6 +142,7 @@ class View(ShardSummary):
     read_only_settings: list[str]
     #: the indices that refuse writes, because a disk is or was too full
     flooded_indices: list[str]
+    closed_indices: list[str]
 
 
 class NodeView(View):
@@ -175,6 +176,8 @@ class State(View, CommonState):
     #: the certificate authority for clients, or ''
     ca_file: str
     is_foreign: bool
+    #: why it would not come back after a reboot
+    boot_warnings: list[str]
     data: dict[str, Identity]
     #: the file that shows that the node has been in a cluster, or ''
     joined: str

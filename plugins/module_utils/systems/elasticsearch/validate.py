@@ -13,6 +13,7 @@ from pathlib import Path
 
 from ...host import systemd
 from ...host.files import diff_texts, hash_file, read_text
+from ...host.mounts import describe_memory_dir, is_in_memory
 from ...host.packages import read_versions
 from ...pipeline.errors import ValidationError
 from . import disk, install, keystore, objects
@@ -38,6 +39,12 @@ def validate_config(node: Node, config: Config) -> Validation:
         errors += error.messages
     identity = next(iter(disk.read_identities([*moves, *config["data_dir"]]).values()), Identity())
     errors += disk.check_moves(moves, node.run) + check_upgrade_path(config["version"], identity.get("version", ""))
+    in_memory = {
+        path: describe_memory_dir("elasticsearch_data_dir", path) for path in config["data_dir"] if is_in_memory(path)
+    }
+    # A node that has its data there already can still be changed, and moved to a disk.
+    in_use = disk.read_identities(in_memory)
+    errors += [message for path, message in in_memory.items() if path not in in_use]
     files = list_wanted_files(config)
     diffs = {path: diff_texts(path, read_text(path), text, _SECRET_SETTINGS) for path, text in files.items()}
     stale = [file["dest"] for file in config["certificates"] if file["sum"] != hash_file(file["dest"])]
@@ -64,6 +71,7 @@ def validate_config(node: Node, config: Config) -> Validation:
     steps += [f"new certificate: {reason}" for reason in config["renewal"]] or [f"copy {path}" for path in stale]
     steps += _list_missing(node, config, will_start=bool(reasons))
     finish = [] if reasons else _list_finish_steps(node, config)
+    reasons += _list_boot_changes(node, config) if reasons and systemd.is_running(node.unit) else []
     if config["is_leaving"] or (config["is_stopped_by_hand"] and node.is_masked):
         errors, reasons, steps, finish, diffs = [], [], [], [], {}
     changed_objects = (
@@ -72,7 +80,7 @@ def validate_config(node: Node, config: Config) -> Validation:
     return {
         "errors": errors,
         "unmet": [],
-        "warnings": _check_certificates(node, config),
+        "warnings": [*_check_certificates(node, config), *(in_memory[path] for path in in_use)],
         "is_pending": bool(reasons or steps or finish or changed_objects),
         "diffs": [diff for diff in diffs.values() if diff],
         "action": "none" if not reasons else "restart" if systemd.is_running(node.unit) else "start",
@@ -128,10 +136,13 @@ def _read_owner(path: str) -> str:
         return ""
 
 
+def _list_boot_changes(node: Node, config: Config) -> list[str]:
+    is_different = (node.unit.get("UnitFileState") == "enabled") != config["enabled"]
+    return ["the start at boot changes"] if is_different and not config["is_stopped_by_hand"] else []
+
+
 def _list_finish_steps(node: Node, config: Config) -> list[str]:
-    steps = []
-    if (node.unit["UnitFileState"] == "enabled") != config["enabled"] and not config["is_stopped_by_hand"]:
-        steps.append("the start at boot changes")
+    steps = _list_boot_changes(node, config)
     is_unfinished = os.path.exists(node.service.arguments_file) or os.path.exists(node.service.staging_dir)
     if is_unfinished or not os.path.exists(node.service.joined_file):
         steps.append("clean up after an unfinished run")

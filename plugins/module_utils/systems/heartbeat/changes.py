@@ -7,8 +7,8 @@ from __future__ import annotations
 import re
 from typing import Optional
 
-from ...heartbeat.settings.model import Configuration, Failback, KeyRing, Mcast, Medium, Ucast
-from .status import Status, get_holders, list_held_groups
+from ...heartbeat.settings.model import Configuration, Failback, Group, KeyRing, Mcast, Medium, Ucast
+from .status import Status, get_holders, list_active_peers, list_held_groups
 
 
 def find_split_brain_risks(old: Configuration, new: Configuration, status: Optional[Status] = None) -> list[str]:
@@ -32,20 +32,35 @@ def list_new_targets(old: Configuration, new: Configuration) -> list[str]:
     return [] if has_other_link or not all(re.fullmatch(r"[\d.]+|.*:.*", target) for target in targets) else targets
 
 
-def find_moving_addresses(new: Configuration, status: Status) -> dict[str, str]:
-    """Return each address of this node that the new configuration puts elsewhere -> that node or interface."""
+def find_moving_addresses(
+    new: Configuration, status: Status, running: Optional[Configuration] = None
+) -> dict[str, str]:
+    """Return each address of this node that the new configuration puts elsewhere -> that node or interface.
+
+    ``running`` is what the daemon runs now, if that is known.
+    """
     held = [entry.split() for group in list_held_groups(status) for entry in group["addresses"]]
     devices = {words[0].partition("/")[0]: words[-1] if "dev" in words else "" for words in held}
     moving = {}
     for group in new.groups:
         holder = get_holders(status).get(group.key) or status["node"]
-        node = holder if new.settings.auto_failback is Failback.OFF else group.preferred
+        stays = new.settings.auto_failback is Failback.OFF or _was_moved_by_hand(group, status, running)
+        node = holder if stays else group.preferred
         for address in (address for address in group.addresses() if address.bare_ip() in devices):
             if node != status["node"]:
                 moving[address.bare_ip()] = node
             elif address.device and devices[address.bare_ip()] not in ("", address.device):
                 moving[address.bare_ip()] = address.device
     return moving
+
+
+def _was_moved_by_hand(group: Group, status: Status, running: Optional[Configuration]) -> bool:
+    """Such a group has not gone home, although it should and could. A reload does not change that."""
+    if running is None or running.settings.auto_failback is Failback.OFF:
+        return False
+    has_same_home = any((old.key, old.preferred) == (group.key, group.preferred) for old in running.groups)
+    has_problem = any(entry["group"] == group.key for entry in status.get("problems", ()))
+    return has_same_home and not has_problem and group.preferred in list_active_peers(status)
 
 
 def _check_keys(old: KeyRing, new: KeyRing) -> list[str]:

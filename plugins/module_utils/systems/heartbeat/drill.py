@@ -65,7 +65,11 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         optional_probes=service.optional_probes,
         bounds={service.holder: bounds},
         vips=[address for group in groups for address in list_addresses(group)],
-        managed_units=[entry["name"] for group in groups for entry in group.get("services", ())],
+        managed_units={
+            entry["name"]: next(iter(list_addresses(group)), "")
+            for group in groups
+            for entry in group.get("services", ())
+        },
         cleanup_command="hbctl cleanup",
         data_risk=f"without fencing, {storage[0]} then runs on two nodes" if storage else "",
         warning=f"A node that is cut off and not fenced goes on running {', '.join(names)}." if names else "",

@@ -45,11 +45,14 @@ def find_node_problems(status: Status, expected: Expected) -> list[str]:
         if expected.groups is not None and group["key"] not in expected.groups:
             continue
         if group["state"] == "failed":
-            problems.append(f"{me} failed to start group {group['key']}")
+            problems.append(
+                f"{me} failed to start group {group['key']}. Its log names the service. Repair that or take it out of "
+                "the group, and run there: hbctl cleanup"
+            )
         if group.get("holder") is None:
             if not any(entry["node"] in expected.absent for entry in _list_left_behind(status, group["key"])):
                 problems.append(f"{me} knows no holder of group {group['key']}")
-        elif group["state"] not in ("held", "idle"):
+        elif group["state"] not in ("held", "idle", "failed"):
             problems.append(f"{me} is still {group['state']} group {group['key']}")
         elif group["state"] == "held":
             problems += [
@@ -81,6 +84,7 @@ def check_health(states: Mapping[str, State]) -> Health:
         for host, state in states.items()
         for problem in _list_problems_without(state, stopped)
     ]
+    problems += [f"{host}: {error}" for host, state in states.items() for error in state.get("service_errors", ())]
     statuses = [state["status"] for state in states.values() if state["running"]]
     for key in dict.fromkeys(key for status in statuses for key in get_holders(status)):
         problems += _check_holder(key, statuses)
@@ -95,7 +99,21 @@ def check_health(states: Mapping[str, State]) -> Health:
         groups = "; ".join(", ".join(nodes) for nodes in nodes_by_hash.values())
         problems.append(f"the nodes run different configurations: {groups}")
     held = {host: list_served(state) for host, state in states.items() if state["running"]}
-    return Health(problems, describe_holders(held), list_missing_standbys(held)).add(check_manual_stops(states))
+    summary = describe_holders(held)
+    if len(held) > 1 and any(group.get("services") for status in statuses for group in status["groups"]):
+        summary += " Only a drill shows that the services start and answer on another node."
+    warnings = [*list_missing_standbys(held), *list_pauses(states)]
+    return Health(problems, summary, warnings).add(check_manual_stops(states))
+
+
+def list_pauses(states: Mapping[str, State]) -> list[str]:
+    """Return a warning if an operator has paused the monitoring. A pause holds on all nodes."""
+    if not any(state["running"] and state["status"].get("monitoring_paused") for state in states.values()):
+        return []
+    return [
+        "monitoring is paused, so a dead service is not restarted. A node that gets a group still starts its "
+        "services. To end the pause: hbctl resume"
+    ]
 
 
 def _list_problems_without(state: State, stopped: Sequence[str]) -> list[str]:

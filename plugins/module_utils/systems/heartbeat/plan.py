@@ -13,7 +13,7 @@ from ...pipeline.errors import group_by_message, raise_errors
 from ...pipeline.manual_stops import list_manual_stops
 from ...pipeline.plan import Plan, Step, Turn, shorten_reasons
 from .config import HARESOURCES, describe_foreign_files
-from .health import describe_group
+from .health import describe_group, list_pauses
 from .migration.plan import is_migration, plan_migration
 from .types import FormerMember, HeartbeatCluster
 
@@ -55,6 +55,8 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
     is_all_at_once = is_unsafe_allowed or not any(validation["is_running"] for validation in validations.values())
     actions = {host: validation["action"] for host, validation in validations.items()}
     order = vips.order_nodes(cluster.members, actions, _get_held(cluster))
+    # If a new service does not start, its group moves to a node that still has the files that work.
+    order.sort(key=lambda host: not (actions[host] == "reload" and validations[host]["starting_services"]))
     former_members = _find_former_members(cluster)
     install_steps = [
         Step(host, "install support files", shorten_reasons(validation["missing"]))
@@ -83,7 +85,7 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
         tasks=tasks,
         turns=[] if is_all_at_once else [_build_turn(cluster, host) for host in order],
         details=Details(former_members=former_members),
-        warnings=[*new_addresses.warnings, *list_manual_stops(cluster.states)],
+        warnings=[*new_addresses.warnings, *list_manual_stops(cluster.states), *list_pauses(cluster.states)],
         expected={host: {"absent": [*_list_absent(cluster, host), *stopped]} for host in validations if stopped},
         new_hosts=[host for host, validation in validations.items() if validation["is_new"]],
     )
@@ -182,7 +184,9 @@ def _build_turn(cluster: HeartbeatCluster, host: str) -> Turn:
     )
     # A reload moves nothing, and needs no drain.
     drain = ["drain"] if validation["action"] == "restart" and cluster.states[host]["running"] else []
-    return Turn(host, {host: TurnArguments(expected=expected)}, [*drain, "apply", "load", "wait_healthy"])
+    groups = cluster.states[host]["status"]["groups"] if validation["action"] == "reload" else []
+    forget = ["forget_failures"] if any(group["state"] == "failed" for group in groups) else []
+    return Turn(host, {host: TurnArguments(expected=expected)}, [*drain, "apply", "load", *forget, "wait_healthy"])
 
 
 def _list_held_by(cluster: HeartbeatCluster, node_name: str) -> list[str]:
@@ -225,7 +229,8 @@ def _describe_step(cluster: HeartbeatCluster, host: str, is_all_at_once: bool) -
     removed = [*validation["removed_addresses"], *validation["ending_services"]]
     how = "interrupted" if is_all_at_once else "handed over"
     clients = _describe_effect(moved, removed, how, validation["restarted_services"])
-    if moves := _list_moves(cluster, host):
-        clients = "; ".join([clients, *moves] if clients != "nothing" else moves)
+    starts = [f"start of {name}, and a failover if that fails" for name in validation["starting_services"]]
+    if more := [*starts, *_list_moves(cluster, host)]:
+        clients = "; ".join([clients, *more] if clients != "nothing" else more)
     title = f"{action}, all at once" if is_all_at_once and action in ("reload", "restart") else action
     return Step(host, title, shorten_reasons(validation["reasons"]), clients)

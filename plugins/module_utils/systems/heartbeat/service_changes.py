@@ -20,6 +20,20 @@ def find_ending_services(new: Configuration, status: Status) -> list[str]:
     return list(dict.fromkeys(name for name in map(strip_arguments, running) if make_service_id(name) not in names))
 
 
+def find_starting_services(new: Configuration, status: Status) -> list[str]:
+    """Return the services that the groups of this node get, and that no group has now."""
+    known = {
+        make_service_id(strip_arguments(service["name"]))
+        for group in status["groups"]
+        for service in group.get("services", ())
+    }
+    # A daemon of version 0.2.0 does not report its services.
+    held = [group for group in list_held_groups(status) if "services" in group]
+    staying = [group for group in new.groups if any(_is_same(group, old) for old in held)]
+    names = [strip_arguments(service.label()) for group in staying for service in group.services()]
+    return list(dict.fromkeys(name for name in names if make_service_id(name) not in known))
+
+
 def find_restarted_services(new: Configuration, status: Status, *, is_restart: bool) -> list[str]:
     """Return the services that are stopped here and started again, here or on another node.
 

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+import re
 from typing import NamedTuple, Optional, TypedDict
 
 from ...heartbeat.settings.load import local_node_name
@@ -15,7 +16,16 @@ from ...host.process import Run, poll
 from ...pipeline.types import StateQuery
 from .config import MARK
 from .health import Expected, find_node_problems
-from .status import Ask, get_holders, get_peer_states, list_addresses, list_held_groups, read_status, read_timers
+from .status import (
+    Ask,
+    Status,
+    get_holders,
+    get_peer_states,
+    list_addresses,
+    list_held_groups,
+    read_status,
+    read_timers,
+)
 from .types import Params, RunningState, State
 
 LINUX_HA_RUNS = (
@@ -23,6 +33,7 @@ LINUX_HA_RUNS = (
     "steadfast.ha.heartbeat_migrate"
 )
 _POLL_INTERVAL_S = 0.2
+_UNIT_NAME = re.compile(r"\w[\w.@-]*")
 
 
 class StateArguments(TypedDict):
@@ -68,6 +79,8 @@ def read_state(
         daemon = poll(lambda: ask_daemon(ask, expected), lambda state: not state["problems"], wait_s, _POLL_INTERVAL_S)
     groups = list_held_groups(daemon["status"]) if daemon["running"] else []
     sockets = read_listeners(run) if groups else []
+    if daemon["running"]:
+        daemon["service_errors"] = _check_service_units(run, daemon["status"], installation.config_dir)
     return {
         **daemon,
         "offers": [
@@ -80,6 +93,23 @@ def read_state(
         "interfaces": network.read_interfaces(run),
         "default_interface": network.read_default_interface(run),
     }
+
+
+def _check_service_units(run: Run, status: Status, config_dir: str) -> list[str]:
+    """A name without a suffix may also be a script or an agent, so only a mask counts against it."""
+    names = {
+        service["name"].removeprefix("systemd:") for group in status["groups"] for service in group.get("services", ())
+    }
+    errors = []
+    for name in sorted(name for name in names if _UNIT_NAME.fullmatch(name)):
+        if os.path.exists(f"{config_dir}/resource.d/{name}"):
+            continue
+        load_state = systemd.read_unit(run, name, "LoadState").get("LoadState")
+        if load_state == "masked":
+            errors.append(f"it cannot start {name}, which is masked. Run there: systemctl unmask {name}")
+        elif load_state == "not-found" and name.endswith(".service"):
+            errors.append(f"it cannot start {name}, which is not installed. Install it there")
+    return errors
 
 
 def _describe_manual_stop(run: Run, installation: Installation) -> str:

@@ -74,6 +74,7 @@ class _NewerKeys(TypedDict, total=False):
     duplicates: list[Duplicate]
     differences: list[object]
     hooks: list[str]
+    monitoring_paused: bool
 
 
 class Status(_NewerKeys):

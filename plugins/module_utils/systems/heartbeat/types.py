@@ -85,6 +85,8 @@ class RunningState(_NodeState, total=False):
     state: str
     holders: dict[str, Optional[str]]
     peers: dict[str, str]
+    #: why this node could not start a service of a group
+    service_errors: list[str]
     status: Status
 
 
@@ -266,6 +268,8 @@ class Validation(CommonValidation):
     moving_addresses: dict[str, str]
     #: services that run here, and that the new configuration no longer has
     ending_services: list[str]
+    #: new services of the groups that this node holds
+    starting_services: list[str]
     #: services that run here, and that the change stops and starts
     restarted_services: list[str]
     #: whether the node has never had the daemon's unit

@@ -30,7 +30,7 @@ from .changes import find_moving_addresses, find_split_brain_risks, list_new_tar
 from .config import MARK, SECRET_DIRECTIVE
 from .migration.validate import add_migration
 from .rules import describe_diagnostic
-from .service_changes import find_ending_services, find_restarted_services
+from .service_changes import find_ending_services, find_restarted_services, find_starting_services
 from .state import find_linux_ha_pid
 from .status import Ask, Status, get_peer_states, list_addresses, list_held_groups, read_status
 from .types import Config, Validation
@@ -124,6 +124,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         )
         unmet.append({"prerequisites": ["packages"], "message": message})
     old = load_directory(config["config_dir"], config["node_name"]).configuration
+    running = old if old and configuration_hash(old) == daemon.configuration_hash else None
     changes = (old, new) if old and new and daemon.is_running else None
     boot_units = support.find_boot_units(run, config, new.groups if new else ())
     missing, metrics_reasons = support.find_missing(run, config, boot_units), support.find_metrics_reasons(run, config)
@@ -146,8 +147,9 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         "new_targets": list_new_targets(*changes) if changes else [],
         "former_members": _find_former_members(*changes, status) if changes else {},
         "removed_addresses": _find_removed_addresses(new, status) if new and status else [],
-        "moving_addresses": find_moving_addresses(new, status) if new and status else {},
+        "moving_addresses": find_moving_addresses(new, status, running) if new and status else {},
         "ending_services": find_ending_services(new, status) if new and status else [],
+        "starting_services": find_starting_services(new, status) if new and status else [],
         "restarted_services": (
             find_restarted_services(new, status, is_restart=action == "restart") if new and status else []
         ),

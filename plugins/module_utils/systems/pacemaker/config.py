@@ -11,20 +11,23 @@ from collections.abc import Iterator
 from ...pipeline.errors import ValidationError
 from ...pipeline.templates import NoValues, Render, RenderedFile, Template, format_location
 from ...pipeline.types import Action, Host
+from .cib.link_fencing import add_link_fencing, can_fence_without_link
 from .cib.rules import do_both_halves_fence
+from .cib.types import Configuration
 from .corosync import qdevice
 from .corosync.changes import COMPARED_SECTIONS, compare_keys, find_secret_keys, needs_restart
 from .corosync.parser import Config as ParsedConfig
 from .corosync.parser import Keys, ParseError, index_nodes, parse_config
 from .corosync.timers import compute_detection_time, select_totem
 from .environment import parse_environment
-from .layout import LINK_AGENT_PATH, get_boot_delay_path, get_config_path
+from .layout import LINK_AGENT_PATH, LINK_FENCE_AGENT_PATH, get_boot_delay_path, get_config_path
 from .types import BootDelayValues, Config, CorosyncValues, NodeChange, Params, State, Values
 
 COROSYNC_CONF = Template("pacemaker", "corosync.conf.j2", CorosyncValues, "pacemaker_config_template")
 #: becomes a marked block in the distribution's file: its text, without the header
 ENVIRONMENT = Template("pacemaker", "pacemaker.j2", NoValues, "pacemaker_environment_template")
 LINK_AGENT = Template("pacemaker", "link.j2", NoValues)
+LINK_FENCE_AGENT = Template("pacemaker", "fence-link.j2", NoValues)
 BOOT_DELAY = Template("pacemaker", "boot-delay.conf.j2", BootDelayValues)
 
 PacemakerHost = Host[Params, State, Values]
@@ -40,9 +43,7 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
     except ParseError as error:
         raise ValidationError(f"{format_location(environment, error.line)}: {error}") from None
     keys = parse_rendered(corosync_conf).keys
-    nodes, state, configuration = index_nodes(keys), host.state, params["configuration"].copy()
-    if not do_both_halves_fence(keys, str(configuration["properties"].get("no-quorum-policy"))):
-        configuration["fence_delay"] = 0
+    nodes, state, configuration = index_nodes(keys), host.state, _adapt_fencing(host, keys)
     online_ids = {
         node_id
         for node_id, node in index_nodes(state["corosync"]["loaded"]).items()
@@ -54,6 +55,7 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
         corosync_conf=corosync_conf,
         environment=environment,
         link_agent=render(LINK_AGENT, NoValues(), LINK_AGENT_PATH),
+        link_fence_agent=render(LINK_FENCE_AGENT, NoValues(), LINK_FENCE_AGENT_PATH),
         boot_delay=render(BOOT_DELAY, boot_delay, get_boot_delay_path(params["layout"])),
         configuration=configuration,
         current_keys=state["corosync"]["loaded"] or state["corosync"]["file"]["keys"],
@@ -70,11 +72,23 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
         pcs_hosts={
             node.name: next(iter(node.addresses.values()), "")
             for node in nodes.values()
-            if node.name in values["present_nodes"]
+            if node.name in values["pcs_nodes"]
         },
         units=host.state["units"],
         in_run_maintenance=host.state["cib"]["in_run_maintenance"],
     )
+
+
+def _adapt_fencing(host: PacemakerHost, keys: Keys) -> Configuration:
+    """Only in a pair whose halves both fence does it matter which one is faster."""
+    configuration, nodes = host.params["configuration"], index_nodes(keys).values()
+    if not do_both_halves_fence(keys, str(configuration["properties"].get("no-quorum-policy"))):
+        return {**configuration, "fence_delay": 0}
+    links = [address for node in nodes if node.name == host.params["node_name"] for address in node.addresses.values()]
+    if len(links) == 1 and can_fence_without_link(configuration["fence_devices"], links[0], host.state["interfaces"]):
+        staying = [] if host.params["scope"] == "full" else host.state["cib"]["fencing_ids"]
+        return add_link_fencing(configuration, [node.name for node in nodes], staying)
+    return configuration
 
 
 def parse_rendered(file: RenderedFile) -> ParsedConfig:
@@ -106,8 +120,7 @@ def _derive_change(host: PacemakerHost, keys: Keys, content: str) -> NodeChange:
     )
     stops_first = (has_missed_change and not values["stays_stopped"]) or bool(values["reset_reason"])
     services = ["corosync", "qdevice", "pacemaker"] if qdevice.has_device(keys) else ["corosync", "pacemaker"]
-    if values["stays_stopped"]:
-        services = []
+    services = [name for name in services if name not in state["stopped_helpers"] and not values["stays_stopped"]]
     client = state["units"]["qdevice"]
     removes_qdevice = not qdevice.has_device(keys) and bool(client["pid"] or client["is_enabled"])
     service_changes = list(_compare_services(host, services))

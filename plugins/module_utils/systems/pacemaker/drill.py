@@ -8,7 +8,7 @@ from ...drill.profile import NO_OUTAGE, Bound, Effect, Profile
 from ...pipeline.drill import DrillQuery, choose_vip, format_timer
 from .corosync.timers import compute_consensus_timeout, compute_token_timeout, select_totem
 from .serving import get_own_name
-from .types import State
+from .types import LocalResource, State
 
 #: No timer says how long these take, in milliseconds: one action of an agent with the scheduler's run before it, the
 #: stop or start of a systemd unit (Pacemaker asks every two seconds whether it is done), and the election of a DC.
@@ -29,6 +29,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         timers["transition-delay"] + 2 * start_ms, "Pacemaker stops the resources, and starts them on another node"
     )
     silence = _compute_silence(state, timers["transition-delay"] + start_ms)
+    daemon_loss = _compute_daemon_loss(state, move, silence)
     monitor = format_timer("the longest monitor interval", timers["monitor"])
     banned = {ban["node"] for ban in state["bans"] if ban["resource"] in containers and not ban["promoted_only"]}
     bystanders = [node for node, own in query.states.items() if get_own_name(own) in banned]
@@ -52,7 +53,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         bounds={
             service.holder: {
                 Effect.STOP: move,
-                Effect.CRASH: silence,
+                Effect.CRASH: daemon_loss,
+                Effect.HANG: daemon_loss,
                 Effect.SILENCE: silence,
                 Effect.SERVICE: Bound(timers["monitor"] + move.outage_ms, monitor),
                 # Without stickiness, or with a preferred node, the resources move back.
@@ -62,7 +64,9 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         },
         vips=state["cib"]["addresses"],
         bystanders=bystanders,
-        managed_units=[local["unit"] for local in state["local"].values() if local["unit"]],
+        managed_units={
+            local["unit"]: _find_address(state, local) for local in state["local"].values() if local["unit"]
+        },
         cleanup_command="crm_resource --cleanup",
         data_risk="without fencing, two nodes then write to the same storage" if has_storage and not is_fenced else "",
         warning="A node that is cut off or loses its power is fenced." if is_fenced else "",
@@ -80,5 +84,21 @@ def _compute_silence(state: State, start_ms: float) -> Bound:
         delay_ms = state["cib"]["fence_delays_ms"].get(get_own_name(state), 0)
         causes += [format_timer("the fence delay", delay_ms)] if delay_ms else []
         causes.append("then the node is fenced")
-        outage_ms += delay_ms + _FENCING_MS
+        outage_ms += delay_ms + max(_FENCING_MS, state["cib"]["timers_ms"]["watchdog"])
     return Bound(outage_ms, ", ".join(causes))
+
+
+def _compute_daemon_loss(state: State, move: Bound, silence: Bound) -> Bound:
+    """Without its daemons, a node serves until it is fenced. But a watchdog may reset it before its peers notice."""
+    outage_ms = _ELECTION_MS + _FENCING_MS + move.outage_ms
+    if not state["fencing"]["enabled"] or state["cib"]["has_watchdog"] or outage_ms >= silence.outage_ms:
+        return silence
+    cause = "the node is fenced, and the resources start on another one"
+    return Bound(outage_ms, cause, delay_ms=silence.outage_ms - outage_ms)
+
+
+def _find_address(state: State, member: LocalResource) -> str:
+    """Return an address in the group of a resource, or else the only one of the cluster, or ''."""
+    addresses = {local["address"]: local["containers"] for local in state["local"].values() if local["address"]}
+    grouped = [address for address, containers in addresses.items() if set(containers) & set(member["containers"])]
+    return next(iter(grouped or (addresses if len(addresses) == 1 else ())), "")

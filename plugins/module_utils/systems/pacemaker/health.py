@@ -120,8 +120,13 @@ def check_health(states: Mapping[str, State]) -> Health:
         if (error := state["corosync"]["file"]["error"]) and not state["corosync"]["file"]["is_managed"]
     }
     lost_redundancy = dict.fromkeys(message for state in running.values() for message in state["lost_redundancy"])
-    health = Health(problems, _summarize(states), [*lost_redundancy, *group_by_message(not_checked)])
-    return health.add(check_manual_stops(states))
+    warnings = [*lost_redundancy, *list_stopped_helpers(states), *group_by_message(not_checked)]
+    return Health(problems, _summarize(states), warnings).add(check_manual_stops(states))
+
+
+def list_stopped_helpers(states: Mapping[str, State]) -> list[str]:
+    """Return a warning for each pcsd and each client of the quorum device that was stopped by hand."""
+    return [f"{host}: {warning}" for host, state in states.items() for warning in state["stopped_helpers"].values()]
 
 
 def _list_problems_without(state: State, stopped: Collection[str]) -> list[str]:
@@ -139,7 +144,17 @@ def _summarize(states: Mapping[str, State]) -> str:
     online = {name: node for name, node in state["nodes"].items() if node["online"]}
     drained = [name for name, node in online.items() if node["standby"] or node["maintenance"]]
     notes = dict.fromkeys(f"Note: {note}." for other in states.values() for note in other["notes"])
-    return "\n".join([describe_holders({name: list_resources_on(state, name) for name in online}, drained), *notes])
+    held = {name: list_resources_on(state, name) for name in online}
+    running = list(dict.fromkeys(resource for resources in held.values() for resource in resources))
+    banned = [name for name in online if not held[name] and _is_banned_from_all(state, name, running)]
+    holders = describe_holders({name: held[name] for name in online if name not in banned}, drained)
+    bans = [f"Constraints keep these resources off {', '.join(banned)}."] if banned else []
+    return "\n".join([" ".join([holders, *bans]), *notes])
+
+
+def _is_banned_from_all(state: State, node: str, resources: Collection[str]) -> bool:
+    bans = {ban["resource"] for ban in state["bans"] if ban["node"] == node and not ban["promoted_only"]}
+    return bool(resources) and all(bans & {name, state["resources"][name]["parent"]} for name in resources)
 
 
 def list_resources_on(status: Status, node: str) -> list[str]:
@@ -209,7 +224,8 @@ def _check_corosync(state: State, expected: Collection[str]) -> Iterator[Finding
     elif file["is_managed"]:
         for difference in compare_keys(keys, file["keys"], file["secret_keys"]).values():
             yield Finding("corosync", f"corosync has not loaded corosync.conf: {difference}")
-    if qdevice.has_device(keys) and "Connected" not in corosync["device"]:
+    is_expected = qdevice.has_device(keys) and "qdevice" not in state["stopped_helpers"]
+    if is_expected and "Connected" not in corosync["device"]:
         server = f"{keys.get('quorum.device.net.host')}, TCP port {keys.get('quorum.device.net.port', 5403)}"
         yield Finding(
             "device", f"the quorum device ({server}) is not connected. Check corosync-qnetd there, and the firewall"

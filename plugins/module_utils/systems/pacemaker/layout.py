@@ -36,6 +36,8 @@ DEFAULT_LAYOUT = Layout(
 #: fixed by the OCF standard
 AGENT_DIR = "/usr/lib/ocf/resource.d"
 LINK_AGENT_PATH = f"{AGENT_DIR}/steadfast/link"
+#: Pacemaker looks for fence agents only in this directory.
+LINK_FENCE_AGENT_PATH = "/usr/sbin/fence_steadfast_link"
 LAYOUT_OPTION = {
     "type": "dict",
     "apply_defaults": True,

@@ -246,6 +246,7 @@ def _list_warnings(change: ClusterChange) -> Iterator[str]:
     yield from list_manual_stops(
         {host: state for host, state in cluster.states.items() if cluster.values[host]["stays_stopped"]}
     )
+    yield from health.list_stopped_helpers(cluster.states)
     for host, config in cluster.configs.items():
         name, host_name = cluster.params[host]["node_name"], cluster.states[host]["host_name"]
         old_name = change.state["cib"]["nodes"].get(str(config["change"]["node_id"]), name)

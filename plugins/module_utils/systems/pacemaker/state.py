@@ -7,6 +7,7 @@ from __future__ import annotations
 import hashlib
 import os
 import re
+from collections.abc import Mapping
 from typing import Optional
 from xml.etree.ElementTree import Element
 
@@ -18,7 +19,13 @@ from ...pipeline.templates import format_mark
 from . import daemons
 from .cib.describe import format_configuration
 from .cib.elements import get_id, is_move_constraint, make_empty_cib
-from .cib.existing import find_unfenced_members, is_in_run_maintenance, read_member_names, read_properties
+from .cib.existing import (
+    find_unfenced_members,
+    is_in_run_maintenance,
+    list_fencing_ids,
+    read_member_names,
+    read_properties,
+)
 from .cib.schema import parse_boolean
 from .cib.timers import may_fail_back, read_fence_delays, read_timers
 from .cli import Cli, read_cib_from_disk
@@ -41,7 +48,12 @@ def read_state(cli: Cli, layout: Layout) -> State:
     except HostError:
         status, cib = make_stopped_status(), read_cib_from_disk(layout)
     by_name = systemd.read_units(
-        cli.run, list(layout["services"].values()), "MainPID", "UnitFileState", "ActiveEnterTimestamp"
+        cli.run,
+        list(layout["services"].values()),
+        "MainPID",
+        "UnitFileState",
+        "ActiveEnterTimestamp",
+        "InactiveEnterTimestamp",
     )
     units = {service: by_name.get(name, {}) for service, name in layout["services"].items()}
     links = network.read_links(cli.run)
@@ -52,11 +64,18 @@ def read_state(cli: Cli, layout: Layout) -> State:
     corosync = _read_corosync(cli, layout, systemd.parse_timestamp(units["corosync"], "ActiveEnterTimestamp"))
     # A run stops the daemons only in its own maintenance mode, which the CIB on the disk shows.
     may_be_manual = not status["running"] and corosync["file"]["is_managed"] and not summary["in_run_maintenance"]
+    is_in_service = status["running"] and corosync["file"]["is_managed"] and not summary["in_run_maintenance"]
+    helpers = _list_stopped_helpers(units, corosync) if is_in_service else []
     return {
         **status,
         "cib": summary,
         "corosync": corosync,
         "manual_stop": _describe_manual_stop(cli, layout, corosync) if may_be_manual else "",
+        "stopped_helpers": {
+            service: warning
+            for service in helpers
+            if (warning := systemd.describe_manual_stop(cli.run, layout["services"][service]))
+        },
         "units": {
             service: {"pid": systemd.get_main_pid(unit), "is_enabled": unit.get("UnitFileState") == "enabled"}
             for service, unit in units.items()
@@ -69,6 +88,15 @@ def read_state(cli: Cli, layout: Layout) -> State:
         "notes": [],
         "lost_redundancy": [],
     }
+
+
+def _list_stopped_helpers(units: Mapping[str, systemd.Unit], corosync: CorosyncState) -> list[str]:
+    """Return pcsd and qdevice if they do not run. The client of the quorum device also stops with corosync."""
+    has_stopped_alone = qdevice.has_device(corosync["loaded"]) and systemd.parse_timestamp(
+        units["qdevice"], "InactiveEnterTimestamp"
+    ) > systemd.parse_timestamp(units["corosync"], "ActiveEnterTimestamp")
+    services = ["pcsd", "qdevice"] if has_stopped_alone else ["pcsd"]
+    return [service for service in services if not systemd.get_main_pid(units[service])]
 
 
 def _describe_manual_stop(cli: Cli, layout: Layout, corosync: CorosyncState) -> str:
@@ -111,7 +139,9 @@ def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
         moves={get_id(entry): entry.get("rsc", "") for entry in cib.iter("rsc_location") if is_move_constraint(entry)},
         timers_ms=read_timers(cib),
         fence_delays_ms=read_fence_delays(cib),
+        fencing_ids=list_fencing_ids(cib),
         may_fail_back=may_fail_back(cib),
+        has_watchdog=bool(parse_boolean(properties.get("have-watchdog"))),
         has_probes=parse_boolean(properties.get("enable-startup-probes")) is not False,
         stops_all=bool(parse_boolean(properties.get("stop-all-resources"))),
         paused_monitors=[

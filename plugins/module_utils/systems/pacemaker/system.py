@@ -7,7 +7,7 @@ from __future__ import annotations
 from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
 from .checks import check_configs
-from .config import BOOT_DELAY, COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, list_secrets, render_config
+from .config import BOOT_DELAY, COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, LINK_FENCE_AGENT, list_secrets, render_config
 from .drill import describe_drill
 from .health import check_health, list_served_addresses
 from .params import parse_params
@@ -34,7 +34,7 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
 
 PACEMAKER = System(
     name="pacemaker",
-    templates=(COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, BOOT_DELAY),
+    templates=(COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, LINK_FENCE_AGENT, BOOT_DELAY),
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
     compute_values=compute_values,

@@ -186,7 +186,11 @@ class CibSummary(TypedDict):
     #: see ``cib/timers.py``
     timers_ms: dict[str, float]
     fence_delays_ms: dict[str, float]
+    #: of the fence devices, and of the fence levels that the role has not added by itself
+    fencing_ids: list[str]
     may_fail_back: bool
+    #: whether sbd runs, so that a node resets itself
+    has_watchdog: bool
     #: the property stop-all-resources
     stops_all: bool
     #: the resources with a monitor that is disabled
@@ -269,6 +273,8 @@ class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'r
     corosync: CorosyncState
     #: by the keys of ``pacemaker_services``
     units: dict[str, UnitState]
+    #: pcsd or qdevice -> a warning, if an operator has stopped it while the cluster runs
+    stopped_helpers: dict[str, str]
     interfaces: Interfaces
     local: dict[str, LocalResource]
     offers: list[Offer]
@@ -323,6 +329,8 @@ class Values(TypedDict):
     is_cluster_quorate: bool
     #: the names of the nodes in this run, except those that stay stopped
     present_nodes: list[str]
+    #: those of them on which pcsd was not stopped by hand
+    pcs_nodes: list[str]
     #: in base64
     authkey: str
     hacluster_password: str
@@ -366,8 +374,9 @@ class Config(TypedDict):
     corosync_conf: RenderedFile
     environment: RenderedFile
     link_agent: RenderedFile
+    link_fence_agent: RenderedFile
     boot_delay: RenderedFile
-    #: that of the params, without the fence delay if corosync.conf lets only one node go on
+    #: that of the params, with what corosync.conf decides about the fencing of a pair
     configuration: Configuration
     #: the keys of corosync before this run
     current_keys: dict[str, str]

@@ -71,7 +71,9 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         missing_packages=missing,
         upgrades=packages.find_upgrades(cli, platform, upgradable),
         environment_differs=old_block != new_block,
-        link_agent_differs=read_text(config["link_agent"]["path"]) != config["link_agent"]["content"],
+        link_agent_differs=any(
+            read_text(agent["path"]) != agent["content"] for agent in (config["link_agent"], config["link_fence_agent"])
+        ),
         boot_delay_differs=read_text(config["boot_delay"]["path"]) != config["boot_delay"]["content"],
         enabled_units=[],
         active_resources=[],
@@ -173,6 +175,8 @@ def check_certificate(cli: Cli, database: str, qnetd_ca: str, cluster_name: str)
 
 def _check_pcs(cli: Cli, config: Config) -> Optional[str]:
     params, hosts, pcsd = config["params"], config["pcs_hosts"], config["units"]["pcsd"]
+    if params["node_name"] in config["values"]["present_nodes"] and params["node_name"] not in hosts:
+        return None
     user, password = params["layout"]["user"], params["hacluster_password"]
     if params["rotate_hacluster_password"] or (password and not verify_password(password, read_password_hash(user))):
         return f"the password of {user} changes"

@@ -33,13 +33,17 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
     password = params["hacluster_password"] or secrets.token_urlsafe(24)
     # A machine that is set aside joins as a new one.
     stopped = [host for host, state in cluster.states.items() if state["manual_stop"] and host not in identity.resets]
+    present = [node for node in nodes if node["host"] in cluster.params.keys() - stopped]
     return {
         host: Values(
             nodes=nodes,
             known_nodes=known_nodes,
             coordinator=identity.coordinator,
             is_cluster_quorate=cluster.states[identity.coordinator]["corosync"]["quorate"],
-            present_nodes=[node["name"] for node in nodes if node["host"] in cluster.params.keys() - stopped],
+            present_nodes=[node["name"] for node in present],
+            pcs_nodes=[
+                node["name"] for node in present if "pcsd" not in cluster.states[node["host"]]["stopped_helpers"]
+            ],
             authkey=authkey,
             hacluster_password=password,
             reset_reason=identity.resets.get(host, ""),

@@ -10,6 +10,7 @@ import pytest
 from elasticsearch_world import HOSTS, SECURED, TLS, World, state
 from module_utils.systems.elasticsearch import health
 from module_utils.systems.elasticsearch.allocation import ALLOCATION
+from module_utils.systems.elasticsearch.clients import list_node_effects
 from module_utils.systems.elasticsearch.settings import FOR_CLIENTS, SHARED
 
 
@@ -43,6 +44,8 @@ def test_the_plan_names_what_clients_have_to_change(before: dict[str, Any], afte
         ({}, "", ""),
         ({"flooded_indices": ["logs"]}, "writes to logs are refused, because a disk", ""),
         ({"read_only_settings": ["cluster.blocks.read_only"]}, "Remove the cluster setting cluster.blocks", ""),
+        ({"closed_indices": ["orders"]}, "", "cannot use the closed index orders"),
+        ({"boot_warnings": ["it does not start at boot"]}, "", "does not start at boot"),
         ({"only_copies": {"es2": ["logs"]}}, "", "the only copy of logs is on es2"),
         ({"eligible": ["es1", "es2"], "voting": ["es1"]}, "", "no master can be elected if es1 fails"),
         ({"cluster_settings": {ALLOCATION: "none"}}, "", "lost copies are not replaced"),
@@ -60,3 +63,10 @@ def test_two_data_nodes_on_one_machine_get_a_warning() -> None:
         world.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
         world.seeing("es2", interfaces=world.states["es1"]["interfaces"], members=["es2"]).check()
         assert sum("one machine can have all copies" in warning for warning in world.warnings) == count
+
+
+@pytest.mark.parametrize("name", ["indices.breaker.request.limit", "thread_pool.write.queue_size", "some.plugin.limit"])
+def test_the_effect_of_a_setting_without_a_rule_is_not_known(name: str) -> None:
+    cluster = World().check()
+    cluster.validations["es2"]["changed_settings"] = [name, "discovery.seed_hosts"]
+    assert list_node_effects(cluster, "es2") == [f"not known: requests may fail or get slower ({name})"]

@@ -89,6 +89,28 @@ def test_the_plan_names_the_services_that_stop() -> None:
     assert pair.list_steps() == [("n1", "reload", "web ends; restart of db")]
 
 
+def test_a_new_service_is_tried_while_another_node_still_has_the_old_files() -> None:
+    pair = Pair()
+    pair.validations = {"n1": {"action": "reload", "starting_services": ["app"]}, "n2": {"action": "reload"}}
+    assert pair.list_steps()[0] == ("n1", "reload", "start of app, and a failover if that fails")
+
+
+def test_new_files_give_a_group_that_has_failed_another_try() -> None:
+    pair = Pair()
+    pair.validations = {name: {"action": "reload"} for name in pair.members}
+    pair.states["n2"]["status"]["groups"][0]["state"] = "failed"
+    assert ["forget_failures" in turn.tasks for turn in pair.plan().turns] == [True, False]
+
+
+def test_a_pause_is_a_warning_and_a_masked_service_a_problem() -> None:
+    pair = Pair()
+    pair.states["n1"]["status"]["monitoring_paused"] = True
+    pair.states["n2"]["service_errors"] = ["nginx is masked"]
+    verdict = health.check_health(pair.states)
+    assert verdict.problems == ["n2: nginx is masked"]
+    assert "hbctl resume" in "".join(set(verdict.warnings) & set(pair.plan().warnings))
+
+
 def test_a_new_node_starts_when_all_others_know_it() -> None:
     """Earlier, it would take the groups whose holder it cannot see."""
     pair = Pair()

@@ -9,7 +9,11 @@ from typing import Any
 import pytest
 from module_utils.heartbeat.core.services import make_service_id
 from module_utils.heartbeat.settings.haresources import parse_haresources
-from module_utils.systems.heartbeat.service_changes import find_ending_services, find_restarted_services
+from module_utils.systems.heartbeat.service_changes import (
+    find_ending_services,
+    find_restarted_services,
+    find_starting_services,
+)
 
 SERVICES = [
     {"name": label.partition("::")[0], "id": make_service_id(label), "state": "running"} for label in ("web", "db::old")
@@ -42,3 +46,12 @@ def test_what_a_new_file_does(text: str, is_restart: bool, ending: list[str], re
     new: Any = parse_haresources(text, ("n1",))
     assert find_ending_services(new, STATUS) == ending
     assert find_restarted_services(new, STATUS, is_restart=is_restart) == restarted
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [("n1 192.0.2.1 app web", ["app"]), ("n1 192.0.2.2 web db::new", []), ("n1 192.0.2.3 app", [])],
+)
+def test_a_service_that_is_new_in_a_group_of_this_node_starts(text: str, expected: list[str]) -> None:
+    new: Any = parse_haresources(text, ("n1",))
+    assert find_starting_services(new, STATUS) == expected

@@ -61,3 +61,16 @@ def test_a_cluster_that_was_stopped_as_a_whole_serves_no_client() -> None:
     cluster = stop_nodes(2, stopped=2)
     assert plan_with(cluster, cib_changes=["adds resource web"]).tasks == []
     assert "no node runs, so no client is served" in PACEMAKER.check_health(cluster.check().states).problems
+
+
+@pytest.mark.parametrize("service", ["pcsd", "qdevice"])
+def test_a_helper_that_was_stopped_alone_stays_stopped(service: str) -> None:
+    cluster = Simulator(2, qdevice={"host": "10.9.9.9", "algorithm": "ffsplit", "tls": "off"})
+    checked = cluster.check({"stopped_helpers": {service: STOP}, "corosync/device": "Connected" * (service == "pcsd")})
+    config, health = checked.configs["db1"], PACEMAKER.check_health(checked.states)
+    assert ("qdevice" in config["change"]["services"], bool(config["pcs_hosts"])) == (
+        service == "pcsd",
+        service != "pcsd",
+    )
+    assert f"db1: {STOP}" in health.warnings
+    assert "quorum device" not in "".join(health.problems)

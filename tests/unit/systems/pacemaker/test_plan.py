@@ -333,7 +333,10 @@ FAULTS = {
     "db3 is offline": {"nodes/db3/online": False},
     "link 1 (10.0.1.2, port 5406)": {"corosync/links_down": [[1, 2]]},
     "pacemaker-attrd": {"missing_daemons": ["pacemaker-attrd"]},
-    "cli-ban-vip": {"resources/vip": {**VIP, "active": False}, "bans": [{"id": "cli-ban-vip", "resource": "vip"}]},
+    "cli-ban-vip": {
+        "resources/vip": {**VIP, "active": False},
+        "bans": [{"id": "cli-ban-vip", "resource": "vip", "node": "db1", "promoted_only": False}],
+    },
     "at once": {"resources/two": {**VIP, "nodes": ["db1", "db2"]}},
     "no device": {"fencing/enabled": True},
     "enable-startup-probes": {"cib/has_probes": False},

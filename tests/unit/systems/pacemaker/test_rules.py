@@ -112,6 +112,7 @@ BROKEN: list[tuple[str, int, dict[str, Any]]] = [
     ("cloned-local-filesystem", 2, {"resources": [DISK], "clones": [{"name": "all", "resource": "data"}]}),
     ("address-used-twice", 2, make_vip(vip={"address": "192.0.2.100"})),
     ("address-used-twice", 2, make_vip(vip={"address": "10.0.1.2"})),
+    ("unit-used-twice", 2, {"web_servers": [WEB, {**WEB, "name": "shop", "address": "192.0.2.101/24"}]}),
     ("maintenance-mode-on", 2, {"properties": {"maintenance-mode": True}}),
     ("resource-without-monitor", 2, make_vip(recommended_operations=False)),
     ("resource-without-monitor", 2, make_vip(operations=[{"action": "monitor", "enabled": False}])),

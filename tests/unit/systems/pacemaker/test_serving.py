@@ -8,8 +8,11 @@ from typing import Any
 from xml.etree.ElementTree import Element
 
 import pytest
+from module_utils.drill.profile import Effect
+from module_utils.pipeline.drill import DrillQuery
 from module_utils.systems.pacemaker import health, local
 from module_utils.systems.pacemaker.cib.elements import list_primitives
+from module_utils.systems.pacemaker.drill import describe_drill
 from pacemaker_simulator import Simulator
 
 UNIT = {"LoadState": "loaded", "ActiveState": "inactive", "UnitFileState": "disabled"}
@@ -149,3 +152,20 @@ def test_an_address_offers_the_services_of_its_group_and_of_its_colocations(new_
     ]
     (offer,) = local.list_offers(cib, ["web-vip"], sockets)
     assert (offer["addresses"], sorted(offer["listeners"])) == (["192.0.2.100"], ["near", "nginx"])
+
+
+def test_a_banned_node_is_not_ready_to_take_over(judge: Any) -> None:
+    ban = {"id": "ban", "resource": "web", "node": "db2", "promoted_only": False}
+    state = judge("db1", {"status": {"parent": "web"}, "state": {"bans": [ban]}})
+    assert health.check_health({"db1": state}).summary.endswith("web-server. Constraints keep these resources off db2.")
+
+
+@pytest.mark.parametrize("has_watchdog", [False, True])
+def test_a_node_without_its_daemons_serves_until_it_is_fenced(has_watchdog: bool, judge: Any) -> None:
+    offer = {"name": "web-vip", "addresses": ["192.0.2.100"], "has_services": True, "listeners": {}}
+    fencing = {"enabled": True, "devices": []}
+    state = judge("db1", {"cib": {"has_watchdog": has_watchdog}, "state": {"offers": [offer], "fencing": fencing}})
+    profile = describe_drill(DrillQuery({"db1": state}, {"db1": []}, "", None, lambda _host, _name: None))
+    crash, silence = (profile.bounds["db1"][effect] for effect in (Effect.CRASH, Effect.SILENCE))
+    assert (crash.delay_ms + crash.outage_ms, crash.delay_ms == 0) == (silence.outage_ms, has_watchdog)
+    assert profile.managed_units == {"nginx.service": "192.0.2.100"}

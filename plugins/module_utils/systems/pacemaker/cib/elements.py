@@ -19,6 +19,8 @@ ID_PATTERN = re.compile(r"[A-Za-z_][A-Za-z0-9_.-]*")
 MOVE_ID_PREFIX = "steadfast-move-"
 #: starts the ids of the link monitors, and of their constraints
 LINK_ID_PREFIX = "steadfast-link-"
+#: the fence device that only waits; see ``link_fencing``
+LINK_FENCE_DEVICE = f"{LINK_ID_PREFIX}fence"
 _UNIT_SUFFIXES = (".service", ".socket", ".mount", ".timer", ".path")
 
 

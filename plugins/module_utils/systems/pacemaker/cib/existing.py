@@ -10,6 +10,7 @@ from xml.etree.ElementTree import Element
 
 from . import fence_delay, fencing
 from .elements import (
+    LINK_FENCE_DEVICE,
     LINK_ID_PREFIX,
     find_resources,
     find_secret_names,
@@ -109,6 +110,15 @@ def read_member_names(cib: Element) -> dict[str, str]:
     """Return node id -> name for the nodes of a CIB, without remote nodes."""
     nodes = [node for node in cib.findall("configuration/nodes/node") if node.get("type") != "remote"]
     return {get_id(node): node.get("uname", "") for node in nodes if get_id(node).isdigit()}
+
+
+def list_fencing_ids(cib: Element) -> list[str]:
+    """Return the ids of the fence devices, and of the fence levels that the role has not added by itself."""
+    levels = cib.findall("configuration/fencing-topology/fencing-level")
+    devices = cib.findall("configuration/resources//primitive[@class='stonith']")
+    return [
+        get_id(entry) for entry in (*devices, *levels) if LINK_FENCE_DEVICE not in entry.get("devices", "").split(",")
+    ]
 
 
 def find_unfenced_members(cib: Element) -> list[str]:

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from xml.etree.ElementTree import Element, SubElement
 
 from .elements import get_id, make_id, read_pairs
-from .fencing import read_targets
+from .fencing import list_real_devices, read_targets
 from .schema import parse_duration_ms
 
 #: starts the id of a delay that the role has chosen
@@ -39,7 +39,7 @@ def list_first_devices(node: str, devices: Iterable[Element], levels: Iterable[E
     if not own_levels:
         return covering
     first_level = min(own_levels, key=lambda level: int(level.get("index", "0")))
-    return [device for device in covering if get_id(device) == first_level.get("devices", "").split(",")[0]]
+    return [device for device in covering if get_id(device) in list_real_devices(first_level)[:1]]
 
 
 def add_default_delay(

@@ -12,14 +12,14 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Optional
 from xml.etree.ElementTree import Element
 
-from .elements import read_pairs
+from .elements import LINK_FENCE_DEVICE, read_pairs
 from .schema import parse_duration_ms
 
 #: device -> the nodes that it can fence, in lower case; None if the device is asked, or accepts any node
 DeviceTargets = Mapping[str, Optional[Collection[str]]]
 #: the device that Pacemaker adds itself when nodes self-fence with a watchdog
 _WATCHDOG_DEVICE = "watchdog"
-_WATCHDOG_TIMEOUTS = ("stonith-watchdog-timeout", "fencing-watchdog-timeout")
+WATCHDOG_TIMEOUTS = ("stonith-watchdog-timeout", "fencing-watchdog-timeout")
 
 
 def read_targets(device: Element) -> Optional[frozenset[str]]:
@@ -36,9 +36,14 @@ def read_targets(device: Element) -> Optional[frozenset[str]]:
     return frozenset(name.lower() for name in (*listed, *mapped) if name)
 
 
+def list_real_devices(level: Element) -> list[str]:
+    """Return the devices of a fence level, in their order, without the one that only waits."""
+    return [name for name in level.get("devices", "").split(",") if name != LINK_FENCE_DEVICE]
+
+
 def has_watchdog(properties: Mapping[str, str]) -> bool:
     """Return whether nodes self-fence with a watchdog under these cluster properties."""
-    return any(parse_duration_ms(properties.get(name, "0")) != 0 for name in _WATCHDOG_TIMEOUTS)
+    return any(parse_duration_ms(properties.get(name, "0")) != 0 for name in WATCHDOG_TIMEOUTS)
 
 
 def find_unfenced_nodes(
@@ -59,6 +64,8 @@ def find_unfenced_nodes(
 
     def can_be_fenced(node: str) -> bool:
         alternatives = levels_by_node.get(node, [[name] for name in all_devices])
-        return any(all(covers(device, node) for device in level) for level in alternatives)
+        return any(
+            level != [LINK_FENCE_DEVICE] and all(covers(device, node) for device in level) for level in alternatives
+        )
 
     return [node for node in nodes if not can_be_fenced(node.lower())]

@@ -22,6 +22,7 @@ from .agents import Agent
 from .compose import compose_cib
 from .elements import ensure_section, make_empty_cib, to_text, to_xml_value
 from .existing import find_existing_objects
+from .link_fencing import LINK_FENCE_AGENT
 from .link_monitors import LINK_AGENT
 from .merge import MergeResult, Scope, merge_cib
 from .resources import list_agent_names
@@ -61,8 +62,9 @@ class CibPatcher:
     def load_agents(self, *, required: bool) -> None:
         """Read the metadata of the declared agents. If they are required, a missing one is an error."""
         read = self.cli.require_agent if required and are_tools_installed() else self.cli.find_agent
-        # the role installs its own agent after this check
-        names = [name for name in list_agent_names(self.configuration) if name != LINK_AGENT]
+        # the role installs its own agents after this check
+        own = (LINK_AGENT, f"stonith:{LINK_FENCE_AGENT}")
+        names = [name for name in list_agent_names(self.configuration) if name not in own]
         self.agents = {name: agent for name in names if (agent := read(name))}
 
     def read_current_cib(self, layout: Layout) -> Element:

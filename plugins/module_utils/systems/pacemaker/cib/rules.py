@@ -192,6 +192,16 @@ def _check_addresses(setup: Setup) -> Iterator[str]:
             owners[primitive.address] = f"the resource {primitive.name}"
 
 
+def _check_units(setup: Setup) -> Iterator[str]:
+    owners: dict[str, str] = {}
+    for primitive in (primitive for primitive in setup.primitives if primitive.unit):
+        if owners.setdefault(primitive.unit, primitive.name) != primitive.name:
+            yield (
+                f"{owners[primitive.unit]} and {primitive.name} both manage {primitive.unit}, so each stops the "
+                "service of the other. For a second address of one service, add a vip to its group"
+            )
+
+
 def _check_monitors(setup: Setup) -> Iterator[str]:
     default = setup.read_defaults("op_defaults").get("enabled")
     for primitive in setup.primitives:
@@ -251,6 +261,7 @@ RULES: dict[str, tuple[Callable[[Setup], Iterator[str]], bool]] = {
     "start-before-fencing": (_check_requires, True),
     "cloned-local-filesystem": (_check_cloned_filesystem, True),
     "address-used-twice": (_check_addresses, True),
+    "unit-used-twice": (_check_units, True),
     "maintenance-mode-on": (_check_maintenance, False),
     "resource-without-monitor": (_check_monitors, False),
     "address-without-link-monitor": (_check_link_monitors, False),

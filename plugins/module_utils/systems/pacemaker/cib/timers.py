@@ -9,11 +9,13 @@ from xml.etree.ElementTree import Element
 from .elements import read_pairs
 from .existing import read_member_names, read_properties
 from .fence_delay import list_first_devices, read_delay_ms
+from .fencing import WATCHDOG_TIMEOUTS
 from .schema import parse_duration_ms
 
 
 def read_timers(cib: Element) -> dict[str, float]:
-    """Return ``transition-delay``, and the longest interval of a ``monitor`` of a service."""
+    """Return ``transition-delay``, the longest interval of a ``monitor`` of a service, and the ``watchdog`` timeout."""
+    properties = read_properties(cib)
     monitors = [
         operation.get("interval", "0")
         for primitive in cib.findall("configuration/resources//primitive")
@@ -21,7 +23,8 @@ def read_timers(cib: Element) -> dict[str, float]:
         if primitive.get("class") != "stonith"
     ]
     return {
-        "transition-delay": parse_duration_ms(read_properties(cib).get("transition-delay", "0")) or 0,
+        "transition-delay": parse_duration_ms(properties.get("transition-delay", "0")) or 0,
+        "watchdog": max(parse_duration_ms(properties.get(name, "0")) or 0 for name in WATCHDOG_TIMEOUTS),
         "monitor": max((parse_duration_ms(interval) or 0 for interval in monitors), default=0),
     }
 

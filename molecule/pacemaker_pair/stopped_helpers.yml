@@ -1,0 +1,20 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+- name: Leave pcsd and the client of the quorum device stopped
+  hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: Play one step after the other
+      ansible.builtin.include_tasks: ../pacemaker/tasks/step.yml
+      loop_control: {loop_var: step, label: "{{ step.name }}"}
+      loop:
+        - {name: Stop them, at: node2, shell: systemctl stop pcsd corosync-qdevice}
+        - name: Run the playbook
+          says: &warnings "node2: pcsd.service was stopped by hand.*node2: corosync-qdevice.service was stopped by hand"
+        - {name: Verify the cluster, playbook: pacemaker_verify, says: *warnings}
+        - name: See that they stay stopped, and follow the advice
+          at: node2
+          shell: if systemctl is-active pcsd corosync-qdevice; then exit 1; fi; systemctl start pcsd corosync-qdevice
+        - {name: Verify it again, playbook: pacemaker_verify}

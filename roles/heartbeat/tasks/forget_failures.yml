@@ -1,0 +1,9 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# The new files may have removed the cause. If not, the service fails again.
+- name: Let the groups that have failed on this node come back
+  ansible.builtin.command:
+    argv: ["{{ heartbeat_hbctl_path }}", cleanup]
+  changed_when: true
