@@ -2,7 +2,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Not run_once: its failure would end the play without a rescue on the other hosts.
 - name: Change masters, replicas and slots
   module_defaults:
     group/steadfast.ha.redis_cluster: "{{ __redis_cluster_config.connection }}"
@@ -19,8 +18,19 @@
     keep_dir: "{{ redis_cluster_data_dir }}/discarded"
   register: __redis_cluster_topology
   when: __redis_cluster_config.is_coordinator
-  # The restarts may be what the cluster needs. The run still ends with the health check.
-  failed_when: __redis_cluster_topology is failed and not __redis_cluster_plan.details.tolerates_failed_repair
+  # The next task prints the reason once.
+  failed_when: false
+
+- name: Stop if the change was refused or has failed
+  steadfast.ha.cluster_stop:
+    msg: "{{ __redis_cluster_result.msg | default('The module redis_cluster has crashed. Run again with -v') }}"
+  vars:
+    __redis_cluster_result: "{{ ansible_play_hosts | map('extract', hostvars, '__redis_cluster_topology') | reject('skipped') | first | default({}) }}"
+  when:
+    # Since ansible-core 2.19, a module that has crashed has no msg.
+    - __redis_cluster_result.msg is defined or __redis_cluster_result.failed_when_suppressed_exception is defined
+    # The restarts may be what the cluster needs. The run still ends with the health check.
+    - not __redis_cluster_plan.details.tolerates_failed_repair
 
 - name: Show the changes of the topology
   ansible.builtin.debug:

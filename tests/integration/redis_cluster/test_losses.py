@@ -241,6 +241,28 @@ def test_keys_on_their_way_are_kept_if_the_target_of_a_move_dies(servers: Any, c
     assert read_copy(servers, str(caught.value))[key] == key
 
 
+@pytest.mark.parametrize("does_target_die", [True, False])
+def test_keys_on_their_way_survive_a_run_that_is_killed(servers: Any, cluster: Cluster, does_target_die: bool) -> None:
+    source, target, key = cluster.masters[0], cluster.masters[1], list_keys(cluster, 0)[0]
+    servers.ask(source.address, "CLUSTER", "SETSLOT", compute_slot(key), "MIGRATING", target.id)
+    call = Client.call
+
+    def end_after_migrate(client: Client, *words: Any) -> Any:
+        reply = call(client, *words)
+        if words[0] == "MIGRATE":
+            raise KeyboardInterrupt
+        return reply
+
+    with mock.patch.object(Client, "call", end_after_migrate), pytest.raises(KeyboardInterrupt):
+        cluster.run()
+    if does_target_die:
+        servers.kill(target.address)
+        servers.start(target.address)
+    warnings = [warning for warning in cluster.run().warnings if "keys may be missing" in warning]
+    assert [read_copy(servers, warning)[key] for warning in warnings] == [key] * does_target_die
+    assert len(list(servers.keep_dir.glob("*.rdb"))) == does_target_die
+
+
 def test_a_full_disk_is_named_beside_other_problems_and_in_a_failover(servers: Any, cluster: Cluster) -> None:
     def fail_over(name: str, *, to_master: bool) -> None:
         servers.operate(cluster.desired, lambda wanted, now: plan_failover(wanted, now, [name], to_master=to_master))
@@ -293,6 +315,7 @@ def test_an_aof_that_a_full_disk_has_damaged_is_found(servers: Any, cluster: Clu
         return has_damaged_aof(client, str(folder))
 
     with Client(host, int(port), servers.credentials) as client:
+        assert not has_damaged_aof(client, str(folder))
         assert not is_damaged_after_rewrite()
         resource.prlimit(pid, resource.RLIMIT_FSIZE, (5, resource.RLIM_INFINITY))
         cluster.send("SET", find_key_in(master.slots, "full"), "x")
@@ -354,3 +377,14 @@ def test_a_former_master_that_boots_late_leaves_a_copy_of_its_keys(servers: Any,
     assert cluster.send("GET", key) is None
     (copy,) = servers.folder(master.address).glob("before-start/*")
     assert key in servers.read_saved_keys(copy)
+
+
+@slow
+def test_the_takeover_by_a_replica_that_was_stopped_names_the_loss(servers: Any, cluster: Cluster) -> None:
+    master, replica = cluster.masters[0], cluster.replicas[0]
+    servers.kill(replica.address)
+    cluster.send("SET", find_key_in(master.slots, "late"), "x")
+    servers.kill(master.address)
+    servers.start(replica.address)
+    with pytest.raises(ValidationError, match=f"LOSES ALL WRITES .* Bring {master.machine} back instead"):
+        cluster.run()

@@ -13,6 +13,7 @@ from ...host.memory import read_memory_limit
 from ...host.packages import detect_os_family
 from ...host.process import Run
 from ...pipeline.types import Findings, select_keys
+from .acl import parse_acl
 from .arguments import build_credentials, parse_desired_topology
 from .health import describe_stopped_by_hand
 from .instance import guard
@@ -99,7 +100,7 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
 
 def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) -> tuple[InstanceState, Findings]:
     """Return the state of an instance, and what is wrong with it."""
-    logins, warnings = Findings(), []
+    logins, errors, warnings = Findings(), list[str](), list[str]()
     saved = read_saved_nodes(local.written.config.get("dir"))
     state = create_stopped_instance(next((line.id for line in saved if line.is_myself), ""))
     try:
@@ -118,6 +119,8 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
                 _write_as_client(local, client.credentials, state["tls_port"])
             if write_test and client.credentials.renamed.get("ACL") != "":
                 logins = check_logins(local.started.acl_text, client.call("ACL", "LIST"))
+            if write_test and client.credentials.renamed.get("CONFIG") != "":
+                errors, warnings = _compare_with_files(client, local, timeout_ms)
             if write_test and has_damaged_aof(client, local.started.config.get("dir")):
                 warnings.append(
                     "its AOF was damaged while the disk was full, so the next start would fail. No key is lost yet. "
@@ -129,8 +132,24 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
             return state, Findings(_explain_stopped(local, is_by_hand=state["is_stopped_by_hand"]))
         return {**state, "stopped": False}, Findings([f"port {local.port}: {error}"])
     return state, Findings(
-        *([f"port {local.port}: {text}" for text in texts] for texts in (logins.errors, [*logins.warnings, *warnings]))
+        *(
+            [f"port {local.port}: {text}" for text in texts]
+            for texts in ([*logins.errors, *errors], [*logins.warnings, *warnings])
+        )
     )
+
+
+def _compare_with_files(client: Client, local: LocalInstance, timeout_ms: str) -> tuple[list[str], list[str]]:
+    """Return errors and warnings for the settings that matter only in a failover. A run sets them back."""
+    config, errors, warnings = local.written.config, [], []
+    password = client.call("CONFIG", "GET", "masterauth")[-1]
+    is_changed = password not in (config.get("masterauth"), local.started.config.get("masterauth"))
+    if is_changed and not parse_acl(local.written.acl_text).accepts(config.get("masteruser", "default"), password):
+        errors.append("masterauth was changed, so it cannot log in at a master again. Run the playbook redis_cluster")
+    declared_ms = config.get("cluster-node-timeout", timeout_ms)
+    if declared_ms != timeout_ms:
+        warnings.append(f"cluster-node-timeout is {timeout_ms}, but its file has {declared_ms}")
+    return errors, warnings
 
 
 def _write_as_client(local: LocalInstance, credentials: Credentials, tls_port: int) -> None:

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import ipaddress
 import secrets
 import time
 
@@ -99,6 +100,14 @@ def _choose_coordinator(cluster: RedisCluster) -> str:
     return next((host for host in hosts if cluster.states[host]["running"]), hosts[0])
 
 
+def _is_ip_address(text: str) -> bool:
+    try:
+        ipaddress.ip_address(text)
+    except ValueError:
+        return False
+    return True
+
+
 def _list_nodes(cluster: RedisCluster, member: str) -> list[NodeArgument]:
     """Return the instances of a member. For an absent member they come from the inventory."""
     params = cluster.params.get(member, cluster.shared_params)
@@ -107,6 +116,7 @@ def _list_nodes(cluster: RedisCluster, member: str) -> list[NodeArgument]:
         variables = cluster.inventory.get(member, {})
         address = variables.get("address") or variables.get("ansible_host", "")
         machine, instances = variables.get("machine", member), variables.get("instances", instances)
+        address = address if _is_ip_address(address) else ""
     if not address:
         raise ValidationError(
             f"Ansible cannot read the address of {member}, which is down. Set redis_cluster_address for it"

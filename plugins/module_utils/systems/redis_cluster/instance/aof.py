@@ -22,14 +22,17 @@ def has_damaged_aof(client: Client, data_dir: str) -> bool:
     before = parse_fields(client.call("INFO", "persistence"))
     try:
         (manifest,) = Path(data_dir).glob("*/*.manifest")
-        names = re.findall(r"(?m)^file (\S+) seq \d+ type [bi]$", manifest.read_text(encoding="utf-8"))
-        size = sum((manifest.parent / name).stat().st_size for name in names)
+        files = re.findall(r"(?m)^file (\S+) seq \d+ type ([bi])$", manifest.read_text(encoding="utf-8"))
+        sizes = [((manifest.parent / name).stat().st_size, kind) for name, kind in files]
     except (OSError, ValueError):
         return False
     after = parse_fields(client.call("INFO", "persistence"))
     is_at_rest = all(
         info["aof_enabled"] == "1" and info[name] == "0" for info in (before, after) for name in _REWRITE_FIELDS
     )
-    return (
-        is_at_rest and before.get("aof_rewrites") == after.get("aof_rewrites") and size > int(after["aof_current_size"])
-    )
+    if not is_at_rest or before.get("aof_rewrites") != after.get("aof_rewrites"):
+        return False
+    excess = sum(size for size, _kind in sizes) - int(after["aof_current_size"])
+    # A server that has created its first files does not count the empty base file, until its first rewrite.
+    uncounted = sum(size for size, kind in sizes if kind == "b" and after.get("aof_rewrites") == "0")
+    return excess > 0 and excess != uncounted

@@ -13,6 +13,7 @@ import socket
 from dataclasses import dataclass, field, replace
 from typing import Optional
 
+from ....host.mounts import describe_memory_dir, is_in_memory
 from ..parser import Config, FileError
 from ..replies import parse_nodes
 from ..resp import CommandError, Unreachable
@@ -60,7 +61,11 @@ def validate_instance(node: NodeConfig, instance: InstanceConfig, *, is_installe
         result.errors = format_errors(instance, [error])
         return result
 
-    local = LocalInstance(node["layout"], instance["port"], node["passwords"])
+    local, data_dir = LocalInstance(node["layout"], instance["port"], node["passwords"]), wanted.config.get("dir")
+    if wanted.config.get("appendonly") == "yes" and is_in_memory(data_dir):
+        # An instance that has its data there already can still be changed.
+        messages = result.warnings if os.path.isdir(data_dir) else result.errors
+        messages.append(describe_memory_dir("redis_cluster_data_dir", os.path.dirname(data_dir)))
     if local.is_enabled != node["enabled"] and not local.needs_boot_change(node["enabled"]):
         was, verb = ("enabled", "disable") if local.is_enabled else ("disabled", "enable")
         result.warnings.append(

@@ -162,7 +162,22 @@ def _check_members(desired: DesiredTopology, topology: Topology) -> list[str]:
             for master in masters
             for text in _check_replica_count(desired, master, topology.replicas_of(master.id))
         ]
+    else:
+        errors += _check_missing_replicas(desired, topology, masters)
     return errors
+
+
+def _check_missing_replicas(desired: DesiredTopology, topology: Topology, masters: Sequence[Member]) -> list[str]:
+    """An instance that is declared as down explains one missing replica. After a failover, its shard is not known."""
+    counts = {master.name: len(topology.replicas_of(master.id)) for master in masters}
+    missing = {name: desired.replicas - count for name, count in counts.items() if count < desired.replicas}
+    down = [instance.name for instance in desired.instances if instance.is_down]
+    if sum(missing.values()) <= len(down):
+        return []
+    return [
+        f"{', '.join(missing)} lack more replicas than the absence of {', '.join(down)} explains. "
+        f"Bring these instances back. {RUN_FIX} then"
+    ]
 
 
 def _check_replica_count(desired: DesiredTopology, master: Member, replicas: Sequence[Member]) -> list[str]:

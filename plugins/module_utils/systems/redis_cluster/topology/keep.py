@@ -32,6 +32,17 @@ class DumpedKey:
     expires_at: int
 
 
+@dataclass(frozen=True)
+class Snapshot:
+    """A file with keys."""
+
+    path: str
+    key_count: int
+
+    def __str__(self) -> str:
+        return f"{self.key_count} keys in {self.path}"
+
+
 def dump_keys(client: Client, keys: Sequence[str], before: Sequence[Sequence[Word]] = ()) -> list[DumpedKey]:
     """Return those of ``keys`` that the instance serves. ``before`` is sent ahead of each read. Raises Unreachable."""
     replies = client.pipeline(
@@ -58,8 +69,8 @@ def dump_instance(client: Client) -> Iterator[DumpedKey]:
         client.pipeline([["CONFIG", "SET", READS_WHEN_DOWN, "no"]] * is_off)
 
 
-def write_snapshot(directory: str, name: str, keys: Iterable[DumpedKey]) -> str:
-    """Write a new file that only its owner can read. Return "N keys in PATH". Raises OSError."""
+def write_snapshot(directory: str, name: str, keys: Iterable[DumpedKey]) -> Snapshot:
+    """Write a new file that only its owner can read. Raises OSError."""
     os.makedirs(directory, mode=0o700, exist_ok=True)
     prefix = f"{name.replace(':', '-').replace('/', '-')}-{time.strftime('%Y%m%dT%H%M%S')}-"
     handle, path = tempfile.mkstemp(".rdb", prefix, directory)
@@ -77,7 +88,7 @@ def write_snapshot(directory: str, name: str, keys: Iterable[DumpedKey]) -> str:
         file.write(_format_header(version))
         file.flush()
         os.fsync(handle)
-    return f"{count} keys in {path}"
+    return Snapshot(path, count)
 
 
 def _format_header(version: int) -> bytes:

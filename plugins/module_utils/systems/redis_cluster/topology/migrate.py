@@ -11,19 +11,20 @@ from __future__ import annotations
 import json
 import os
 import time
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
+from pathlib import Path
 
 from ....host.process import poll
 from ..replies import parse_fields
 from ..resp import Client, CommandError, Unreachable, Word
-from .keep import DumpedKey, dump_keys, write_snapshot
+from .keep import Snapshot, dump_keys, write_snapshot
 from .transfer import TransferError
 
 MIGRATE_SECONDS = 20.0
 WRITE_SECONDS = 0.5
-UNCONFIRMED_BYTES = 8 * 1024**2
-"""After this much data, a move waits for the replicas of its target."""
+#: The file of a batch that is on its way begins with this, and with the replication id of the target.
+_BATCH_PREFIX = "moving-"
 
 
 @dataclass(frozen=True)
@@ -70,35 +71,25 @@ class End:
 def move_slot(slot: int, source: End, target: End, pace: Pace, progress: Progress, *, keep_dir: str) -> None:
     """Move one slot. Raises CommandError, OSError, TransferError; then the slot stays open until the next run.
 
-    The source deletes a key before the replicas of the target have it. If the move fails in that moment, such keys
-    are written to a file in ``keep_dir``.
+    The source deletes a key before the replicas of the target have it. So each batch is first written to a file in
+    ``keep_dir``. That file stays if the move fails or is killed; see ``sort_out_batches``.
     """
     target.client.call("CLUSTER", "SETSLOT", slot, "IMPORTING", source.id)
     source.client.call("CLUSTER", "SETSLOT", slot, "MIGRATING", target.id)
-    unconfirmed: list[DumpedKey] = []
-    try:
-        while keys := source.client.call("CLUSTER", "GETKEYSINSLOT", slot, pace.batch_keys):
-            # MIGRATE may use its timeout twice, once for each direction.
-            source.client.set_timeout(source.client.credentials.timeout + 2 * MIGRATE_SECONDS)
-            unconfirmed += dump_keys(source.client, keys) if target.replicas else []
+    while keys := source.client.call("CLUSTER", "GETKEYSINSLOT", slot, pace.batch_keys):
+        # MIGRATE may use its timeout twice, once for each direction.
+        source.client.set_timeout(source.client.credentials.timeout + 2 * MIGRATE_SECONDS)
+        if target.replicas:
+            name = f"{_BATCH_PREFIX}{_read_replication(target.client)['master_replid']}-slot-{slot}"
+            _migrate_with_copy(
+                keys, source.client, target, write_snapshot(keep_dir, name, dump_keys(source.client, keys))
+            )
+        else:
             _migrate_keys(keys, source.client, target)
-            progress.keys += len(keys)
-            progress.report(f"slot {slot}")
-            if sum(len(key.payload) for key in unconfirmed) > UNCONFIRMED_BYTES:
-                _wait_for_replicas(target)
-                unconfirmed.clear()
-            if pace.pause_ms:
-                time.sleep(pace.pause_ms / 1000)
-        if unconfirmed:
-            _wait_for_replicas(target)
-    except (CommandError, Unreachable, TransferError) as error:
-        if not unconfirmed:
-            raise
-        copy = write_snapshot(keep_dir, f"slot-{slot}", unconfirmed)
-        raise TransferError(
-            f"{error}. If the target fails over now, keys of slot {slot} may be missing. The module redis_restore "
-            f"brings them back from this copy: {copy}"
-        ) from None
+        progress.keys += len(keys)
+        progress.report(f"slot {slot}")
+        if pace.pause_ms:
+            time.sleep(pace.pause_ms / 1000)
     # The target first: should it fail now, the source still redirects clients to it.
     target.client.call("CLUSTER", "SETSLOT", slot, "NODE", target.id)
     try:
@@ -110,9 +101,45 @@ def move_slot(slot: int, source: End, target: End, pace: Pace, progress: Progres
             raise
 
 
+def sort_out_batches(keep_dir: str, replication_ids: Collection[str]) -> list[str]:
+    """Remove the files of interrupted moves whose keys have arrived. Return a warning for each other one, once.
+
+    ``replication_ids`` are those of the masters of a healthy cluster. A failover or a restart changes that id.
+    Raises OSError.
+    """
+    warnings = []
+    for path in sorted(Path(keep_dir).glob(f"{_BATCH_PREFIX}*.rdb")):
+        replication_id, _dash, name = path.name.removeprefix(_BATCH_PREFIX).partition("-")
+        if replication_id in replication_ids:
+            path.unlink()
+            continue
+        path.rename(path.with_name(name))
+        warnings.append(
+            "a move was interrupted, and its target has failed over or restarted, so keys may be missing. "
+            f"The module redis_restore adds those that are missing, from the keys in {path.with_name(name)}"
+        )
+    return warnings
+
+
+def _migrate_with_copy(keys: Sequence[str], client: Client, target: End, copy: Snapshot) -> None:
+    try:
+        _migrate_keys(keys, client, target)
+        _wait_for_replicas(target)
+    except (CommandError, Unreachable, TransferError) as error:
+        raise TransferError(
+            f"{error}. If the target fails over now, keys may be missing. The module redis_restore brings them back "
+            f"from this copy: {copy}"
+        ) from None
+    os.unlink(copy.path)
+
+
+def _read_replication(client: Client) -> dict[str, str]:
+    return parse_fields(client.call("INFO", "replication"))
+
+
 def _wait_for_replicas(target: End) -> None:
     def read_offset(client: Client) -> int:
-        return int(parse_fields(client.call("INFO", "replication"))["master_repl_offset"])
+        return int(_read_replication(client)["master_repl_offset"])
 
     offset = read_offset(target.client)
     if not poll(lambda: min(map(read_offset, target.replicas)) >= offset, bool, MIGRATE_SECONDS, 0.002):

@@ -17,6 +17,7 @@ from .compare import compare_keys
 from .desired import DesiredTopology, Instance
 from .discovery import build_topology, read_views
 from .execute import POLL_SECONDS, ExecutionError, Executor
+from .migrate import sort_out_batches
 from .model import Topology, View
 from .planner import plan_present
 
@@ -177,6 +178,9 @@ def reconcile(
         elif not executor.run(plan, topology):
             outcome.remaining_slots, topology = progress.total - progress.moved, executor.wait()
             break
+    if is_whole and not is_check and executor.keep_dir:
+        replication_ids = [master.view.info.get("master_replid", "") for master in topology.serving_masters()]
+        outcome.warnings += sort_out_batches(executor.keep_dir, replication_ids)
     outcome.moved_slots, outcome.progress = progress.moved, progress.text
     outcome.shards, outcome.masters_by_machine = checks.list_shards(topology), topology.masters_by_machine()
     return outcome

@@ -143,6 +143,10 @@ def _replace_master(builder: Builder, dead: Member) -> list[str]:
         builder.promote(newest.id, is_forced=True)
         problem = f"{dead.name} is dead, and {newest.name} was not elected to serve its {describe_slots(slots)}"
         effect = f"promotes it without a vote, with its {newest.view.keys} keys. Make sure first that the master is off"
+        if newest.view.info.get("master_link_down_since_seconds") == "-1":
+            loss = _describe_stale_copy(dead, newest)
+            builder.warnings.append(loss)
+            problem += f". {loss}"
         return require_repair(builder, problem, takeover=effect)
     problem = f"{dead.name} is dead, and no replica has a copy of its {describe_slots(slots)}"
     for member in replicas:
@@ -157,6 +161,15 @@ def _replace_master(builder: Builder, dead: Member) -> list[str]:
     if holders := [member.name for member in current.not_joined() if member.view.keys and member.slots & slots]:
         repairs = {"merge_keys": f"serves the keys that are on {', '.join(holders)}", **repairs}
     return require_repair(builder, problem, **repairs)
+
+
+def _describe_stale_copy(dead: Member, replica: Member) -> str:
+    """Only the master knows what it took while its replica was down, so these keys cannot be counted."""
+    return (
+        f"{replica.name} has not reached {dead.name} since its own start. A takeover LOSES ALL WRITES that the master "
+        f"took while this replica was stopped. Bring {dead.machine} back instead, if you can. After a takeover, these "
+        "keys are only in the directory before-start of that master, for 14 days after its next start"
+    )
 
 
 def _rescue_replicas(builder: Builder) -> list[str]:

@@ -243,6 +243,8 @@ def test_who_is_declared_as_down_is_no_problem(world: Any, desired: Any) -> None
     away = replace(wanted, instances=instances)
     assert said(world, away) == []
     assert "a1 is declared as down" in find_warnings(away, world.topology(away))
+    world.at("10.0.0.2:7001").master = world.at("10.0.0.2:7000").id
+    assert "a0, c0 lack more replicas than the absence of a1 explains" in "".join(said(world, away))
 
 
 def test_a_machine_with_half_of_the_masters_is_named_where_others_could_take_one(world: Any, desired: Any) -> None:
