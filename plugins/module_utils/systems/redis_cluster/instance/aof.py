@@ -35,4 +35,4 @@ def has_damaged_aof(client: Client, data_dir: str) -> bool:
     excess = sum(size for size, _kind in sizes) - int(after["aof_current_size"])
     # A server that has created its first files does not count the empty base file, until its first rewrite.
     uncounted = sum(size for size, kind in sizes if kind == "b" and after.get("aof_rewrites") == "0")
-    return excess > 0 and excess != uncounted
+    return bool(excess > 0 and excess != uncounted)
