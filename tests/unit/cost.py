@@ -32,7 +32,14 @@ def instructions(call: Callable[[], Any]) -> int:
 
 
 def peak(call: Callable[[], Any]) -> int:
-    """The most memory that is in use at once (bytes)."""
+    """The most memory that is in use at once (bytes), in the cheapest of three calls.
+
+    tracemalloc also counts other threads, such as that of pytest-xdist, and tables of the interpreter that grow.
+    """
+    return min(_measure_peak(call) for _attempt in range(3))
+
+
+def _measure_peak(call: Callable[[], Any]) -> int:
     tracemalloc.start()
     try:
         call()
