@@ -58,6 +58,6 @@
             {{ on_all }} 'cd /etc/keepalived; mv conf.d/a.conf keepalived.conf; rmdir conf.d; systemctl reload keepalived'; done
         - name: Mistype an address
           playbook: keepalived
-          with: {keepalived_instances: [{name: web, addresses: [{ip: 192.0.2.300}]}]}
+          with: {keepalived_instances: [{name: web, virtual_router_id: 51, addresses: [{ip: 192.0.2.300}]}]}
           fails: true
           says: "keepalived_instances.*192.0.2.300.* is not an IP address"

@@ -66,6 +66,7 @@ class ActionModule(StepAction):
             clients = check_answers(self, states, f"__{self.system.name}_validation")
             plan = self.system.plan_change(cluster)
             warnings += self._check_programs(cluster, plan)
+            warnings += plan.possible_refusals if self._task.check_mode else ()
             if plan.install_tasks and "install" not in tags and not self._task.check_mode:
                 steps = "; ".join(f"{step.node}: {step.action}" for step in plan.install_steps)
                 raise ValidationError(f"the tag install is left out, but these steps are needed: {steps}. Add that tag")

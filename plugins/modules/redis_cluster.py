@@ -58,7 +58,7 @@ options:
     description:
       - V(remove) - members that are not declared are drained, forgotten and reset.
       - V(lose_data) - slots whose every copy is gone are given out empty; keys on instances that do not belong to the
-        cluster yet are deleted.
+        cluster yet are deleted; with V(takeover), a replica that may lack writes is promoted.
       - V(takeover) - a replica of a dead master is promoted though too few masters are left to vote.
       - V(merge_keys) - keys on instances outside the cluster, for example after the loss of C(nodes.conf), are copied
         into it. A key that the cluster has keeps its value.
@@ -67,6 +67,12 @@ options:
     elements: str
     choices: [remove, lose_data, takeover, merge_keys, reset_copy]
     default: []
+  planned_losses:
+    description:
+      - Names of instances. V(lose_data) gives up only keys of these, and the module fails before any other loss.
+      - Without this option, V(lose_data) covers all instances.
+    type: list
+    elements: str
   leaving:
     description: Addresses (C(host:port)) of members that are drained and forgotten without the repair V(remove).
     type: list
@@ -242,6 +248,7 @@ def change_cluster(module: AnsibleModule, desired: DesiredTopology, goal: Goal) 
             lambda topology: plan_goal(desired, topology, goal),
             is_check=module.check_mode,
             is_whole=goal["state"] in ("present", "balanced"),
+            planned_losses=params["planned_losses"],
         )
     except ValidationError as error:
         errors, message = error.messages, "\n".join(error.messages)
@@ -268,6 +275,7 @@ def main() -> None:
             "target_role": {"type": "str", "choices": ["replica", "master"], "default": "replica"},
             "allow_data_move": {"type": "bool", "default": False},
             "allowed_repairs": {"type": "list", "elements": "str", "choices": list(REPAIRS), "default": []},
+            "planned_losses": {"type": "list", "elements": "str"},
             "leaving": {"type": "list", "elements": "str", "default": []},
             "threshold": {"type": "float", "default": 5},
             "batch_keys": {"type": "int", "default": 100, "no_log": False},

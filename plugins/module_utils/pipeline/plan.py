@@ -58,6 +58,8 @@ class Plan:
     #: for the system's own task files, which read it as ``__SYSTEM_plan.details``
     details: Arguments = field(default_factory=dict)
     warnings: Sequence[str] = ()
+    #: Refusals that a later step may make. Only check mode warns of them, so that a real run prints each one once.
+    possible_refusals: Sequence[str] = ()
     #: Hosts that the system was never set up on, beside those of ``package_steps``. They are not called unhealthy.
     new_hosts: Sequence[str] = ()
     #: printed before the steps, in place of the health of the cluster

@@ -11,6 +11,7 @@
     target_role: "{{ __redis_cluster_config.goal.target_role }}"
     leaving: "{{ __redis_cluster_config.goal.leaving }}"
     allowed_repairs: "{{ __redis_cluster_config.goal.allowed_repairs }}"
+    planned_losses: "{{ __redis_cluster_plan.details.planned_losses }}"
     allow_data_move: "{{ __redis_cluster_config.goal.allow_data_move }}"
     batch_keys: "{{ redis_cluster_move_batch }}"
     pause_ms: "{{ redis_cluster_move_pause }}"

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import functools
 import getpass
 import re
 import resource
@@ -22,7 +23,8 @@ from module_utils.systems.redis_cluster.instance.aof import has_damaged_aof
 from module_utils.systems.redis_cluster.instance.snapshot import serve_snapshot
 from module_utils.systems.redis_cluster.resp import Client
 from module_utils.systems.redis_cluster.topology.execute import ExecutionError
-from module_utils.systems.redis_cluster.topology.planner import plan_failover, plan_spread
+from module_utils.systems.redis_cluster.topology.planner import plan_failover, plan_present, plan_spread
+from module_utils.systems.redis_cluster.topology.reconcile import preview_changes, reconcile
 from module_utils.systems.redis_cluster.topology.report import build_report, check_writes, find_key_in
 from module_utils.systems.redis_cluster.topology.slots import compute_slot
 from module_utils.systems.redis_cluster.topology.takeover import take_over
@@ -380,11 +382,31 @@ def test_a_former_master_that_boots_late_leaves_a_copy_of_its_keys(servers: Any,
 
 
 @slow
-def test_the_takeover_by_a_replica_that_was_stopped_names_the_loss(servers: Any, cluster: Cluster) -> None:
+def test_the_takeover_by_a_replica_that_was_stopped_needs_consent_to_the_loss(servers: Any, cluster: Cluster) -> None:
     master, replica = cluster.masters[0], cluster.replicas[0]
     servers.kill(replica.address)
     cluster.send("SET", find_key_in(master.slots, "late"), "x")
     servers.kill(master.address)
     servers.start(replica.address)
     with pytest.raises(ValidationError, match=f"LOSES ALL WRITES .* Bring {master.machine} back instead"):
-        cluster.run()
+        servers.run_role(cluster.desired, "takeover", absent=[master.name])
+    steps = servers.run_role(cluster.desired, "takeover", "lose_data", absent=[master.name])
+    assert steps[0].startswith(f"go on without the keys that only {master.name} has")
+
+
+def test_lose_data_covers_no_loss_that_the_plan_has_not_shown(servers: Any, cluster: Cluster) -> None:
+    desired = servers.declare("aabbccd", masters=3, allowed_repairs=["lose_data"])
+    new = desired.instances[-1].address
+    servers.start(new)
+    shown = preview_changes(desired, servers.credentials, 10)["losses"]
+    servers.ask(new, "CLUSTER", "ADDSLOTSRANGE", 0, 16383)
+    servers.route_when_up(new, "SET", "late", "x")
+
+    def run(planned_losses: list[str]) -> list[str]:
+        planner, executor = functools.partial(plan_present, desired), servers.executor(desired)
+        return reconcile(desired, executor, planner, is_check=False, planned_losses=planned_losses).done
+
+    with pytest.raises(ValidationError, match="not in the plan, and loses data: discard 1 keys of d0"):
+        run(shown)
+    assert servers.ask(new, "GET", "late") == "x"
+    assert run(preview_changes(desired, servers.credentials, 10)["losses"])[0].startswith("discard 1 keys of d0")

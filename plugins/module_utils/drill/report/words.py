@@ -13,7 +13,7 @@ from .types import ProbeResult, Report, Run
 
 VERDICT_WORDS: Mapping[str, str] = {
     "pass": "within budget",
-    "fail": "over budget",
+    "fail": "failed",
     "inconclusive": "inconclusive",
     "measured": "measured",
 }
@@ -56,7 +56,7 @@ def outage_text(probe: ProbeResult) -> str:
 
 def format_seconds(milliseconds: float) -> str:
     """Return a duration for a sentence: 150 ms, 4.7 s, 5 s."""
-    return f"{milliseconds:.0f} ms" if milliseconds < 1000 else f"{round(milliseconds / 1000, 1):g} s"
+    return f"{milliseconds:.0f} ms" if round(milliseconds) < 1000 else f"{round(milliseconds / 1000, 1):g} s"
 
 
 def find_longest_outage_us(run: Run) -> int:

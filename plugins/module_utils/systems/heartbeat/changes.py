@@ -37,11 +37,12 @@ def find_moving_addresses(
 ) -> dict[str, str]:
     """Return each address of this node that the new configuration puts elsewhere -> that node or interface.
 
+    An address that comes home, because the run clears a failure of its group here, has this node.
     ``running`` is what the daemon runs now, if that is known.
     """
     held = [entry.split() for group in list_held_groups(status) for entry in group["addresses"]]
     devices = {words[0].partition("/")[0]: words[-1] if "dev" in words else "" for words in held}
-    moving = {}
+    moving = dict.fromkeys(_list_returning_addresses(new, status), status["node"])
     for group in new.groups:
         holder = get_holders(status).get(group.key) or status["node"]
         stays = new.settings.auto_failback is Failback.OFF or _was_moved_by_hand(group, status, running)
@@ -52,6 +53,14 @@ def find_moving_addresses(
             elif address.device and devices[address.bare_ip()] not in ("", address.device):
                 moving[address.bare_ip()] = address.device
     return moving
+
+
+def _list_returning_addresses(new: Configuration, status: Status) -> list[str]:
+    if new.settings.auto_failback is Failback.OFF:
+        return []
+    failed = {group["key"] for group in status["groups"] if group["state"] == "failed" and group.get("holder")}
+    groups = [group for group in new.groups if group.key in failed and group.preferred == status["node"]]
+    return [address.bare_ip() for group in groups for address in group.addresses()]
 
 
 def _was_moved_by_hand(group: Group, status: Status, running: Optional[Configuration]) -> bool:

@@ -36,6 +36,7 @@ _STEP_EFFECTS = {
     "complete the move": "redirects",
     "let ": "they reconnect",
     "discard ": "keys that no master has are gone",
+    "go on without ": "these keys are gone, or have older values",
     "give ": "these slots are served from then on",
     "make ": "reads from it fail until it has copied its master",
     "reset ": "it stops serving reads",

@@ -120,14 +120,15 @@ def check_change(
             f"{message}. To accept this, set redis_cluster_allow_unsafe_change=true" for message in unsafe
         ]
     errors = [*group_by_message(by_instance), *_check_tls_ports(cluster), *starts.errors]
-    # The preview also sees replicas on hosts outside of this run.
+    is_loss_planned = "lose_data" in params["allowed_repairs"] and bool(starts.kept)
+    # The preview also sees replicas on hosts outside of this run. Their keys cannot be counted or copied.
     errors += [
         f"{instance.name} would start empty or with an old snapshot, and its replica would copy that and lose its "
         f"keys. First run redis_cluster_fix on the other members, with {instance.host} in redis_cluster_absent_members "
         "and redis_cluster_allowed_repairs: [takeover]"
         for instance in instances
         if not starts.errors and instance.name not in starts.held
-        if instance.name in preview["awaited_masters"] and "lose_data" not in params["allowed_repairs"]
+        if instance.name in preview["awaited_masters"] and not is_loss_planned
         if instance.action == "start" and (instance.name in copies or not instance.validation["has_aof"])
     ]
     states = cluster.states.values()

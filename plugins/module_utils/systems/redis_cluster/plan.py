@@ -68,6 +68,8 @@ class Details(TypedDict, total=False):
     tls_port: int
     #: whether the run goes on to the restarts if the topology cannot be repaired
     tolerates_failed_repair: bool
+    #: the instances for which the plan shows a loss of keys. The change of the topology makes no other
+    planned_losses: list[str]
     shards: list[BackupShard]
 
 
@@ -114,7 +116,12 @@ def plan_change(cluster: RedisCluster) -> Plan:
     details["tolerates_failed_repair"] = params["allow_unsafe_change"] and bool(restarts)
     is_healthy = not preview["cluster_problems"] and not check_health(cluster.states).problems
     if params["mode"] == "cluster":
-        change.steps += _describe_topology_steps(instances, preview)
+        # The preview takes an instance that does not listen on its wanted port for a new one.
+        is_known = not any(instance.validation["tls_switch"] or instance.starts_with_data for instance in instances)
+        details["planned_losses"] = preview["losses"] if is_known else []
+        change.steps += (
+            _describe_preview(preview) if is_known else [Step("cluster", "repair", "if that is needed then")]
+        )
         if change.steps or restarts or retired or preview["errors"] or not is_healthy:
             change.tasks.append("change_topology")
     change.add("rolling", [_describe_restart(cluster, instance) for instance in restarts])
@@ -133,6 +140,7 @@ def plan_change(cluster: RedisCluster) -> Plan:
         turns=[_plan_turn(cluster, instance) for instance in restarts],
         details=details,
         warnings=_list_warnings(cluster, preview, is_healthy=is_healthy),
+        possible_refusals=[f"The run stops if this is still so after the starts: {text}" for text in preview["errors"]],
         report=report,
         expected=expected,
     )
@@ -267,10 +275,7 @@ def _plan_starts_and_reloads(
     change.tasks += ["take_over"] if starts.promoted else []
 
 
-def _describe_topology_steps(instances: Sequence[PlannedInstance], preview: Preview) -> list[Step]:
-    # The preview takes an instance that does not listen on its wanted port for a new one.
-    if any(instance.validation["tls_switch"] or instance.starts_with_data for instance in instances):
-        return [Step("cluster", "repair", "if that is needed then")]
+def _describe_preview(preview: Preview) -> list[Step]:
     return [
         Step("cluster", "change", description, describe_step_effect(description)) for description in preview["steps"]
     ]
@@ -348,7 +353,6 @@ def _list_warnings(cluster: RedisCluster, preview: Preview, *, is_healthy: bool)
         for host, values in cluster.values.items()
         for port in values["left_stopped"]
     ]
-    warnings += [f"The run stops if this is still so after the starts: {error}" for error in preview["errors"]]
     if is_healthy and not preview["steps"] and not any(entry["is_pending"] for entry in cluster.validations.values()):
         warnings += find_standing_consent(shared)
     leaving = [f"{host}:{port}" for host, params in cluster.params.items() for port in params["leaving_ports"]]
@@ -357,6 +361,4 @@ def _list_warnings(cluster: RedisCluster, preview: Preview, *, is_healthy: bool)
     ]
     if preview["steps"] and not is_healthy and any(state["running"] for state in cluster.states.values()):
         warnings.append("The cluster is planned again after these steps. More steps may follow")
-        if "lose_data" in shared["allowed_repairs"]:
-            warnings.append("lose_data is allowed: keys without a running copy are lost")
     return warnings

@@ -406,6 +406,8 @@ class Preview(TypedDict):
     warnings: list[str]
     #: what an earlier change has left half done
     unfinished: list[str]
+    #: the instances that lose keys in these steps
+    losses: list[str]
     #: stopped masters whose replicas would copy them after their start
     awaited_masters: list[str]
     cluster_problems: list[str]

@@ -225,6 +225,16 @@ def test_failback_that_is_switched_on_moves_a_group_home(tmp_path: Path) -> None
     assert pair.describe_plan() == f"n2 reload: nothing; n1 reload: {VIP} moves to n2"
 
 
+@pytest.mark.parametrize(("auto_failback", "effect"), [(True, f"{VIP} moves to n2"), (False, "nothing")])
+def test_a_group_that_has_failed_at_home_returns_after_a_reload(
+    tmp_path: Path, auto_failback: bool, effect: str
+) -> None:
+    pair = ServingPair(tmp_path, vip_groups=[{**WEB, "node": "n2"}], auto_failback=auto_failback)
+    pair.states["n2"]["status"]["groups"][0]["state"] = "failed"
+    pair.change(pings=["192.0.2.2"])
+    assert pair.describe_plan() == f"n2 reload: {effect}; n1 reload: nothing"
+
+
 def test_a_node_that_has_failed_is_started_and_gets_its_group(tmp_path: Path) -> None:
     pair = ServingPair(tmp_path, vip_groups=[{**WEB, "node": "n2"}])
     pair.stop("n2")

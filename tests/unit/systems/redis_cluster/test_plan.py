@@ -75,7 +75,10 @@ def test_only_a_healthy_cluster_without_a_change_has_no_tasks() -> None:
 
 
 def test_no_gate_stands_before_starts_and_repairs_in_an_outage() -> None:
-    assert plan({"action": "start"}, preview={"errors": ["x"]}, problems=["down"]).tasks == ["apply", "change_topology"]
+    result = plan({"action": "start"}, preview={"errors": ["no copy"]}, problems=["down"])
+    assert result.tasks == ["apply", "change_topology"]
+    assert "no copy" in result.possible_refusals[0]
+    assert "no copy" not in str(result.warnings)
     with pytest.raises(ValidationError, match="not declared"):
         plan({"action": "start"}, preview={"errors": ["not declared"]})
 
@@ -158,10 +161,18 @@ def test_a_gate_names_the_variable_that_opens_it(each: Any, params: Any, consent
 def test_no_master_starts_empty_while_its_replica_waits_for_it(empty: Any) -> None:
     stopped = {"action": "start", "is_master": False}
     outage = {"preview": {"awaited_masters": ["n2:7000"]}, "problems": ["down"]}
-    with pytest.raises(ValidationError, match="n2:7000 would start empty"):
-        plan({**stopped, **empty}, **outage)
-    plan({**stopped, **empty}, **outage, allowed_repairs=["lose_data"])
+    for allowed in ([], ["lose_data"]):
+        with pytest.raises(ValidationError, match="n2:7000 would start empty"):
+            plan({**stopped, **empty}, **outage, allowed_repairs=allowed)
     plan({**stopped, "has_aof": True}, **outage)
+
+
+@pytest.mark.parametrize(("each", "losses"), [({}, ["n1:7000"]), ({"action": "start", "data_format": 10}, [])])
+def test_the_topology_may_lose_only_what_the_plan_shows(each: Any, losses: list[str]) -> None:
+    result = plan(each, preview={"steps": ["discard 3 keys of n1:7000"], "losses": ["n1:7000"]})
+    details: Any = result.details
+    assert details["planned_losses"] == losses
+    assert any("discard 3 keys" in step.reason for step in result.steps) == bool(losses)
 
 
 def test_a_replica_with_better_data_takes_over_before_its_master_starts() -> None:

@@ -10,7 +10,7 @@ from typing import Optional
 
 from .desired import DesiredTopology
 from .model import Member, Topology
-from .steps import Assign, Forget, Keep, Meet, Move, Promote, Replicate, Reset, Step, describe_step
+from .steps import Assign, Forget, GiveUp, Keep, Meet, Move, Promote, Replicate, Reset, Step, describe_step
 
 
 @dataclass(frozen=True)
@@ -29,6 +29,11 @@ class Plan:
     def descriptions(self) -> list[str]:
         """A description of each step."""
         return [describe_step(step, self.names) for step in self.steps]
+
+    def list_losses(self, count: Optional[int] = None) -> dict[str, str]:
+        """Return each instance that loses keys in the first ``count`` steps -> the description of that step."""
+        losses = [step for step in self.steps[:count] if isinstance(step, (Keep, GiveUp))]
+        return {self.names[step.node]: describe_step(step, self.names) for step in losses}
 
 
 class Builder:

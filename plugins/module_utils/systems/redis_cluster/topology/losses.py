@@ -7,7 +7,7 @@ from __future__ import annotations
 import itertools
 from collections.abc import Collection, Mapping
 
-from .builder import Builder
+from .builder import Builder, Plan
 from .compare import follows_address
 from .discovery import shares_history
 from .model import Member, Topology
@@ -34,6 +34,16 @@ def advise_merge(names: str) -> str:
 def require_repair(builder: Builder, problem: str, **repairs: str) -> list[str]:
     """Call ``ask_consent`` with the repairs that this run may make."""
     return ask_consent(builder.desired.allowed_repairs, problem, repairs)
+
+
+def find_unplanned_losses(plan: Plan, planned_losses: Collection[str]) -> list[str]:
+    """Return an error for each next step that loses keys of an instance that the operator's plan has not named."""
+    return [
+        f"The next step was not in the plan, and loses data: {description}. To accept it, run again with "
+        "redis_cluster_allowed_repairs: [lose_data]. The plan will then show it"
+        for name, description in plan.list_losses(plan.certain).items()
+        if name not in planned_losses
+    ]
 
 
 def has_copy(topology: Topology, replica: Member) -> bool:

@@ -5,10 +5,11 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field
+from typing import Optional
 
-from ....pipeline.errors import ValidationError
+from ....pipeline.errors import ValidationError, raise_errors
 from ..resp import Credentials
 from ..types import Preview, Shard
 from . import checks
@@ -17,6 +18,7 @@ from .compare import compare_keys
 from .desired import DesiredTopology, Instance
 from .discovery import build_topology, read_views
 from .execute import POLL_SECONDS, ExecutionError, Executor
+from .losses import find_unplanned_losses
 from .migrate import sort_out_batches
 from .model import Topology, View
 from .planner import plan_present
@@ -116,13 +118,13 @@ def preview_changes(desired: DesiredTopology, credentials: Credentials, timeout:
         result["errors"] = error.messages
         return result
     result["steps"], result["unfinished"] = plan.descriptions, list(plan.unfinished)
-    result["warnings"] = list(plan.warnings)
+    result["warnings"], result["losses"] = list(plan.warnings), list(plan.list_losses())
     return result
 
 
 def create_empty_preview() -> Preview:
     """Return a preview with nothing to do."""
-    return Preview(steps=[], errors=[], unfinished=[], warnings=[], awaited_masters=[], cluster_problems=[])
+    return Preview(steps=[], errors=[], unfinished=[], warnings=[], losses=[], awaited_masters=[], cluster_problems=[])
 
 
 def reconcile(
@@ -132,11 +134,13 @@ def reconcile(
     *,
     is_check: bool,
     is_whole: bool = True,
+    planned_losses: Optional[Collection[str]] = None,
 ) -> Outcome:
     """Carry out the plans of ``planner`` until it has no more steps.
 
     With ``is_whole`` the planner covers the whole cluster, which has to be healthy in the end. Otherwise it only has to
-    serve. Raises ValidationError before the first change of a round, and ExecutionError.
+    serve. ``planned_losses`` limits the repair lose_data to these instances.
+    Raises ValidationError before the first change of a round, and ExecutionError.
     """
     outcome, progress = Outcome(done=executor.done), executor.progress
 
@@ -173,6 +177,8 @@ def reconcile(
             break
         if rounds > ROUNDS:
             raise ExecutionError(f"the cluster keeps changing: {'; '.join(problems + plan.descriptions)}")
+        if planned_losses is not None and "lose_data" in desired.allowed_repairs:
+            raise_errors(find_unplanned_losses(plan, planned_losses))
         if not plan.steps:
             executor.wait(check_health)
         elif not executor.run(plan, topology):

@@ -14,7 +14,7 @@ from .desired import BUS_OFFSET
 from .losses import advise_merge, check_cut_off_replicas, check_rivals, check_stale_masters, has_copy, require_repair
 from .model import Member
 from .slots import describe_slots, divide_slots
-from .steps import Announce, Close, Keep, Merge, Reset
+from .steps import Announce, Close, GiveUp, Keep, Merge, Reset
 
 CONSENT = "redis_cluster_allow_data_move: true"
 
@@ -140,15 +140,18 @@ def _replace_master(builder: Builder, dead: Member) -> list[str]:
     replicas = current.replicas_of(dead.id)
     if copies := [member for member in replicas if has_copy(current, member)]:
         newest = max(copies, key=lambda member: (member.offset, member.view.keys, member.may_be_master))
+        errors = []
+        if newest.view.info.get("master_link_down_since_seconds") == "-1":
+            builder.steps.append(GiveUp(dead.id))
+            errors = require_repair(builder, _describe_stale_copy(dead, newest), lose_data="accepts this loss")
         builder.promote(newest.id, is_forced=True)
         problem = f"{dead.name} is dead, and {newest.name} was not elected to serve its {describe_slots(slots)}"
         effect = f"promotes it without a vote, with its {newest.view.keys} keys. Make sure first that the master is off"
-        if newest.view.info.get("master_link_down_since_seconds") == "-1":
-            loss = _describe_stale_copy(dead, newest)
-            builder.warnings.append(loss)
-            problem += f". {loss}"
-        return require_repair(builder, problem, takeover=effect)
+        return [*require_repair(builder, problem, takeover=effect), *errors]
     problem = f"{dead.name} is dead, and no replica has a copy of its {describe_slots(slots)}"
+    holders = [member.name for member in current.not_joined() if member.view.keys and member.slots & slots]
+    if not (holders and "merge_keys" in builder.desired.allowed_repairs):
+        builder.steps.append(GiveUp(dead.id))
     for member in replicas:
         if member.view.keys:
             problem += f". {member.name} has copied another master, which answers at the former address"
@@ -158,7 +161,7 @@ def _replace_master(builder: Builder, dead: Member) -> list[str]:
     absent = ", ".join(instance.name for instance in builder.desired.instances if instance.is_down)
     problem += f". Bring {absent or 'it'} back if you can, and run the playbook redis_cluster_fix"
     repairs = {"lose_data": "goes on without its keys"}
-    if holders := [member.name for member in current.not_joined() if member.view.keys and member.slots & slots]:
+    if holders:
         repairs = {"merge_keys": f"serves the keys that are on {', '.join(holders)}", **repairs}
     return require_repair(builder, problem, **repairs)
 

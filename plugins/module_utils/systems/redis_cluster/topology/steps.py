@@ -30,6 +30,13 @@ class Keep:
 
 
 @dataclass(frozen=True)
+class GiveUp:
+    """Name a loss that cannot be counted or copied: the keys that only a dead master has. It sends no command."""
+
+    node: str
+
+
+@dataclass(frozen=True)
 class Flush:
     """Delete the keys of a master without slots."""
 
@@ -117,10 +124,13 @@ class Forget:
     node: str
 
 
-Step = Union[Keep, Flush, Reset, Meet, Assign, Replicate, Promote, Announce, Move, Close, Merge, CopyFunctions, Forget]
+Step = Union[
+    Keep, GiveUp, Flush, Reset, Meet, Assign, Replicate, Promote, Announce, Move, Close, Merge, CopyFunctions, Forget
+]
 
 DESCRIPTIONS = {
     Keep: "discard {keys} keys of {node}, and keep a copy in a file",
+    GiveUp: "go on without the keys that only {node} has, which cannot be counted while it is down",
     Flush: "empty {node}, which has an old copy of another shard",
     Reset: "{flush}reset {node}",
     Meet: "connect {nodes} to the cluster",

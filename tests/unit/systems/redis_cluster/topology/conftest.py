@@ -22,6 +22,7 @@ from module_utils.systems.redis_cluster.topology.steps import (
     Close,
     Flush,
     Forget,
+    GiveUp,
     Keep,
     Meet,
     Merge,
@@ -217,6 +218,9 @@ class World:
 
     def _keep(self, step: Keep) -> None:
         assert step.keys
+
+    def _giveup(self, step: GiveUp) -> None:
+        assert step.node not in self.nodes or not self.nodes[step.node].alive
 
     def _flush(self, step: Flush) -> None:
         assert not self.nodes[step.node].slots
