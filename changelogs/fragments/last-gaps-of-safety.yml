@@ -14,3 +14,5 @@ bugfixes:
   - pacemaker - in a pair with one link, the node without a cable no longer wins the fence race over a management network.
   - pacemaker - pcsd and the client of the quorum device stay stopped if they were stopped by hand.
   - redis_cluster - keys that are on their way to another master are kept in a file, also if the run is killed.
+  - redis_cluster - lose_data covers only the losses that the plan shows, and a takeover by a replica that was stopped needs it.
+  - heartbeat - the plan says that a group moves home when a run clears its failure.

@@ -48,6 +48,7 @@
             eventually serves node2
             {{ lab }} replug node1 service
             eventually has_joined node2
+        - {name: Verify with the fence devices, playbook: pacemaker_verify, with: *pair}
         - {name: Cut the standby off from the fence devices, shell: "{{ lab }} unplug node1 cluster"}
         - {name: Verify without them, playbook: pacemaker_verify, with: *pair, fails: true, says: "node1: this node cannot fence node2"}
         - {name: Connect it again, shell: "{{ lab }} replug node1 cluster; {{ lab }} exec node1 -- crm_resource --cleanup"}

@@ -230,16 +230,14 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.process import H
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cib.export import Export
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.fence_check import check_fence_devices
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.health import (
     KINDS,
     judge_node,
     list_awaited_nodes,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import LAYOUT_OPTION
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.serving import (
-    check_failover,
-    check_fence_devices,
-)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.serving import check_failover
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.state import read_state
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.types import State
 

@@ -49,9 +49,9 @@ class Cli:
         self._run = run
         self._temporary_dir = temporary_dir
 
-    def run(self, arguments: Sequence[str]) -> tuple[int, str, str]:
+    def run(self, arguments: Sequence[str], stdin: Optional[str] = None) -> tuple[int, str, str]:
         """Return the exit code, output and error output of a program. Never raises."""
-        return self._run(arguments, None)
+        return self._run(arguments, stdin)
 
     def try_output(self, *arguments: str) -> str:
         """Return the output of a program that may fail or be missing."""

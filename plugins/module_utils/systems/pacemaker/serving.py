@@ -8,13 +8,10 @@ from collections.abc import Iterator, Mapping
 from xml.etree.ElementTree import Element
 
 from ...pipeline.types import Findings
-from .cib.elements import LINK_FENCE_DEVICE, LINK_ID_PREFIX, get_id
-from .cib.existing import find_existing_objects
+from .cib.elements import LINK_ID_PREFIX, get_id
 from .cli import Cli
 from .corosync.parser import index_nodes
 from .types import Finding, LocalResource, ResourceStatus, State, Status
-
-_QUERY_TIMEOUT_S = 20
 
 
 def get_own_name(state: State) -> str:
@@ -148,36 +145,6 @@ def check_failover(cli: Cli, state: State) -> Findings:
     banned = {ban["node"] for ban in state["bans"] if ban["resource"] in names and ban["id"] in chosen_bans}
     has_standby = state["symmetric"] and set(list_available_nodes(state)) - banned - {own_name}
     return Findings(errors=[message]) if has_standby else Findings(warnings=[message])
-
-
-def check_fence_devices(cli: Cli, state: State) -> Findings:
-    """Find the peers that this node could not fence. Pacemaker monitors a device from one node only.
-
-    That is an error if no third node could do it. Raises HostError.
-    """
-    own_name, available = get_own_name(state), [name for name, node in state["nodes"].items() if node["online"]]
-    if not state["fencing"]["enabled"] or own_name not in available or state["maintenance_mode"]:
-        return Findings()
-    targets = find_existing_objects(cli.query_cib()).fence_devices
-    messages, is_reached = [], dict[str, bool]()
-    for peer in (name for name in available if name != own_name):
-        devices = [
-            name
-            for name, nodes in targets.items()
-            if name != LINK_FENCE_DEVICE and (nodes is None or peer.lower() in nodes)
-        ]
-        for name in set(devices) - is_reached.keys():
-            is_reached[name] = not cli.run(["stonith_admin", "--query", name, "--timeout", str(_QUERY_TIMEOUT_S)])[0]
-        if devices and not any(is_reached[name] for name in devices):
-            messages.append(
-                f"this node cannot fence {peer}: it gets no answer from {', '.join(devices)}. Check its way to that "
-                f"device, and try 'stonith_admin --query {devices[0]}' here"
-            )
-    return (
-        Findings(errors=messages)
-        if len(available) == 2
-        else Findings(warnings=[f"{own_name}: {text}" for text in messages])
-    )
 
 
 def list_available_nodes(status: Status) -> list[str]:

@@ -1,0 +1,67 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Whether this node reaches the fence devices of its peers. Pacemaker monitors a device from one node only."""
+
+from __future__ import annotations
+
+from typing import Optional
+from xml.etree.ElementTree import Element
+
+from ...pipeline.types import Findings
+from .cib.elements import LINK_FENCE_DEVICE, find_resources, get_id, has_rule, read_pairs
+from .cib.existing import find_existing_objects
+from .cli import Cli
+from .serving import get_own_name
+from .types import State
+
+_TIMEOUT_S = 20
+#: The value of a parameter that ``cibsecret`` has moved into a file.
+_HIDDEN_VALUE = "lrm://"
+
+
+def check_fence_devices(cli: Cli, state: State) -> Findings:
+    """Find the peers that this node could not fence. That is an error if no third node could do it.
+
+    Raises HostError.
+    """
+    own_name, online = get_own_name(state), [name for name, node in state["nodes"].items() if node["online"]]
+    if not state["fencing"]["enabled"] or own_name not in online or state["maintenance_mode"]:
+        return Findings()
+    cib = cli.query_cib()
+    targets = find_existing_objects(cib).fence_devices
+    elements = {get_id(resource): resource for resource in find_resources(cib)}
+    failures, warnings, answers = [], [], dict[str, Optional[bool]]()
+    for peer in (name for name in online if name != own_name):
+        devices = [
+            name
+            for name, nodes in targets.items()
+            if name != LINK_FENCE_DEVICE and (nodes is None or peer.lower() in nodes)
+        ]
+        answers.update({name: _ask_device(cli, elements[name]) for name in devices if name not in answers})
+        if not devices or any(answers[name] for name in devices):
+            continue
+        if unknown := [name for name in devices if answers[name] is None]:
+            warnings.append(f"not checked whether this node can fence {peer} with {', '.join(unknown)}")
+        else:
+            failures.append(
+                f"this node cannot fence {peer}: it gets no answer from {', '.join(devices)}. Check the network to "
+                "that device, and that this node has its agent and the files that its parameters name"
+            )
+    errors, warnings = (failures, warnings) if len(online) == 2 else ([], [*failures, *warnings])
+    return Findings(errors=errors, warnings=[f"{own_name}: {text}" for text in warnings])
+
+
+def _ask_device(cli: Cli, device: Element) -> Optional[bool]:
+    """Run the agent's monitor as the fencer would. Return None if only the fencer knows how.
+
+    ``stonith_admin --query`` does not do: it monitors a device only on the node where that is started.
+    """
+    agent, parameters = device.get("type", ""), read_pairs(device, "instance_attributes")
+    has_rules = any(map(has_rule, device.findall("instance_attributes")))
+    if not agent.startswith("fence_") or has_rules or _HIDDEN_VALUE in parameters.values():
+        return None
+    options = {name: value for name, value in parameters.items() if not name.startswith("pcmk_")}
+    options["action"] = parameters.get("pcmk_monitor_action", "monitor")
+    # On standard input, because there may be passwords.
+    stdin = "".join(f"{name}={value}\n" for name, value in options.items())
+    return cli.run(["timeout", str(_TIMEOUT_S), f"/usr/sbin/{agent}"], stdin)[0] == 0

@@ -1,0 +1,57 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each node asks the fence devices of its peers, also those that are started elsewhere."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Optional
+
+import pytest
+from module_utils.pipeline.types import Findings
+from module_utils.systems.pacemaker.cli import Cli
+from module_utils.systems.pacemaker.fence_check import check_fence_devices
+from pacemaker_simulator import Simulator
+
+CIB = """<cib><configuration><resources><primitive id="power" class="stonith" type="{agent}">
+<instance_attributes id="a">{rule}<nvpair id="b" name="password" value="{password}"/>
+<nvpair id="c" name="pcmk_host_list" value="db1 db2 db3"/></instance_attributes>
+</primitive></resources></configuration></cib>"""
+
+
+def check(
+    nodes: int, exit_code: int, agent: str = "fence_apc", password: str = "secret", rule: str = ""
+) -> tuple[Findings, list[tuple[Sequence[str], Optional[str]]]]:
+    """Return the findings of db1, and each call of an agent with its input."""
+    calls = []
+
+    def run(arguments: Sequence[str], stdin: Optional[str]) -> tuple[int, str, str]:
+        if arguments[0] == "cibadmin":
+            return 0, CIB.format(agent=agent, password=password, rule=rule), ""
+        calls.append((arguments, stdin))
+        return exit_code, "", ""
+
+    cluster = Simulator(nodes)
+    state = cluster.read_state(cluster.machines[0])
+    state["fencing"]["enabled"] = True
+    return check_fence_devices(Cli(run, ""), state), calls
+
+
+def test_the_agent_runs_once_and_gets_its_password_on_standard_input() -> None:
+    findings, calls = check(3, 0)
+    assert [*findings.errors, *findings.warnings] == []
+    assert calls == [(["timeout", "20", "/usr/sbin/fence_apc"], "password=secret\naction=monitor\n")]
+
+
+@pytest.mark.parametrize(("nodes", "errors", "warnings"), [(2, 1, 0), (3, 0, 2)])
+def test_a_device_without_an_answer_is_an_error_only_in_a_pair(nodes: int, errors: int, warnings: int) -> None:
+    findings, _calls = check(nodes, 1)
+    assert (len(findings.errors), len(findings.warnings)) == (errors, warnings)
+    assert "cannot fence db2: it gets no answer from power" in [*findings.errors, *findings.warnings][0]
+
+
+@pytest.mark.parametrize("device", [{"agent": "external/ipmi"}, {"password": "lrm://"}, {"rule": '<rule id="r"/>'}])
+def test_a_device_that_only_the_fencer_can_run_is_named_as_not_checked(device: dict[str, str]) -> None:
+    findings, calls = check(2, 1, **device)
+    assert (list(findings.errors), calls) == ([], [])
+    assert findings.warnings == ["db1: not checked whether this node can fence db2 with power"]
