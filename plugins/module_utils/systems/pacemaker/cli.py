@@ -121,7 +121,10 @@ class Cli:
     def simulate(self, cib: Element, *events: str) -> list[Move]:
         """Return what the cluster would do with a CIB. ``events`` are options such as ``--node-fail=NAME``."""
         with self.temporary_file(to_text(cib)) as path:
-            output = self.check_output("crm_simulate", "--simulate", "--output-as=xml", "--xml-file", path, *events)
+            if events:
+                # A call of its own: in Pacemaker 3.0, the XML output ends after the first event.
+                self.check_output("crm_simulate", "--quiet", "--xml-file", path, "--save-input", path, *events)
+            output = self.check_output("crm_simulate", "--simulate", "--output-as=xml", "--xml-file", path)
         return parse_moves(output)
 
     def make_patch(self, before: Element, after: Element) -> str:
