@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The end of a playbook that does not end with the role. It needs no other host than this one.
+# The end of a playbook that does not end with the role. Each node judges the cluster alone.
 
 - name: Wait until the cluster is healthy
   steadfast.ha.pacemaker_info:
@@ -18,4 +18,9 @@
     state: "{{ operation_state }}"
   register: operation_health
   failed_when: operation_health.verdict != 'healthy' and not ansible_check_mode
-  when: inventory_hostname == ansible_play_hosts[0] or operation_state.problems | length > 0
+  vars:
+    operation_running: "{{ ansible_play_hosts | map('extract', hostvars, 'operation_state') | selectattr('running') | list }}"
+  when:
+    # A node that was stopped by hand knows nothing of the others.
+    - not (operation_state.manual_stop and operation_running | length > 0)
+    - inventory_hostname == ansible_play_hosts[0] or operation_state.problems | length > 0
