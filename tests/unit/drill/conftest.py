@@ -69,8 +69,7 @@ def make_run() -> Callable[..., dict[str, Any]]:
         gap_us: int = 500_000,
         budgets: dict[str, Any] | None = None,
         events: Sequence[Event] = (),
-        *,
-        error: str = "",
+        **more: Any,
     ) -> dict[str, Any]:
         gaps = [(FAULT_US, FAULT_US + gap_us)] if gap_us else []
         lanes = {
@@ -79,9 +78,7 @@ def make_run() -> Callable[..., dict[str, Any]]:
         }
         fault = Fault("power_off", "node1", EPOCH_NS + FAULT_US * 1000)
         parsed = parse_budgets({"*": 650} if budgets is None else budgets)
-        return build_run(
-            RunInput(run_id, title, fault, recording_of(lanes), events=events, budgets=parsed, error=error)
-        )
+        return build_run(RunInput(run_id, title, fault, recording_of(lanes), events=events, budgets=parsed, **more))
 
     return make
 

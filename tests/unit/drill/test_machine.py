@@ -122,6 +122,7 @@ def test_the_standard_series_goes_from_gentle_to_hard_and_heals_everything() -> 
     ]
     assert (world.faults, world.probes, find_failure(machine)) == ({}, set(), "")
     assert all(fault["keep_record"] is False for fault in world.list_faults())
+    assert [report["fault"]["kind"] for report in world.list_reports() if report["expects_outage"]] == ["isolate"]
 
 
 def test_with_a_power_switch_the_node_loses_its_power_from_the_controller() -> None:

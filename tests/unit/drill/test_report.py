@@ -146,6 +146,15 @@ def test_a_cluster_that_has_not_recovered_fails_in_each_report(
     assert "The cluster is not healthy" in RENDERINGS[extension](report)
 
 
+@pytest.mark.parametrize(("gap_us", "verdict"), [(0, "fail"), (40_000, "pass")])
+def test_a_client_that_does_not_notice_the_loss_of_the_holder_asks_another_machine(
+    gap_us: int, verdict: str, make_run: Make, make_report: Make
+) -> None:
+    report = make_report(make_run(gap_us=gap_us, expects_outage=True))
+    assert report["verdict"] == verdict
+    assert all(("drill_client" in render(report)) == (verdict == "fail") for render in RENDERINGS.values())
+
+
 def test_a_table_aligns() -> None:
     assert table(["A", "BB"], [["xyz", "1"]], right=[1]) == "A    BB\n---  --\nxyz   1"
 

@@ -80,6 +80,7 @@ def request_verdict(machine: Machine, _host: str) -> Request:
             "cause": measurement.planned.cause,
             "notes": measurement.notes,
             "error": machine.error,
+            "expects_outage": measurement.planned.loses_vip_holder and not settings.probes,
         }
     )
 

@@ -77,6 +77,8 @@ class PlannedStep:
     cleanup_command: str = ""
     #: milliseconds that a failover may take by the timers, if the dead man's switch heals the fault sooner; or 0
     missed_failover_ms: float = 0
+    #: whether the node that has the VIP vanishes, so that a client of that VIP has to notice something
+    loses_vip_holder: bool = False
 
     @property
     def fault(self) -> str:
@@ -129,6 +131,7 @@ def plan_steps(
                 watch_s=watch_s if is_derived else 0,
                 max_seconds=max_seconds,
                 missed_failover_ms=missed_ms,
+                loses_vip_holder=step["fault"] in ("power_off", "isolate") and _has_vip(cluster.profile, target),
                 restarts_unit=options.get("unit", "") if is_unwatched and step["fault"] == "process_kill" else "",
                 cleanup_command=before.cleanup_command if before and step["fault"] in RETURNS else cleanup,
             )
@@ -218,6 +221,10 @@ def _build_start_options(profile: Profile, unit: str) -> FaultOptions:
         if _is_among(unit, [name]):
             return {"managed": True, "vip": address} if address else {"managed": True}
     return {}
+
+
+def _has_vip(profile: Optional[Profile], node: str) -> bool:
+    return profile is not None and bool(profile.vips) and profile.holder == node
 
 
 def _is_among(unit: str, units: Sequence[str]) -> bool:

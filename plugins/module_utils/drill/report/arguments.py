@@ -56,6 +56,8 @@ class ReportArguments(TypedDict, total=False):
     notes: list[str]
     #: why the series ends after this drill, or ''
     error: str
+    #: see ``RunInput``
+    expects_outage: bool
 
 
 class ReportReply(TypedDict):
@@ -87,6 +89,7 @@ def read_run(arguments: ReportArguments) -> Run:
             cause=arguments.get("cause", ""),
             notes=arguments.get("notes", []),
             error=arguments.get("error", ""),
+            expects_outage=arguments.get("expects_outage", False),
         )
     )
 

@@ -31,6 +31,12 @@ __all__ = ["Fault", "RunInput", "add_run", "build_run", "new_report"]
 
 BINS = 300
 LISTED = 12
+#: A failover that loses no attempt still delays an answer for longer than this.
+_SHORTEST_FAILOVER_US = 500_000
+_WRONG_SERVER = (
+    "The client was answered all the time, although the serving node was gone. So another machine answers for the VIP, "
+    "such as a proxy. Name a client in the network of the VIP: -e drill_client=HOST"
+)
 
 
 @dataclass(frozen=True)
@@ -59,6 +65,8 @@ class RunInput:
     cause: str = ""
     notes: Sequence[str] = ()
     error: str = ""
+    #: whether the fault has taken away the only node that can answer the probes
+    expects_outage: bool = False
 
 
 def new_report(title: str, now_ns: int, about: Optional[Mapping[str, str]] = None) -> Report:
@@ -84,6 +92,10 @@ def add_run(report: Report, run: Run, now_ns: int) -> Report:
     return {**report, "runs": runs, "updated_ns": now_ns, "verdict": verdict.value}
 
 
+def _has_noticed_nothing(measures: Mapping[str, int]) -> bool:
+    return not measures["errors"] and measures["silence_us"] < _SHORTEST_FAILOVER_US
+
+
 def build_run(given: RunInput) -> Run:
     """One run of the report."""
     recording, header = given.recording, given.recording.header
@@ -103,6 +115,8 @@ def build_run(given: RunInput) -> Run:
         probes.append(_probe(spec, moved, analysis, measures))
     if given.error:
         rows.append(Row("cluster", HEALTH.name, None, None, Result.FAIL, given.error.rstrip(".")))
+    if given.expects_outage and all(_has_noticed_nothing(probe["measures"]) for probe in probes):
+        rows.append(Row("client", HEALTH.name, None, None, Result.FAIL, _WRONG_SERVER))
     footer = recording.footer or {}
     run: Run = {
         "id": given.run_id,
