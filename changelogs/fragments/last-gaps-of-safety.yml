@@ -16,4 +16,7 @@ bugfixes:
   - redis_cluster - keys that are on their way to another master are kept in a file, also if the run is killed.
   - redis_cluster - lose_data covers only the losses that the plan shows, and a takeover by a replica that was stopped needs it.
   - heartbeat - the plan says that a group moves home when a run clears its failure.
-  - pacemaker - on Pacemaker 3.0, verify and the plan saw no effect of a node that fails or starts. A healthy pair no longer fails the check of its fence device.
+  - pacemaker - on Pacemaker 3.0, verify and the plan saw no effect of a node that fails or starts.
+  - pacemaker - a healthy pair no longer fails the check of its fence device.
+  - drill - it fails if the holder of the VIP is lost and the client notices nothing, because a proxy answers.
+  - redis_cluster - a master's keys in the slots of a dead shard are counted, and no longer deleted as an old copy.

@@ -201,7 +201,7 @@ def test_an_old_copy_on_a_master_is_not_taken_for_a_move(servers: Any, cluster: 
         cluster.send("DEL", key)
     servers.start(old.address)
     if has_own_key:
-        with pytest.raises(ValidationError, match=r"They lack 1 of these keys.*merge_keys.*lose_data"):
+        with pytest.raises(ValidationError, match=r"lack 1 of these keys.*merge_keys.*lose_data"):
             cluster.run()
     outcome = cluster.run(*["lose_data"] * has_own_key)
     assert (outcome.moved_slots, [text for text in outcome.unfinished if "half done" in text]) == (0, [])
@@ -410,3 +410,17 @@ def test_lose_data_covers_no_loss_that_the_plan_has_not_shown(servers: Any, clus
         run(shown)
     assert servers.ask(new, "GET", "late") == "x"
     assert run(preview_changes(desired, servers.credentials, 10)["losses"])[0].startswith("discard 1 keys of d0")
+
+
+def test_keys_in_the_slots_of_a_dead_shard_are_counted(servers: Any, cluster: Cluster) -> None:
+    holder, dead = cluster.masters[:2]
+    for slot in sorted(dead.slots)[:3]:
+        servers.ask(holder.address, "CLUSTER", "SETSLOT", slot, "IMPORTING", dead.id)
+        with servers.client(holder.address) as client:
+            client.call("ASKING")
+            client.call("SET", find_key_in({slot}, "stray"), "x")
+        servers.ask(holder.address, "CLUSTER", "SETSLOT", slot, "STABLE")
+    for member in (cluster.replicas[1], dead):
+        servers.kill(member.address)
+    with pytest.raises(ValidationError, match="lack 3 of these keys"):
+        cluster.run()

@@ -119,7 +119,7 @@ def find_disagreements(topology: Topology) -> list[str]:
 def find_down_members(topology: Topology) -> list[str]:
     """Report members that refuse commands."""
     names = [member.name for member in topology.running() if member.view.cluster.get("cluster_state") != "ok"]
-    return [f"the cluster is down (cluster_state:fail) on {', '.join(names)}"] if names else []
+    return [f"the cluster is down (cluster_state:fail) on {', '.join(sorted(names))}"] if names else []
 
 
 def find_unsynced_replicas(topology: Topology, nodes: Collection[str]) -> list[str]:

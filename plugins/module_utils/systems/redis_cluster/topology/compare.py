@@ -65,7 +65,13 @@ def _compare_member(topology: Topology, member: Member, credentials: Credentials
             if not other.master and other.id != member.id and (other.slots or other.id == member.master)
         }
         served = {slot for node in masters for slot in topology.members[node].slots}
-        unique, missing = _count_unique_keys(client, list(masters.values()), slots & served), 0
+        others = list(masters.values())
+        # A master's keys in the slots of a dead one are unique, unless a replica of that one has them.
+        for dead in () if member.master else (other for other in topology.serving_masters() if not other.is_alive):
+            served |= dead.slots
+            replicas = topology.replicas_of(dead.id)
+            others += [stack.enter_context(connect(replica.address, credentials)) for replica in replicas]
+        unique, missing = _count_unique_keys(client, others, slots & served), 0
         if unique and member.master in masters:
             missing = _count_unique_keys(masters[member.master], [client], count_keys_by_slot(masters[member.master]))
     return replace(member.view, key_slots=slots, unique_keys=unique, missing_keys=missing)

@@ -108,7 +108,7 @@ def check_stale_masters(builder: Builder) -> list[str]:
         if unique or not can_flush:
             problem = (
                 f"{member.name} holds keys of {describe_slots(member.view.misplaced)}, which other masters serve. "
-                f"They lack {unique} of these keys"
+                f"The running instances of these shards lack {unique} of these keys"
             )
             repairs = {"merge_keys": "brings the keys together; the values that clients see now win"}
             repairs.update({"lose_data": "deletes them, and keeps a copy"} if can_flush else {})
