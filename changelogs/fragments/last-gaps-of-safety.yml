@@ -20,3 +20,4 @@ bugfixes:
   - pacemaker - a healthy pair no longer fails the check of its fence device.
   - drill - it fails if the holder of the VIP is lost and the client notices nothing, because a proxy answers.
   - redis_cluster - a master's keys in the slots of a dead shard are counted, and no longer deleted as an old copy.
+  - heartbeat - the status tells when a group may return to its preferred node. A drill waits for that, so that it breaks the real holder.

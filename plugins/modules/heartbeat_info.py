@@ -33,7 +33,7 @@ options:
     type: float
     default: 5.0
   wait:
-    description: Seconds to wait until the node has no problems.
+    description: Seconds to wait until the node has no problems, and for a failback that is due within that time.
     type: float
     default: 0.0
   absent:

@@ -102,7 +102,11 @@ def test_a_flapping_node_gets_its_group_back_ever_more_slowly(cluster: Build, vi
     for _ in range(20):
         c.do("power-off", "n1").run(3000).do("boot", "n1").run(3000)
     assert c.moves(vip) == ["n1", "n2", "n1", "n2", "n1", "n2"]
-    c.run(300_000)
+    (group,) = (group for group in c.snapshot("n2")["groups"] if group["key"] == vip)
+    assert 200_000 < group["failback_in_ms"] < 300_000
+    c.run(group["failback_in_ms"] - 1000)
+    assert c.holders(vip) == ("n2",)
+    c.run(2000)
     assert c.holders(vip) == ("n1",)
 
 

@@ -373,7 +373,7 @@ def test_a_former_master_that_boots_late_leaves_a_copy_of_its_keys(servers: Any,
     servers.kill(replica.address)
     cluster.send("SET", key := find_key_in(master.slots, "late"), "x")
     servers.kill(master.address)
-    servers.run_role(cluster.desired, "takeover", absent=[master.name])
+    servers.run_role(cluster.desired, "takeover", "lose_data", absent=[master.name])
     servers.boot(master.address)
     servers.until(lambda: not list(servers.folder(master.address).glob("appendonlydir/*.1.incr.aof")))
     assert cluster.send("GET", key) is None

@@ -225,6 +225,7 @@ def test_the_snapshot_is_json_and_complete(kit: Any) -> None:
         "resources": ["10.0.0.8", "httpd"],
         "why": "everything runs",
         "since_ms": 1000,
+        "failback_in_ms": None,
     }
     assert report["peers"][0]["last_heard_ms"] is None
     assert report["last_move"]["ago_ms"] == 1000

@@ -54,6 +54,14 @@ LOSSES_WINDOW_NS = 60 * SECOND
 _MAY_TAKE = (Letter.IDLE, Letter.CLAIMING)
 
 
+def compute_failback_ns(peer: Peer, keepalive_ns: int, now: int) -> int:
+    """Return the moment (ns) from which a group may return to an active peer. Each recent death doubles the wait."""
+    deaths = sum(at > now - DAMPING_WINDOW_NS for at in peer.deaths)
+    if not deaths:
+        return peer.active_since_ns + PING_KEEPALIVES * keepalive_ns
+    return peer.active_since_ns + min(max(peer.dt_ns, SECOND) << (deaths - 1), DAMPING_MAX_NS)
+
+
 class ClueKeeper:
     """One per native dialect; ``desk.now`` is the time of every question."""
 
@@ -138,10 +146,7 @@ class ClueKeeper:
 
     def settled(self, peer: Peer) -> bool:
         """Has the peer been active for long enough that a group may return to it without need?"""
-        now, dead = self._desk.now, max(peer.dt_ns, SECOND)
-        lately = sum(at > now - DAMPING_WINDOW_NS for at in peer.deaths)
-        needed = min(dead << (lately - 1), DAMPING_MAX_NS) if lately else PING_KEEPALIVES * self._keepalive()
-        return self.is_due(peer.active_since_ns + needed)
+        return self.is_due(compute_failback_ns(peer, self._keepalive(), self._desk.now))
 
     def battered(self, key: str) -> bool:
         """Is somebody removing this group's addresses again and again?"""

@@ -4,14 +4,15 @@
 
 from __future__ import annotations
 
-from ..protocol.clock import to_ms
+from ..protocol.clock import MS, to_ms
 from ..protocol.events import ServiceState
 from ..protocol.labels import strip_arguments
 from ..protocol.reasons import sentence
-from ..settings.model import Address, Resource
+from ..settings.model import Address, Failback, Resource
 from .desk import Desk
 from .dialect import Dialect
 from .membership import ACTIVE, Peer
+from .native_clues import compute_failback_ns
 from .ownership import State
 from .problems import Problem
 from .services import SERVING, make_service_id
@@ -89,7 +90,18 @@ def _group(desk: Desk, dialect: Dialect, key: str, now: int) -> Json:
         "services": [_service(desk, service.label()) for service in group.services()],
         "why": hold.why,
         "since_ms": to_ms(now - hold.since_ns),
+        "failback_in_ms": _compute_failback_in_ms(desk, key, now) if dialect.name == "native" else None,
     }
+
+
+def _compute_failback_in_ms(desk: Desk, key: str, now: int) -> int | None:
+    """Return how long a group of this node still waits for its preferred node, or None if it does not."""
+    settings, home = desk.configuration.settings, desk.membership.peers.get(desk.table.groups[key].preferred)
+    is_held = desk.hold(key).state is State.HELD
+    if not is_held or settings.auto_failback is Failback.OFF or home is None or home.status != ACTIVE:
+        return None
+    remaining_ns = compute_failback_ns(home, settings.keepalive_ms * MS, now) - now
+    return to_ms(remaining_ns) if remaining_ns > 0 else None
 
 
 def _name_resource(resource: Resource) -> str:

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import functools
 import os
 import re
 from typing import NamedTuple, Optional, TypedDict
@@ -67,7 +68,7 @@ def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
 def read_state(
     run: Run, ask: Ask, expected: Expected, wait_s: float = 0.0, installation: Installation = _DEFAULT
 ) -> State:
-    """Return the state of this node. Waits up to ``wait_s`` seconds until it has no problems.
+    """Return the state of this node. Waits up to ``wait_s`` seconds until it has no problems, and for a failback.
 
     Raises PermissionError if this user may not ask the daemon.
     """
@@ -75,8 +76,9 @@ def read_state(
     if not daemon["running"] and (manual_stop := _describe_manual_stop(run, installation)):
         node = local_node_name(installation.config_dir)
         daemon = {**daemon, "node": node, "problems": [manual_stop], "manual_stop": manual_stop}
-    elif daemon["problems"] and wait_s:
-        daemon = poll(lambda: ask_daemon(ask, expected), lambda state: not state["problems"], wait_s, _POLL_INTERVAL_S)
+    elif wait_s and not _is_settled(daemon, wait_s):
+        is_settled = functools.partial(_is_settled, wait_s=wait_s)
+        daemon = poll(lambda: ask_daemon(ask, expected), is_settled, wait_s, _POLL_INTERVAL_S)
     groups = list_held_groups(daemon["status"]) if daemon["running"] else []
     sockets = read_listeners(run) if groups else []
     if daemon["running"]:
@@ -93,6 +95,12 @@ def read_state(
         "interfaces": network.read_interfaces(run),
         "default_interface": network.read_default_interface(run),
     }
+
+
+def _is_settled(daemon: RunningState, wait_s: float) -> bool:
+    """Without the wait for a failback, a drill would take the standby for the holder."""
+    delays = [group.get("failback_in_ms") for group in daemon["status"]["groups"]] if daemon["running"] else []
+    return not daemon["problems"] and not any(delay is not None and delay < 1000 * wait_s for delay in delays)
 
 
 def _check_service_units(run: Run, status: Status, config_dir: str) -> list[str]:

@@ -30,6 +30,8 @@ class _NewerGroupKeys(TypedDict, total=False):
     """Keys that a daemon of version 0.2.0 does not report."""
 
     services: list[ServiceStatus]
+    #: how long the group waits here before it returns to its preferred node; None if it does not wait
+    failback_in_ms: Optional[int]
 
 
 class GroupStatus(_NewerGroupKeys):

@@ -279,6 +279,16 @@ def test_a_state_is_read_until_it_is_healthy() -> None:
     assert state.read_state(run, ask, Expected(configuration_hash="3"))["problems"]
 
 
+@pytest.mark.parametrize(("failback_in_ms", "remaining"), [(5000, None), (90000, 90000)])
+def test_a_failback_is_waited_for_if_it_is_due_in_time(failback_in_ms: int, remaining: object) -> None:
+    healthy = Pair().states["n1"]["status"]
+    answers = iter(
+        [{**healthy, "groups": [{**group, "failback_in_ms": failback_in_ms} for group in healthy["groups"]]}]
+    )
+    read = state.read_state(lambda _command: (0, "", ""), lambda _request: next(answers, healthy), Expected(), 60)
+    assert read["status"]["groups"][0].get("failback_in_ms") == remaining
+
+
 def test_a_running_linux_ha_is_left_to_the_migration() -> None:
     pair = Pair(replace_config=True)
     pair.states["n2"] = {**pair.make_idle("n2"), "problems": [state.LINUX_HA_RUNS]}
