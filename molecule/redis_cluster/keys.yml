@@ -8,6 +8,12 @@
   hosts: lab_clients
   gather_facts: false
   tasks:
+    # Not in prepare.yml: the drills before have to work without it.
+    - name: Install the client library
+      ansible.builtin.apt:
+        name: python3-redis
+        install_recommends: false
+
     - name: "Keys: {{ keys }}"
       ansible.builtin.command:
         argv: [python3, -c, "{{ scenario_keys }}", "{{ keys }}", "{{ keys_port | default(7000) }}", "{{ keys_ca | default('') }}"]
