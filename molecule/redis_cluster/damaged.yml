@@ -21,12 +21,17 @@
         systemctl stop --no-block steadfast-redis@7000 steadfast-redis@7001
         systemctl kill --signal=KILL steadfast-redis@7000 steadfast-redis@7001
         systemctl stop steadfast-redis@7000 steadfast-redis@7001
-        for file in $(grep -l 'myself,master.* connected 0-' /var/lib/steadfast-redis/700?/nodes.conf); do
+        for file in $(grep -l 'myself,master.* connected 0\>' /var/lib/steadfast-redis/700?/nodes.conf); do
           dd if=/dev/zero of="$(ls "${file%/*}"/appendonlydir/*.incr.aof)" bs=512 seek=4 count=1 conv=notrunc
           echo "$file"
         done
       register: scenario_damage
       changed_when: true
+
+    - name: See that one master was hit
+      ansible.builtin.assert:
+        that: ansible_play_hosts | map('extract', hostvars, ['scenario_damage', 'stdout']) | select | list | length == 1
+        quiet: true
 
     - name: Start them as a boot does # noqa: command-instead-of-module - one of them fails
       ansible.builtin.command: systemctl start --no-block steadfast-redis@7000 steadfast-redis@7001

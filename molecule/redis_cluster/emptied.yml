@@ -13,13 +13,18 @@
   tasks:
     - name: Remove its AOF, and kill it
       ansible.builtin.shell: |
-        for file in $(grep -l 'myself,master.* connected 0-' /var/lib/steadfast-redis/700?/nodes.conf); do
+        for file in $(grep -l 'myself,master.* connected 0\>' /var/lib/steadfast-redis/700?/nodes.conf); do
           rm -r "${file%/*}/appendonlydir"
           systemctl kill --signal=KILL "steadfast-redis@$(basename "${file%/*}")"
           echo "$file"
         done
       register: scenario_emptied
       changed_when: true
+
+    - name: See that one master was hit
+      ansible.builtin.assert:
+        that: ansible_play_hosts | map('extract', hostvars, ['scenario_emptied', 'stdout']) | select | list | length == 1
+        quiet: true
 
     - name: Wait until the node names the cause, and a replica has taken over
       steadfast.ha.redis_cluster_info:
