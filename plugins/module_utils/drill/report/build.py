@@ -35,7 +35,7 @@ LISTED = 12
 _SHORTEST_FAILOVER_US = 500_000
 _WRONG_SERVER = (
     "The client was answered all the time, although the serving node was gone. So another machine answers for the VIP, "
-    "such as a proxy. Name a client in the network of the VIP: -e drill_client=HOST"
+    "such as a proxy. Use another client, in the network of the VIP: -e drill_client=HOST"
 )
 
 
