@@ -11,6 +11,7 @@ from ...pipeline.types import Findings
 from .cib.elements import LINK_FENCE_DEVICE, find_resources, get_id, has_rule, read_pairs
 from .cib.existing import find_existing_objects
 from .cli import Cli
+from .layout import FENCE_AGENT_DIR
 from .serving import get_own_name
 from .types import State
 
@@ -64,4 +65,4 @@ def _ask_device(cli: Cli, device: Element) -> Optional[bool]:
     options["action"] = parameters.get("pcmk_monitor_action", "monitor")
     # On standard input, because there may be passwords.
     stdin = "".join(f"{name}={value}\n" for name, value in options.items())
-    return cli.run(["timeout", str(_TIMEOUT_S), f"/usr/sbin/{agent}"], stdin)[0] == 0
+    return cli.run(["timeout", str(_TIMEOUT_S), f"{FENCE_AGENT_DIR}/{agent}"], stdin)[0] == 0

@@ -37,7 +37,8 @@ DEFAULT_LAYOUT = Layout(
 AGENT_DIR = "/usr/lib/ocf/resource.d"
 LINK_AGENT_PATH = f"{AGENT_DIR}/steadfast/link"
 #: Pacemaker looks for fence agents only in this directory.
-LINK_FENCE_AGENT_PATH = "/usr/sbin/fence_steadfast_link"
+FENCE_AGENT_DIR = "/usr/sbin"
+LINK_FENCE_AGENT_PATH = f"{FENCE_AGENT_DIR}/fence_steadfast_link"
 LAYOUT_OPTION = {
     "type": "dict",
     "apply_defaults": True,
