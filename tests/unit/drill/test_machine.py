@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import pickle
+import subprocess
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -428,3 +429,37 @@ def test_an_outage_that_begins_late_is_waited_for() -> None:
     world.play(drills=group_steps([{"fault": "freeze", "target": "holder"}]))
     assert world.list_reports()[0]["budgets"]["ping"]["outage_ms"] == 3000
     assert [request.probe.get("watch_seconds") for _host, request in world.requests if request.probe][-1] == 12
+
+
+@pytest.mark.parametrize("may_break", [False, True])
+@pytest.mark.parametrize(
+    ("step", "message"),
+    [
+        ({"fault": "service_stop", "options": {"unit": "ngnix"}}, "n1 has no unit ngnix"),
+        ({"fault": "nic_down", "options": {"interface": "et h9"}}, "n1 has no interface et h9"),
+        ({"fault": "cut", "from": ["n2"], "options": {"interfaces": ["lo", "eht1"]}}, "n1 has no interface eht1"),
+        ({"fault": "disk_full", "options": {"path": "/vra"}}, "n1 has no directory /vra"),
+    ],
+)
+def test_a_name_that_the_node_lacks_is_refused_before_any_fault(step: Any, message: str, may_break: bool) -> None:
+    class WithShell(World):
+        def answer(self, host: str, request: Request) -> Reply:
+            reply = super().answer(host, request)
+            if command := (request.node or {}).get("commands", {}).get("missing"):
+                systemctl = 'systemctl() { case "$*" in *nginx) echo loaded;; *) echo not-found;; esac; }'
+                text = subprocess.check_output(["sh", "-c", f"{systemctl}\n{command}"], text=True)
+                reply.node["outputs"] = {"missing": {"code": 0, "text": text}}
+            return reply
+
+    world = WithShell()
+    drills = group_steps(
+        [{"fault": "freeze", "target": "holder", "options": {"unit": "nginx"}}, {"target": "holder", **step}]
+    )
+    assert message in find_failure(world.play(drills=drills, may_break=may_break, allow_data_loss=True))
+    assert world.list_faults() == []
+
+
+def test_a_series_that_ends_early_names_the_drills_that_were_not_held() -> None:
+    healthy = Assessment(holders=["n1"], profile=PROFILE)
+    machine = World(assessments=[healthy, healthy, Assessment(node_problems=["n1 is down"])]).play()
+    assert find_failure(machine).endswith("Not measured: 'The serving node is cut off', 'Return of the lost node'.")

@@ -144,6 +144,7 @@ def test_a_cluster_that_has_not_recovered_fails_in_each_report(
     report = make_report(make_run(error="The cluster is not healthy."))
     assert report["verdict"] == "fail"
     assert "The cluster is not healthy" in RENDERINGS[extension](report)
+    assert 'type="budget"' not in RENDERINGS[extension](report)
 
 
 @pytest.mark.parametrize(("gap_us", "verdict"), [(0, "fail"), (40_000, "pass")])

@@ -14,7 +14,8 @@ from ..report.text import table
 from ..report.words import format_seconds
 from ..verdict.budget import EVERY_PROBE
 from .client import describe_client, list_probes
-from .series import suggest_word
+from .names import find_missing_names
+from .series import format_title, suggest_word
 from .state import Machine, Measurement, Phase
 from .steps import PlannedStep, find_data_risk, plan_steps
 from .types import Assess, DrillError, Reply, Request
@@ -122,13 +123,19 @@ def find_failure(machine: Machine) -> str:
     if machine.error:
         goes_on = machine.progress and machine.verdicts
         advice = " The same command goes on from here. For a new day, add -e drill_resume_enabled=false."
-        return machine.error + (advice if goes_on else "")
+        return machine.error + (advice if goes_on else _describe_steps_left(machine))
     verdicts = list(machine.verdicts.values())
     counts = {"failed": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
     failures = [f"{count} of {len(verdicts)} drills {outcome}" for outcome, count in counts.items() if count]
     if failures and machine.settings.enforce:
         return f"{', and '.join(failures)}. See {machine.report_dir}/report.html."
     return ""
+
+
+def _describe_steps_left(machine: Machine) -> str:
+    titles = [f"'{format_title(step)}'" for drill in machine.queue for step in drill["steps"]]
+    titles = titles[len(machine.step_verdicts) :]
+    return f" Not measured: {', '.join(titles)}." if machine.verdicts and titles else ""
 
 
 def _describe_effect(planned: PlannedStep) -> str:
@@ -151,6 +158,8 @@ def _check_steps(machine: Machine, steps: Sequence[PlannedStep]) -> None:
     for planned in steps:
         for name in (name for name in {**settings.budgets, **planned.step.get("budgets", {})} if name not in known):
             raise DrillError(f"A budget has no effect: there is no probe {suggest_word(name, known)}.")
+        if missing := find_missing_names(planned.options, machine.cluster.facts[planned.target]):
+            raise DrillError(f"'{planned.title}': {planned.target} has no {missing[0]}. Correct that name.")
         # A step with its own max_seconds may be a short interruption on purpose.
         if planned.missed_failover_ms and not planned.step.get("max_seconds"):
             raise DrillError(

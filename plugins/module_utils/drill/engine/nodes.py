@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from ..fault.place import ROOT_DIRECTORY
 from ..fault.record import IN_FORCE
+from . import names
 from .series import RETURNS
 from .state import Machine, Phase, Round
 from .steps import Cluster, get_unit
@@ -83,6 +84,8 @@ def request_check(machine: Machine, node: str) -> Request:
     arguments = _build_arguments(machine, node, commands.healthy or commands.settled * is_whole_again, timeout_s)
     wanted = {"holder": commands.holder, "about": "" if node in machine.about else commands.about}
     wanted["faults"] = "" if measurement else _FAULTS
+    options = [step.get("options", {}) for drill in machine.queue for step in drill["steps"]]
+    wanted[names.OUTPUT] = "" if measurement else names.build_name_check([{"unit": settings.service}, *options])
     if measurement and node not in measurement.visited:
         wanted["log"] = commands.log or (_JOURNAL if arguments["environment"]["UNIT"] else "")
         if is_whole_again and node == measurement.planned.target:

@@ -7,6 +7,7 @@ from __future__ import annotations
 from xml.sax.saxutils import escape, quoteattr
 
 from ..verdict.judge import Verdict
+from ..verdict.measures import HEALTH
 from .types import Report, Run
 from .words import moment, shown
 
@@ -26,15 +27,16 @@ def _case(run: Run, row: Verdict) -> str:
     name = row["measure"].rsplit("_us", 1)[0].replace("_", " ")
     head = f"    <testcase classname={_attr(run['title'])} name={_attr(row['probe'] + ' ' + name)}"
     figures = f"{shown(row['measure'], row['value'])}, budget {shown(row['measure'], row['budget'])}"
-    said = escape(_clean(f"{row['reason']}\n{figures}"))
+    text = escape(_clean(f"{row['reason']}\n{figures}"))
     if row["result"] == "fail":
-        return f'{head}>\n      <failure message={_attr(row["reason"])} type="budget">{said}</failure>\n    </testcase>'
+        kind = "budget" if row["measure"] != HEALTH.name else "health"
+        return f'{head}>\n      <failure message={_attr(row["reason"])} type="{kind}">{text}</failure>\n    </testcase>'
     if row["result"] == "inconclusive":
         # Not a failure of the cluster, but no proof either: a CI job must not go green on it.
-        return f'{head}>\n      <error message={_attr(row["reason"])} type="blind">{said}</error>\n    </testcase>'
+        return f'{head}>\n      <error message={_attr(row["reason"])} type="blind">{text}</error>\n    </testcase>'
     if row["result"] == "measured":
         return f"{head}>\n      <skipped message={_attr(row['reason'])}/>\n    </testcase>"
-    return f"{head}>\n      <system-out>{said}</system-out>\n    </testcase>"
+    return f"{head}>\n      <system-out>{text}</system-out>\n    </testcase>"
 
 
 def _suite(run: Run) -> str:
