@@ -5,6 +5,9 @@
 # What make test leaves out: from the distribution's package to a server that is built from a source archive, as the
 # tutorial has it, while a client writes. On Debian 12 that is a change from Redis 7 to Redis 8.
 
+- name: Restart an instance without persistence
+  ansible.builtin.import_playbook: volatile.yml
+
 - name: Refuse an archive that is not what was asked for
   hosts: redis_cluster
   tasks:

@@ -22,11 +22,13 @@ from module_utils.systems.redis_cluster import state
 from module_utils.systems.redis_cluster.instance.aof import has_damaged_aof
 from module_utils.systems.redis_cluster.instance.snapshot import serve_snapshot
 from module_utils.systems.redis_cluster.resp import Client
+from module_utils.systems.redis_cluster.topology.builder import Plan
 from module_utils.systems.redis_cluster.topology.execute import ExecutionError
 from module_utils.systems.redis_cluster.topology.planner import plan_failover, plan_present, plan_spread
 from module_utils.systems.redis_cluster.topology.reconcile import preview_changes, reconcile
 from module_utils.systems.redis_cluster.topology.report import build_report, check_writes, find_key_in
 from module_utils.systems.redis_cluster.topology.slots import compute_slot
+from module_utils.systems.redis_cluster.topology.steps import Keep
 from module_utils.systems.redis_cluster.topology.takeover import take_over
 
 from .filled import KEYS, Cluster
@@ -338,7 +340,7 @@ def test_a_cut_off_nodes_conf_is_set_aside(servers: Any, cluster: Cluster) -> No
         path.write_text(path.read_text().partition("vars ")[0] + "va")
     servers.follow_advice(cluster.desired)
     cluster.has_everything()
-    assert len(list(servers.keep_dir.glob("*/nodes.conf"))) == 2
+    assert sum(path.read_text().endswith("va") for path in servers.keep_dir.glob("*/nodes.conf")) == 2
 
 
 @slow
@@ -424,3 +426,15 @@ def test_keys_in_the_slots_of_a_dead_shard_are_counted(servers: Any, cluster: Cl
         servers.kill(member.address)
     with pytest.raises(ValidationError, match="lack 3 of these keys"):
         cluster.run()
+
+
+@slow
+def test_keys_that_cannot_be_copied_are_not_discarded(servers: Any, cluster: Cluster) -> None:
+    """A replica has copied another master. It answers reads of these keys with MOVED."""
+    shard = next(index for index, master in enumerate(cluster.masters) if master.machine == "b")
+    late, replica = swap_machines(cluster), cluster.replicas[shard]
+    servers.start(*(instance.address for instance in cluster.desired.instances if instance.name not in late))
+    servers.until(lambda: "master_link_status:up" in servers.ask(replica.address, "INFO", "replication"))
+    plan = Plan((Keep(replica.id, 1),), {replica.id: replica.name})
+    with pytest.raises(ValidationError, match=f"cannot copy all keys of {replica.name}.*send SAVE"):
+        servers.executor(cluster.desired).run(plan, servers.topology(cluster.desired))

@@ -69,6 +69,14 @@ def has_members_down(cluster: RedisCluster) -> bool:
     return any(node["is_down"] for node in cluster.values[cluster.shared_params["host"]]["connection"]["nodes"])
 
 
+def needs_snapshot(cluster: RedisCluster, instance: PlannedInstance) -> bool:
+    """Tell whether a master restarts while neither its disk nor a replica would keep its keys."""
+    state = instance.state
+    if instance.action not in ("start", "restart") or not (state["is_master"] and instance.validation["is_volatile"]):
+        return False
+    return instance.action == "start" or not (has_failover(cluster.shared_params) and state["replicas"])
+
+
 def find_copies(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> dict[str, str]:
     """Return each instance that would start with the id of another one -> that one.
 
@@ -120,7 +128,7 @@ def check_change(
             f"{message}. To accept this, set redis_cluster_allow_unsafe_change=true" for message in unsafe
         ]
     errors = [*group_by_message(by_instance), *_check_tls_ports(cluster), *starts.errors]
-    is_loss_planned = "lose_data" in params["allowed_repairs"] and bool(starts.kept)
+    is_loss_planned = "lose_data" in params["allowed_repairs"] and bool(starts.kept - starts.overwritten)
     # The preview also sees replicas on hosts outside of this run. Their keys cannot be counted or copied.
     errors += [
         f"{instance.name} would start empty or with an old snapshot, and its replica would copy that and lose its "
@@ -174,7 +182,10 @@ def _find_unsafe(cluster: RedisCluster, instance: PlannedInstance) -> Iterator[s
     if instance.action in ("start", "restart") and state["is_master"]:
         fails_over = instance.action == "restart" and has_failover(params)
         if not fails_over and instance.validation["is_volatile"]:
-            yield "it has to restart without a failover, and loses its keys: it has no AOF and saves no snapshot"
+            yield (
+                "it has to restart without a failover, but has no AOF and saves no snapshot. The run would take a "
+                f"snapshot of its {state['key_count']} keys first. Writes after that snapshot are lost"
+            )
         elif fails_over and state["slots"] and not state["replicas"] and has_members_down(cluster):
             yield "it has to restart, but no replica can take over. Bring the absent or stopped instances back first"
 

@@ -138,6 +138,13 @@ class Config:
         """Whether the server writes snapshots. Without any ``save`` it has default save points."""
         return bool(self.get("save", "default"))
 
+    @property
+    def is_volatile(self) -> bool:
+        """Whether the server keeps no data over a clean restart."""
+        on_stop = self.get("shutdown-on-sigterm").lower().split()
+        saves_on_stop = "save" in on_stop or (self.has_save_points and "nosave" not in on_stop)
+        return self.get("appendonly") != "yes" and not saves_on_stop
+
 
 def parse_config(text: str, path: str = "", read_include: Optional[IncludeReader] = None) -> Config:
     """Parse a file. Nothing is raised.

@@ -24,6 +24,7 @@ from .gates import (
     has_failover,
     has_members_down,
     list_instances,
+    needs_snapshot,
 )
 from .health import check_health, describe_stopped_by_hand
 from .instance.formats import get_server_format
@@ -124,12 +125,14 @@ def plan_change(cluster: RedisCluster) -> Plan:
         )
         if change.steps or restarts or retired or preview["errors"] or not is_healthy:
             change.tasks.append("change_topology")
-    change.add("rolling", [_describe_restart(cluster, instance) for instance in restarts])
+    change.add("rolling", [step for instance in restarts for step in _describe_turn(cluster, instance)])
     change.add("retire", [Step(name, "stop", "it leaves", "its connections end") for name in retired])
     details["new"] = [
         instance.name for instance in instances if instance.action == "start" and not instance.starts_with_data
     ]
     change.add("spread", _plan_spread(cluster, instances, details["new"]))
+    if change.tasks and "lose_data" in params["allowed_repairs"]:
+        change.tasks.insert(0, "check_consent")
     return Plan(
         install_steps=install.steps,
         install_tasks=install.tasks,
@@ -256,13 +259,17 @@ def _plan_starts_and_reloads(
     details["actions"] = {host: {} for host in cluster.params}
     details["held_actions"] = {host: {} for host in cluster.params}
     details["preparations"] = {host: {} for host in cluster.params}
-    details["kept"], details["promoted"] = list_ports(starts.kept), list_ports(starts.promoted)
+    volatile = [instance for instance in changed if instance.action == "start" and needs_snapshot(cluster, instance)]
+    details["kept"] = list_ports(starts.kept | {instance.name for instance in volatile})
+    details["promoted"] = list_ports(starts.promoted)
     for instance in changed:
         actions = details["held_actions"] if instance.name in starts.held else details["actions"]
         actions[instance.host][str(instance.port)] = "reset" if instance.name in copies else instance.action
         details["preparations"][instance.host][str(instance.port)] = starts.preparations.get(instance.name, [])
     directory = cluster.values[cluster.shared_params["host"]]["rollback_dir"]
-    change.add("keep_data", [Step(name, "copy its data", f"to {directory}-discarded") for name in sorted(starts.kept)])
+    copy_steps = [Step(name, "copy its data", f"to {directory}-discarded") for name in sorted(starts.kept)]
+    copy_steps += [_describe_snapshot(instance, f"{directory}-discarded") for instance in volatile]
+    change.add("keep_data", copy_steps)
     change.steps += starts.steps
     change.steps += [Step(name, "set its data aside", f"it is a copy of {other}") for name, other in copies.items()]
     change.steps += [
@@ -287,6 +294,17 @@ def _describe_effects(instance: PlannedInstance, *effects: str) -> str:
     return "; ".join([*effects, *describe_effects(instance.validation["reasons"])]) or "nothing"
 
 
+def _describe_snapshot(instance: PlannedInstance, directory: str) -> Step:
+    action = f"take a snapshot of {instance.state['key_count']} keys, keep a copy"
+    return Step(instance.name, action, f"in {directory}", "writes between the snapshot and the restart are lost")
+
+
+def _describe_turn(cluster: RedisCluster, instance: PlannedInstance) -> list[Step]:
+    directory = f"{cluster.values[instance.host]['rollback_dir']}-restart"
+    snapshots = [_describe_snapshot(instance, directory)] if needs_snapshot(cluster, instance) else []
+    return [*snapshots, _describe_restart(cluster, instance)]
+
+
 def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Step:
     params = cluster.shared_params
     if not instance.state["is_master"]:
@@ -307,6 +325,7 @@ def _plan_turn(cluster: RedisCluster, instance: PlannedInstance) -> Turn:
     expected = {**_build_health_arguments(values), "ports": [instance.port], "write_test": False}
     # Also a replica fails over: it may have become a master since the plan.
     tasks = ["fail_over"] if has_failover(params) else []
+    tasks += ["keep_before_restart"] if needs_snapshot(cluster, instance) else []
     tasks += ["restart", "wait_unchecked" if params["allow_unsafe_change"] else "wait_healthy"]
     tasks += ["fail_back"] if has_failover(params) else []
     arguments = {"name": instance.name, "port": instance.port, "nodes": nodes, "expected": expected}
@@ -327,7 +346,7 @@ def _find_retired(cluster: RedisCluster) -> dict[str, list[int]]:
         for port, instance in cluster.states[host]["other_instances"].items():
             # An interrupted run may have removed it from the cluster, and not stopped it.
             is_idle = bool(instance["running"] and instance["id"]) and not (
-                instance["peers"] or instance["slots"] or instance["has_keys"]
+                instance["peers"] or instance["slots"] or instance["key_count"]
             )
             is_removed = instance["id"] in member_ids or (is_idle and shared["allow_data_move"])
             is_leaving = int(port) in params["leaving_ports"] or (shared["mode"] == "cluster" and is_removed)

@@ -100,7 +100,7 @@ def find_standing_consent(params: Params) -> list[str]:
     }
     return [
         f"redis_cluster_{name} is set, but this run does not need it. If it is in the inventory, remove it: "
-        "a later run would use it without asking"
+        "consent is meant for one run"
         for name, is_set in consents.items()
         if is_set
     ]

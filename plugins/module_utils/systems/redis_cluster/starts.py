@@ -61,6 +61,8 @@ class Starts:
     steps: list[Step] = field(default_factory=list)
     #: A copy of their data is kept.
     kept: set[str] = field(default_factory=set)
+    #: those of ``kept`` that lose no key, but may have newer values than the instance that they copy
+    overwritten: set[str] = field(default_factory=set)
     #: replicas that take their master's place without a vote
     promoted: list[str] = field(default_factory=list)
     held: set[str] = field(default_factory=set)
@@ -238,6 +240,17 @@ def _check_holder(starts: Starts, holders: Sequence[Holder], holder: Holder, all
         starts.discard(holder, "an unknown number of", f"{source.name} may lack them")
     elif unique:
         _check_unique_keys(starts, holder, source, _format_amount(unique, holder, source), allowed)
+    elif holder.keys and holder.name not in starts.kept:
+        _keep_values(starts, holder, source)
+
+
+def _keep_values(starts: Starts, holder: Holder, source: Holder) -> None:
+    """An AOF has no replication offset, so it is unknown whose values are newer. Mostly those of ``source`` are."""
+    starts.kept.add(holder.name)
+    starts.overwritten.add(holder.name)
+    action = f"replace the values of {holder.keys} keys, keep a copy"
+    reason = f"it copies {source.name}, and it is unknown whose values are newer"
+    starts.steps.append(Step(holder.name, action, reason, f"older values, if {source.name} lacks the last writes"))
 
 
 def _check_unique_keys(starts: Starts, holder: Holder, source: Holder, amount: str, allowed: Collection[str]) -> None:

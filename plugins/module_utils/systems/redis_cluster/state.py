@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+import re
 from dataclasses import replace
 from typing import Optional
 
@@ -94,7 +95,7 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
         unit="",
         node_timeout_ms=0,
         client_files={},
-        has_keys=False,
+        key_count=0,
     )
 
 
@@ -121,6 +122,8 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
                 logins = check_logins(local.started.acl_text, client.call("ACL", "LIST"))
             if write_test and client.credentials.renamed.get("CONFIG") != "":
                 errors, warnings = _compare_with_files(client, local, timeout_ms)
+            if write_test and local.written.unit_text and not local.is_enabled:
+                warnings.append(f"{local.unit} does not start at boot. See redis_cluster_enabled")
             if write_test and has_damaged_aof(client, local.started.config.get("dir")):
                 warnings.append(
                     "its AOF was damaged while the disk was full, so the next start would fail. No key is lost yet. "
@@ -193,7 +196,7 @@ def _describe_running(info: dict[str, str], lines: tuple[NodeLine, ...], tls_por
         unit="",
         node_timeout_ms=0,
         client_files={},
-        has_keys="db0" in info,
+        key_count=sum(int(count) for value in info.values() for count in re.findall(r"^keys=(\d+),expires=", value)),
     )
 
 

@@ -232,7 +232,8 @@ class InstanceState(TypedDict):
     node_timeout_ms: int
     #: what a client needs on this node: password_file, and with TLS ca_file, cert_file and key_file
     client_files: dict[str, str]
-    has_keys: bool
+    #: in all its databases
+    key_count: int
 
 
 class MemoryState(TypedDict):

@@ -10,13 +10,14 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 
+from ...host.certificates import check_expiry
 from ...host.files import diff_entries, diff_texts, find_differing, read_text
 from ...host.packages import read_versions
 from ...host.process import Run
 from ...pipeline.errors import ValidationError
 from ...pipeline.types import Unmet
 from .arguments import build_credentials, parse_desired_topology
-from .instance.local import is_unit_enabled, list_ports
+from .instance.local import is_unit_enabled, list_ports, load_wanted_files
 from .instance.validate import validate_instance
 from .topology.discovery import read_views
 from .topology.planner import plan_goal
@@ -26,6 +27,7 @@ from .types import NodeConfig, Preview, Server, Validation
 
 #: A diff hides what follows these words in redis.conf. Only the start has to fit, in case of a typing error.
 _SECRET_DIRECTIVES = (r"masterau\w*", r"primaryau\w*", r"requirep\w*", "rename-command", r"[\w-]*-pass\w*", "user")
+_CERTIFICATE_DIRECTIVES = ("tls-cert-file", "tls-client-cert-file", "tls-ca-cert-file")
 #: passwords and their hashes in an ACL file
 _ACL_SECRET = re.compile(r"(?<=[ \t][><#!])\S+")
 
@@ -49,6 +51,7 @@ def validate_node(run: Run, config: NodeConfig) -> Validation:
     if config["manages_instances"]:
         _validate_node_files(run, config, validation)
         _validate_instances(config, validation)
+        validation["warnings"] += _check_certificates(run, config)
     if config["is_coordinator"] and config["connection"]["nodes"] and not validation["errors"]:
         validation["preview"] = preview_topology(config)
     validation["is_pending"] = bool(
@@ -139,6 +142,15 @@ def _validate_instances(config: NodeConfig, validation: Validation) -> None:
             )
             for address in result.missing_addresses
         ]
+
+
+def _check_certificates(run: Run, config: NodeConfig) -> list[str]:
+    warnings = []
+    for instance in config["instances"]:
+        wanted = load_wanted_files(instance).config
+        paths = {wanted.get(name) for name in _CERTIFICATE_DIRECTIVES} - {""}
+        warnings += check_expiry(run, paths, wanted.get("dir"))
+    return list(dict.fromkeys(warnings))
 
 
 def diff_instance_files(config: NodeConfig) -> Iterator[str]:

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import errno
 import shutil
 import subprocess
 import sys
@@ -90,7 +91,31 @@ def test_a_full_disk_only_delays_the_start_of_a_master_with_a_replica(
     with mock.patch("shutil.disk_usage", return_value=mock.Mock(free=1)), mock.patch("time.sleep") as sleep:
         assert run_guard(data_dir) == 0
     assert sleep.call_args_list == delays
-    assert "too little free space" in capsys.readouterr().err
+    assert "little free space" in capsys.readouterr().err
+    assert list(data_dir.glob("before-start/*/aof/*.aof"))
+
+
+@pytest.mark.parametrize(
+    ("nodes", "code", "is_refused"),
+    [
+        (MASTER + REPLICA, errno.ENOSPC, True),
+        (REPLICA.replace("slave", "myself,slave"), errno.ENOSPC, True),
+        (MASTER, errno.ENOSPC, False),
+        (MASTER + REPLICA, errno.EPERM, False),
+    ],
+)
+def test_a_failed_copy_removes_no_older_copy(data_dir: Path, nodes: str, code: int, is_refused: bool) -> None:
+    def read_copies() -> list[str]:
+        return [path.read_text() for path in sorted(data_dir.glob("before-start/*/aof/*.aof"))]
+
+    (data_dir / "nodes.conf").write_text(nodes)
+    for number in (3, 4):
+        write_aof(data_dir, number, f"data {number}")
+        run_guard(data_dir)
+    write_aof(data_dir, 5, "data 5")
+    with mock.patch("os.link", side_effect=OSError(code, "no link")):
+        assert (run_guard(data_dir), read_copies()) == (is_refused, ["data 3", "data 4"])
+    assert (run_guard(data_dir), read_copies()) == (0, ["data 4", "data 5"])
 
 
 def test_it_runs_as_a_file_of_its_own(data_dir: Path) -> None:

@@ -117,7 +117,7 @@ def test_a_replaced_machine_gets_its_share_of_masters() -> None:
         ({"id": ""}, {"leaving_ports": [7002]}, True),
         ({"id": "reset"}, {"allow_data_move": True}, True),
         ({"id": "reset"}, {}, False),
-        ({"id": "lost", "has_keys": True}, {"allow_data_move": True}, False),
+        ({"id": "lost", "key_count": 1}, {"allow_data_move": True}, False),
     ],
 )
 def test_only_former_members_are_stopped(instance: Any, params: Any, is_stopped: bool) -> None:
@@ -260,3 +260,22 @@ def test_a_stop_by_hand_is_a_warning_while_clients_are_served(silent_id: str, re
 
 def test_a_cluster_that_was_stopped_by_hand_is_not_healthy() -> None:
     assert "was stopped by hand" in check_health(stop_by_hand().states).problems[0]
+
+
+@pytest.mark.parametrize("action", ["restart", "start"])
+def test_a_restart_without_persistence_counts_and_copies_the_keys(action: str) -> None:
+    each = {"action": action, "is_volatile": True, "key_count": 42}
+    with pytest.raises(ValidationError, match="42 keys"):
+        plan(each, replicas=0)
+    result = plan(each, replicas=0, **UNSAFE)
+    assert [step.node for step in result.steps if "42 keys" in step.action] == [f"{host}:7000" for host in HOSTS]
+    if action == "restart":
+        assert result.turns[-1].tasks[:2] == ["keep_before_restart", "restart"]
+        assert "keep_before_restart" not in plan(each).turns[-1].tasks
+    else:
+        assert result.tasks[:2] == ["keep_data", "apply"]
+
+
+def test_the_source_of_lose_data_is_checked_before_any_change() -> None:
+    assert plan(RESTART, allowed_repairs=["lose_data"]).tasks[0] == "check_consent"
+    assert plan(allowed_repairs=["lose_data"]).tasks == []

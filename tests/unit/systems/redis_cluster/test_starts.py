@@ -67,3 +67,12 @@ def test_a_replica_without_its_nodes_conf_is_not_taken_for_absent() -> None:
     outside = make_holder("r", [1], id="", master_id="", shard_ids=[], ranges="", has_damaged_nodes_conf=True)
     starts = plan_starts([make_holder("m", [], has_lost_writes=True), outside], [])
     assert (starts.errors, starts.steps[0].reason) == ([], "it is damaged. Its 1 keys need merge_keys or lose_data")
+
+
+@pytest.mark.parametrize(
+    ("master", "replica", "kept"),
+    [({}, RUNS_LONG, {"r"}), ({}, {}, {"r"}), (RUNS_LONG, {}, set()), ({}, {"master_id": "", "epoch": 2}, {"m"})],
+)
+def test_values_that_may_be_newer_are_copied(master: Any, replica: Any, kept: set[str]) -> None:
+    starts = plan_starts([make_holder("m", [1, 2], **master), make_holder("r", [1, 2], **replica)], [])
+    assert (starts.errors, starts.kept, {step.node for step in starts.steps}) == ([], kept, kept)

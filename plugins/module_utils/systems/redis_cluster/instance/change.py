@@ -19,7 +19,7 @@ from typing import Optional
 from ....host.files import read_text, write_atomically
 from ....host.process import HostError, Run, poll
 from ....host.systemd import mark_stop, read_journal, systemctl
-from ..parser import parse_config
+from ..parser import Config, parse_config
 from ..replies import parse_fields, parse_nodes
 from ..resp import Client, CommandError
 from ..topology.takeover import take_over
@@ -34,6 +34,8 @@ from .local import LocalInstance, load_wanted_files
 
 #: How long a snapshot or the rewrite of an AOF may take.
 SAVE_SECONDS = 3600
+#: ends the name of a second link to a snapshot that exists only because a run has taken it
+_RUN_MARK = ".of-run"
 _BACKGROUND_JOBS = ("loading", "rdb_bgsave_in_progress", "aof_rewrite_in_progress", "aof_rewrite_scheduled")
 
 
@@ -59,6 +61,7 @@ class InstanceChange:
             if "redis-check-aof" in log or "valkey-check-aof" in log:
                 log += " Do not follow this advice yet: it deletes keys. Run the playbook redis_cluster_fix first."
             raise HostError(f"{error} End of its log: {log}") from None
+        _remove_loaded_snapshot(self._wanted.config)
 
     def keep_data(self, directory: str) -> None:
         """Copy its data to ``directory/PORT``. A unit that keeps failing is stopped for that."""
@@ -179,16 +182,34 @@ def retire_instance(run: Run, local: LocalInstance) -> None:
 
 def save_snapshot(local: LocalInstance, rollback_dir: str = "") -> str:
     """Let an instance write a snapshot, and return its path. With ``rollback_dir``, a copy is kept there."""
+    config = local.started.config
+    snapshot = _get_snapshot_path(config)
+    is_new = not os.path.exists(snapshot)
     with local.connect() as client:
         _wait_until_idle(client)
         client.call("BGSAVE")
         if _wait_until_idle(client)["rdb_last_bgsave_status"] != "ok":
             raise HostError(f"the snapshot failed. See 'journalctl -u {local.unit}'")
-    config = local.started.config
-    snapshot = os.path.join(config.get("dir"), config.get("dbfilename", "dump.rdb"))
     if rollback_dir:
         _copy_for_rollback(local, snapshot, rollback_dir)
+        if is_new and config.is_volatile:
+            with contextlib.suppress(OSError):
+                os.link(snapshot, snapshot + _RUN_MARK, follow_symlinks=False)
     return snapshot
+
+
+def _get_snapshot_path(config: Config) -> str:
+    return os.path.join(config.get("dir"), config.get("dbfilename", "dump.rdb"))
+
+
+def _remove_loaded_snapshot(config: Config) -> None:
+    """A server that never saves would load the run's snapshot at each later start, and deleted keys would return."""
+    snapshot = _get_snapshot_path(config)
+    with contextlib.suppress(FileNotFoundError):
+        if config.is_volatile and not config.has_save_points and os.path.samefile(snapshot, snapshot + _RUN_MARK):
+            os.unlink(snapshot)
+    with contextlib.suppress(FileNotFoundError):
+        os.unlink(snapshot + _RUN_MARK)
 
 
 def _wait_until_idle(client: Client) -> Mapping[str, str]:

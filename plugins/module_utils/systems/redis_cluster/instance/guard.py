@@ -27,7 +27,7 @@ from pathlib import Path
 RECORD = "guard.json"
 COPIES = "before-start"
 MAX_COPIES = 2
-#: A copy is made only if this multiple of its size is free: one for the copy, two for the next snapshot and AOF.
+#: This multiple of a copy's size should be free: one for the copy, two for the next snapshot and AOF.
 FREE_SPACE_FACTOR = 3
 FULL_DISK_BYTES = 2**20
 ADVICE = "Run the playbook redis_cluster_fix, which compares its keys with its shard first"
@@ -100,17 +100,34 @@ def link_data_files(data_dir: Path) -> None:
     # A unit that keeps failing must not push the older copy out.
     if not files or (copies and all(_is_same_file(path, copies[-1] / path.relative_to(data_dir)) for path in files)):
         return
-    for old_copy in copies[: 1 - MAX_COPIES]:
-        shutil.rmtree(old_copy)
-    if shutil.disk_usage(data_dir).free < FREE_SPACE_FACTOR * sum(path.stat().st_size for path in files):
-        raise OSError(errno.ENOSPC, "too little free space for a copy of the data")
     # The number orders the copies. The clock may be wrong at boot.
     number = int(copies[-1].name.partition("-")[0]) + 1 if copies else 1
     copy = data_dir / COPIES / f"{number:06}-{time.strftime('%Y%m%dT%H%M%S')}"
+    # Only a complete copy may push an older one out.
+    temporary = data_dir / f"{COPIES}.new"
+    shutil.rmtree(temporary, ignore_errors=True)
     for path in files:
-        link = copy / path.relative_to(data_dir)
+        link = temporary / path.relative_to(data_dir)
         link.parent.mkdir(parents=True, exist_ok=True)
         os.link(path, link)
+    copy.parent.mkdir(exist_ok=True)
+    temporary.rename(copy)
+    for old_copy in copies[: 1 - MAX_COPIES]:
+        shutil.rmtree(old_copy)
+    if shutil.disk_usage(data_dir).free < FREE_SPACE_FACTOR * sum(path.stat().st_size for path in files):
+        sys.stderr.write(f"There is little free space. Delete the copies in {copy.parent} if no key is missing.\n")
+
+
+def keep_copy(data_dir: Path) -> bool:
+    """Link the data files. Return False if the start has to wait for free space. systemd tries it again."""
+    try:
+        link_data_files(data_dir)
+    except (OSError, ValueError) as error:
+        sys.stderr.write(f"No copy of the data in {data_dir} was made: {error}\n")
+        is_full = isinstance(error, OSError) and error.errno in (errno.ENOSPC, errno.EDQUOT)
+        # Nothing replaces the data of a master without replicas.
+        return not (is_full and (_may_have_replicas(data_dir) or _is_replica(data_dir)))
+    return True
 
 
 def compute_start_delay_s(data_dir: Path, config_file: Path) -> float:
@@ -125,19 +142,20 @@ def compute_start_delay_s(data_dir: Path, config_file: Path) -> float:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Return the exit code. A full disk is logged, and may delay the start, but does not prevent it."""
+    """Return the exit code. A full disk may delay the start. It prevents it while not even hard links fit."""
     event, data_dir, config_file = arguments
     if refusal := find_refusal(data_dir):
         if event == "start":
             sys.stderr.write(f"The start is refused: {refusal}. {ADVICE}.\n")
         return int(event == "start")
+    if event == "start" and not keep_copy(Path(data_dir)):
+        sys.stderr.write("The start is refused: the disk is full. Free some space; the instance then starts.\n")
+        return 1
     try:
         if event == "start" and (delay_s := compute_start_delay_s(Path(data_dir), Path(config_file))):
             sys.stderr.write(f"The disk is full. The start waits for {delay_s:g} s, so that a replica is elected.\n")
             time.sleep(delay_s)
         write_record(Path(data_dir), Path(config_file))
-        if event == "start":
-            link_data_files(Path(data_dir))
     except (OSError, ValueError) as error:
         sys.stderr.write(f"The data in {data_dir} is not guarded: {error}\n")
     return 0
@@ -176,6 +194,10 @@ def _may_have_replicas(data_dir: Path) -> bool:
         return True
     myself = re.search(r"(?m)^(\w+) \S+ myself,", nodes)
     return myself is None or re.search(rf"slave\S* {myself[1]} ", nodes) is not None
+
+
+def _is_replica(data_dir: Path) -> bool:
+    return b" myself,slave" in (data_dir / "nodes.conf").read_bytes()
 
 
 def _has_address(address: str) -> bool:

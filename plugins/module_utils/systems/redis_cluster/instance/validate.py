@@ -152,13 +152,11 @@ def _try_bind(address: str, port: int) -> int:
 
 def _describe_start(wanted: Config) -> InstanceValidation:
     myself = next((line for line in read_saved_nodes(wanted.get("dir")) if line.is_myself), None)
-    on_stop = wanted.get("shutdown-on-sigterm").lower().split()
-    saves_on_stop = "save" in on_stop or (wanted.has_save_points and "nosave" not in on_stop)
     return InstanceValidation(
         action="start",
         reasons=["it does not run"],
         unsafe=[],
-        is_volatile=wanted.get("appendonly") != "yes" and not saves_on_stop,
+        is_volatile=wanted.is_volatile,
         id=myself.id if myself else "",
         known_address=myself.host if myself else "",
         data_format=0,

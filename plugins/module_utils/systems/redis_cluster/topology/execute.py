@@ -10,12 +10,14 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Optional
 
+from ....pipeline.errors import ValidationError
 from ..resp import Client, CommandError, Credentials, Word
 from . import checks, steps
 from .builder import Plan
 from .desired import Instance
 from .discovery import build_topology, read_views
-from .keep import dump_instance, write_snapshot
+from .keep import Snapshot, UnreadableKeyError, dump_instance, write_snapshot
+from .losses import advise_merge
 from .migrate import End, Pace, Progress, move_slot
 from .model import Member, Topology, View
 from .takeover import take_over
@@ -53,7 +55,10 @@ class Executor:
     _addresses: dict[str, str] = field(default_factory=dict)
 
     def run(self, plan: Plan, topology: Topology) -> bool:
-        """Carry out the certain steps of a plan. Return False at the limit of slots. Raises ExecutionError."""
+        """Carry out the certain steps of a plan. Return False at the limit of slots.
+
+        Raises ExecutionError, and ValidationError if keys cannot be copied before their deletion.
+        """
         managed = [*topology.running(), *(member for member in topology.not_joined() if member.instance)]
         self._addresses = {member.id: member.address for member in managed}
         moves = [step for step in plan.steps if isinstance(step, steps.Move)]
@@ -62,14 +67,27 @@ class Executor:
             copy = ""
             try:
                 if isinstance(step, steps.Keep):
-                    with self._connect(step.node) as client:
-                        copy = f" ({write_snapshot(self.keep_dir, plan.names[step.node], dump_instance(client))})"
+                    copy = f" ({self._keep(step.node, plan.names[step.node], topology)})"
                 elif not self._run_step(step):
                     return False
             except (CommandError, OSError, TransferError, ExecutionError) as error:
                 raise ExecutionError(f"cannot {text}: {error}") from None
             self.done.append(text + copy)
         return True
+
+    def _keep(self, node: str, name: str, topology: Topology) -> Snapshot:
+        """An instance does not serve the keys of another shard. The copy may lack them only if their master has all."""
+        # A clone is not among the members.
+        view = topology.members[node].view if node in topology.members else None
+        served = {slot for master in topology.running() for slot in master.slots}
+        is_redundant = view and view.key_slots is not None and view.key_slots <= served and not view.unique_keys
+        try:
+            with self._connect(node) as client:
+                return write_snapshot(self.keep_dir, name, dump_instance(client, needs_all=not is_redundant))
+        except UnreadableKeyError as error:
+            raise ValidationError(
+                f"cannot copy all keys of {name} ({error}), so none was deleted. {advise_merge(name)}"
+            ) from None
 
     def wait(
         self,

@@ -14,13 +14,17 @@ import time
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
-from ..resp import Client, Word
+from ..resp import Client, CommandError, Word
 from .transfer import READS_WHEN_DOWN, scan_keys
 
 _EXPIRES_AT_MS, _LENGTH_32_BITS = b"\xfc", b"\x80"
 #: A checksum of zero is not checked.
 _END = b"\xff" + bytes(8)
 _FIRST_VALKEY_FORMAT = 80
+
+
+class UnreadableKeyError(Exception):
+    """The instance holds a key that it does not serve."""
 
 
 @dataclass(frozen=True)
@@ -43,12 +47,21 @@ class Snapshot:
         return f"{self.key_count} keys in {self.path}"
 
 
-def dump_keys(client: Client, keys: Sequence[str], before: Sequence[Sequence[Word]] = ()) -> list[DumpedKey]:
-    """Return those of ``keys`` that the instance serves. ``before`` is sent ahead of each read. Raises Unreachable."""
+def dump_keys(
+    client: Client, keys: Sequence[str], before: Sequence[Sequence[Word]] = (), *, needs_all: bool = False
+) -> list[DumpedKey]:
+    """Return those of ``keys`` that the instance serves. ``before`` is sent ahead of each read.
+
+    Raises Unreachable, and with ``needs_all`` UnreadableKeyError.
+    """
     replies = client.pipeline(
         [command for key in keys for word in ("PTTL", "DUMP") for command in (*before, [word, key])]
     )
     replies, now = replies[len(before) :: len(before) + 1], int(time.time() * 1000)
+    # ASK means that the key has expired or moved since the scan.
+    errors = [reply for reply in replies if isinstance(reply, CommandError) and reply.code != "ASK"]
+    if needs_all and errors:
+        raise UnreadableKeyError(errors[0].text)
     return [
         DumpedKey(_encode(key), _encode(payload), now + ttl if ttl > 0 else 0)
         for key, ttl, payload in zip(keys, replies[::2], replies[1::2])
@@ -56,15 +69,18 @@ def dump_keys(client: Client, keys: Sequence[str], before: Sequence[Sequence[Wor
     ]
 
 
-def dump_instance(client: Client) -> Iterator[DumpedKey]:
-    """Yield the keys of a master or a replica, also while its cluster is down. Raises CommandError, Unreachable."""
+def dump_instance(client: Client, *, needs_all: bool) -> Iterator[DumpedKey]:
+    """Yield the keys of a master or a replica, also while its cluster is down.
+
+    Raises CommandError, Unreachable, and with ``needs_all`` UnreadableKeyError.
+    """
     _reply, setting = client.pipeline([["READONLY"], ["CONFIG", "GET", READS_WHEN_DOWN]])
     is_off = setting == [READS_WHEN_DOWN, "no"]
     try:
         client.pipeline([["CONFIG", "SET", READS_WHEN_DOWN, "yes"]] * is_off)
         for keys in scan_keys(client):
             # ASKING opens the slots that it imports.
-            yield from dump_keys(client, keys, [["ASKING"]])
+            yield from dump_keys(client, keys, [["ASKING"]], needs_all=needs_all)
     finally:
         client.pipeline([["CONFIG", "SET", READS_WHEN_DOWN, "no"]] * is_off)
 

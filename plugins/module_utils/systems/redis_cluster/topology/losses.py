@@ -20,6 +20,7 @@ def ask_consent(allowed: Collection[str], problem: str, repairs: Mapping[str, st
     if set(allowed) & set(repairs):
         return []
     offers = [f"redis_cluster_allowed_repairs: [{word}] {effect}" for word, effect in repairs.items()]
+    offers += ["Give lose_data with -e"] if "lose_data" in repairs else []
     return [". ".join([problem, *offers])]
 
 

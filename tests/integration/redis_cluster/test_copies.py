@@ -1,0 +1,50 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The copies that a run keeps before starts and restarts. Real servers."""
+
+from __future__ import annotations
+
+import functools
+import getpass
+import shutil
+from typing import Any
+from unittest import mock
+
+from module_utils.systems.redis_cluster.instance.change import save_snapshot
+from module_utils.systems.redis_cluster.instance.snapshot import serve_files
+from module_utils.systems.redis_cluster.topology.slots import compute_slot
+
+from .filled import KEYS, Cluster
+
+
+def test_newer_values_of_a_replica_are_kept_after_a_power_failure(servers: Any) -> None:
+    """The AOF of the master lacks its last write, but has the names of all keys."""
+    cluster = Cluster(servers)
+    master, replica = cluster.masters[0], cluster.replicas[0]
+    keys = [key for key in KEYS if compute_slot(key) in master.slots]
+    (aof,) = servers.folder(master.address).glob("*/*.incr.aof")
+    on_disk = aof.read_bytes()
+    cluster.send("SET", keys[0], "newer")
+    servers.replicated(cluster.desired)
+    servers.ask(replica.address, "CONFIG", "SET", "cluster-replica-no-failover", "yes")
+    servers.kill(master.address)
+    aof.write_bytes(on_disk)
+    steps = servers.start_as_role(cluster.desired)
+    assert steps == [f"{replica.name}: replace the values of {len(keys)} keys, keep a copy"]
+    (copy,) = servers.keep_dir.glob(f"{replica.name}-*")
+    copy_files = functools.partial(shutil.copytree, copy, dirs_exist_ok=True)
+    with serve_files(str(servers.binary), getpass.getuser(), copy_files, "appendonly yes") as client:
+        assert client.call("GET", keys[0]) == "newer"
+
+
+def test_an_instance_without_persistence_restarts_from_its_snapshot(servers: Any) -> None:
+    address, standalone = f"127.0.0.1:{servers.first}", ["--cluster-enabled", "no"]
+    servers.start(address, more=standalone)
+    servers.ask(address, "SET", "key", "value")
+    files = mock.Mock(config=servers.read_config(address))
+    local = mock.Mock(connect=lambda: servers.client(address), started=files, written=files, port=7000)
+    save_snapshot(local, str(servers.keep_dir))
+    servers.kill(address)
+    servers.start(address, more=standalone)
+    assert servers.ask(address, "GET", "key") == "value"
+    assert servers.read_saved_keys(servers.keep_dir / "7000" / "dump.rdb") == {"key"}
