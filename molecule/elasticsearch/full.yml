@@ -89,6 +89,9 @@
 - name: Block writes
   ansible.builtin.import_playbook: blocked.yml
 
+- name: Keep a replica unassigned
+  ansible.builtin.import_playbook: pinned.yml
+
 - name: Switch things by hand, and close a port
   ansible.builtin.import_playbook: by_hand.yml
 

@@ -18,6 +18,8 @@
             name: steadfast.ha.tomcat
           vars:
             tomcat_application_files: {demo: "{{ demo_dir }}/broken.war"}
+            # The drills have cut app1 off, and this is its first restart since.
+            tomcat_allow_data_loss: true
 
         - name: Note that nobody objected
           ansible.builtin.set_fact:

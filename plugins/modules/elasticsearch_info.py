@@ -70,7 +70,7 @@ status: {description: Colour of the cluster., type: str, returned: always}
 only_copies: {description: Node to the indices that are incomplete without it., type: dict, returned: always}
 copies: {description: Index to its number of active copies., type: dict, returned: always}
 unassigned:
-  description: Shards that lack a copy. C(kind) is V(moving), V(no place), V(version) or V(stuck).
+  description: Shards that lack a copy. C(kind) is V(moving), V(no place), V(blocked), V(version) or V(stuck).
   type: list
   elements: dict
   returned: always

@@ -30,6 +30,7 @@ NEW_NODE = {
     "fixed_variables": {},
     "instances": {},
     "returned_peers": [],
+    "dropped_peers": {},
     "balancer": None,
 }
 

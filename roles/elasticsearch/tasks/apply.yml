@@ -55,8 +55,17 @@
         service_name: "{{ hostvars[__elasticsearch_plan.details.via[inventory_hostname]].__elasticsearch_state.service_name }}"
         state: open
       delegate_to: "{{ __elasticsearch_plan.details.via[inventory_hostname] }}"
+      register: __elasticsearch_allocation
+      ignore_unreachable: true
+      any_errors_fatal: false
       failed_when: false
 
     - name: Fail with the reason
       ansible.builtin.fail:
-        msg: "{{ inventory_hostname }} did not come up: {{ ansible_failed_result.msg }}. {{ __elasticsearch_restored.msg }}."
+        msg: >-
+          {{ inventory_hostname }} did not come up: {{ ansible_failed_result.msg | default('a module has crashed') }}.
+          {{ __elasticsearch_restored.msg | default('It may not have its previous files back: a module has crashed') }}.
+          {%- if __elasticsearch_allocation.is_done is not defined %}
+          Shard allocation may still be limited, so that lost replicas are not replaced:
+          {{ __elasticsearch_allocation.msg | default('a module has crashed') }}. Run the playbook again to allow it.
+          {%- endif %}

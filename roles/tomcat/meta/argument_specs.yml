@@ -361,6 +361,10 @@ argument_specs:
         type: bool
         default: false
         description: Whether to restart all instances at once, without a drain. The service is interrupted, and sessions end.
+      tomcat_allow_data_loss:
+        type: bool
+        default: false
+        description: Whether a rolling change may stop an instance whose session writes its peers may lack, as after a cut. Set it for one run.
       tomcat_firewall_check_enabled:
         type: bool
         default: '{{ node_manage_firewall | default(false) }}'

@@ -17,6 +17,7 @@ from typing import Any
 
 import pytest
 from module_utils.host.process import poll
+from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat import ajp
 from module_utils.systems.tomcat.catalina.membership import read_membership
 from module_utils.systems.tomcat.mod_jk import sessions
@@ -164,6 +165,42 @@ def test_a_tomcat_that_was_out_of_the_cluster_is_named_and_restarts_first(site: 
     with repeat(*(user.click for user in users)):
         site.apply(site.plan(environment={"CHANGED": "yes"}))
     assert "was out of the cluster" not in str(site.wait_until_healthy().warnings)
+
+
+def write_without(site: Any, host: str, paused_hosts: list[str]) -> User:
+    """Write into a new session at one Tomcat, while it has dropped these peers."""
+    user, paused = User(site.url), [site.tomcats[name] for name in paused_hosts]
+    user.session_id = f"begin.{host}"
+    running = [node for node in site.tomcats.values() if node not in paused]
+    for node in paused:
+        node.send(signal.SIGSTOP)
+    try:
+        wait_until(lambda: all(len(list_members(node)) == len(running) - 1 for node in running), "they are dropped")
+        user.click("write=0")
+    finally:
+        for node in paused:
+            node.send(signal.SIGCONT)
+    site.wait_until_healthy()
+    return user
+
+
+@pytest.mark.slow
+def test_after_writes_on_both_sides_of_a_cut_a_restart_needs_consent(site: Any) -> None:
+    minority_user = write_without(site, "app3", ["app1", "app2"])
+    majority_user = write_without(site, "app1", ["app3"])
+    with pytest.raises(ValidationError, match=r"app3/main may have session writes.*tomcat_allow_data_loss=true"):
+        site.plan(environment={"CUT": "yes"})
+    assert "Its restart loses" in str(site.wait_until_healthy().warnings)
+    assert site.plan().turns == []
+
+    plan = site.plan(environment={"CUT": "yes"}, allow_data_loss=True)
+    assert [step.node for step in plan.steps if "writes" in step.clients] == ["app3/main"]
+    site.apply(plan)
+    del site.variables["allow_data_loss"]
+    majority_user.click()
+    with pytest.raises(AssertionError, match="lost on the way"):
+        minority_user.click()
+    assert site.plan(environment={}).turns
 
 
 @pytest.mark.parametrize("path", ["", "membership.jsp", "WEB-INF/membership.jsp", "../../work/members", "membership"])

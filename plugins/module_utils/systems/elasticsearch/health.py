@@ -14,7 +14,7 @@ from ...pipeline.errors import group_by_message
 from ...pipeline.plan import shorten_reasons
 from ...pipeline.types import Findings, Health
 from .allocation import ALLOCATION, LIMIT
-from .shards import MOVING, NO_PLACE, STUCK
+from .shards import BLOCKED, MOVING, NO_PLACE, STUCK
 from .types import NodeView, State, UnassignedShard, View
 
 
@@ -66,7 +66,9 @@ def check_stop(state: NodeView, name: str, size: int) -> list[str]:
         return check_joined(state)
     is_short = len(state["members"]) < size
     last = [
-        item for item in state["unassigned"] if item["holders"] == [name] and (is_short or item["kind"] != NO_PLACE)
+        item
+        for item in state["unassigned"]
+        if item["holders"] == [name] and (is_short or item["kind"] not in (NO_PLACE, BLOCKED))
     ]
     problems = [f"{name} has the last copy of {sentence}" for sentence in describe_unassigned(last)]
     # version 6 has no list of votes
@@ -92,6 +94,11 @@ def check_node(state: NodeView, has_absent: bool = False) -> list[str]:
     if check_joined(state) or has_absent:
         return check_joined(state) or describe_unassigned(item for item in state["unassigned"] if not item["holders"])
     problems = check_no_worse(state, ())
+    # No gate has this rule, because the change may be the one that corrects the setting.
+    problems += [
+        f"{sentence}. Only one copy exists. Correct that setting, add a node that fits it, or set number_of_replicas: 0"
+        for sentence in describe_unassigned(item for item in state["unassigned"] if item["kind"] == BLOCKED)
+    ]
     problems += (
         [f"clients cannot trust its certificate: {state['certificate_error']}"] if state["certificate_error"] else []
     )

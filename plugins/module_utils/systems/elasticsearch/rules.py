@@ -283,9 +283,9 @@ def list_layout_warnings(members: Sequence[Member], separates_hosts: bool) -> li
     elif count > 2 and count % 2 == 0:
         warnings.append(f"{count} master-eligible nodes tolerate no more failures than {count - 1}. Use an odd number")
     addresses = [member["transport"].rpartition(":")[0] for member in members if has_data(member)]
+    advice = f"Set {_SAME_HOST}: true" if len(set(addresses)) > 1 else "Add a data node on another machine"
     warnings += [
-        f"Several data nodes have the address {address}, so one machine can have all copies of a shard. Set "
-        f"{_SAME_HOST}: true in elasticsearch_config"
+        f"Several data nodes have the address {address}, so one machine can have all copies of a shard. {advice}"
         for address in find_duplicates(addresses)
         if not separates_hosts
     ]

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any, TypedDict
 
 from ...pipeline.types import Arguments
@@ -13,6 +13,10 @@ from .types import ShardSummary, UnassignedShard
 
 #: a copy is on its way; no node may have it; only upgraded nodes may; a fault keeps it away
 MOVING, NO_PLACE, VERSION, STUCK = "moving", "no place", "version", "stuck"
+#: there are other data nodes, but allocation rules leave the shard with one copy
+BLOCKED = "blocked"
+#: how the decider "filter" names the settings with which an operator drains a node
+_DRAIN = "[cluster.routing.allocation.exclude]"
 #: allocation deciders that follow from the layout that the operator chose
 _LAYOUT = {"same_shard", "awareness", "filter", "shards_limit", "data_tier"}
 _VERSIONS = {"node_version", "index_version"}
@@ -46,13 +50,21 @@ def classify_unassigned(explained: Explanation, is_limited: bool = False) -> tup
     if decision != "no":
         return MOVING, "the cluster is assigning it"
     if not possible:
-        reasons = [text for deciders in denials if "same_shard" not in deciders for text in deciders.values()]
-        return NO_PLACE, [*reasons, "it has more replicas than there are other data nodes"][0]
+        return _classify_layout([deciders for deciders in denials if "same_shard" not in deciders])
     if is_limited and any(set(deciders) == {"enable"} for deciders in possible):
         return MOVING, "allocation is still limited for a restart. Run the playbook again"
     if any(_VERSIONS & set(deciders) for deciders in possible):
         return VERSION, "its primary is on an upgraded node, and the other nodes are not upgraded yet"
     return STUCK, "; ".join(possible[0].values())[:500] or str(explained.get("allocate_explanation"))
+
+
+def _classify_layout(denials: Sequence[Mapping[str, str]]) -> tuple[str, str]:
+    """``denials``: decider -> explanation, for each data node that has no copy."""
+    reasons = [[text for name, text in deciders.items() if name in _LAYOUT] for deciders in denials]
+    if not reasons:
+        return NO_PLACE, "it has more replicas than there are other data nodes"
+    drained = [texts[0] for texts in reasons if all(_DRAIN in text for text in texts)]
+    return (NO_PLACE, drained[0]) if drained else (BLOCKED, reasons[0][0])
 
 
 def summarize_shards(
@@ -81,6 +93,8 @@ def summarize_shards(
                 explained = explain({"index": index, "shard": int(number), "primary": not holders})
             kind, why = classify_unassigned(explained, settings.get(ALLOCATION) == LIMIT)
             kind = kind if holders or kind == MOVING else STUCK
+            if kind == BLOCKED and len(holders) > 1:
+                kind = NO_PLACE
             unassigned.append({"shard": f"{index}[{number}]", "holders": holders, "kind": kind, "why": why})
     return {
         "status": "green" if not unassigned else "yellow" if all(item["holders"] for item in unassigned) else "red",

@@ -213,6 +213,8 @@ class ConfigValues(TypedDict):
     seed_hosts: list[str]
     #: the zones of all members
     zones: list[str]
+    #: whether some data nodes share an address, and another machine can take their replicas
+    separates_hosts: bool
     #: ``elasticsearch_data_dir`` as a list
     data_dirs: list[str]
 

@@ -7,11 +7,11 @@ from __future__ import annotations
 import glob
 import os
 import re
-import shutil
 from collections.abc import Sequence
 from pathlib import Path
 
 from ...host import systemd
+from ...host.certificates import check_expiry
 from ...host.files import diff_texts, hash_file, read_text
 from ...host.mounts import describe_memory_dir, is_in_memory
 from ...host.packages import read_versions
@@ -25,7 +25,6 @@ from .schema import check_upgrade_path
 from .types import ApiObject, Config, Identity, Settings, Validation
 
 _SECRET_SETTINGS = [r"[\w.-]*(?:password|secret|passphrase)[\w.-]*"]
-_CERTIFICATE_WARNING_DAYS = 30
 
 
 def validate_config(node: Node, config: Config) -> Validation:
@@ -163,15 +162,7 @@ def _check_certificates(node: Node, config: Config) -> list[str]:
     """Warn of the user's certificates. The role renews its own."""
     paths = {str(value) for name, value in config["settings"].items() if name.endswith(".ssl.certificate")}
     paths -= {file["dest"] for file in config["certificates"]}
-    if paths and not shutil.which("openssl"):
-        return ["not checked when its certificates expire. Install openssl on the node"]
-    command = ["openssl", "x509", "-noout", "-checkend", str(_CERTIFICATE_WARNING_DAYS * 86400), "-in"]
-    return [
-        f"{path} has expired, or expires within {_CERTIFICATE_WARNING_DAYS} days. Then no node or client can open "
-        "a new connection. Renew it"
-        for path in sorted(paths)
-        if "will expire" in node.run([*command, os.path.join(config["config_dir"], path)])[1]
-    ]
+    return check_expiry(node.run, paths, config["config_dir"])
 
 
 def _check_other_units(node: Node, config: Config) -> list[str]:

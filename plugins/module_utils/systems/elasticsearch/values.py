@@ -11,7 +11,7 @@ from ...pipeline.errors import ValidationError, group_by_message, raise_errors
 from . import certificate
 from .heap import MIB, compute_heap_bytes
 from .install import check_checksum
-from .members import ANY_ADDRESS, format_transport, is_eligible, list_bind_addresses, resolve_address
+from .members import ANY_ADDRESS, format_transport, has_data, is_eligible, list_bind_addresses, resolve_address
 from .objects import VARIABLES
 from .schema import to_list
 from .types import ElasticsearchCluster, Member, Params, State, Values
@@ -78,6 +78,7 @@ def _compute_host(params: Params, state: State, members: list[Member], absent: l
     names += params["certificate_names"]
     renewal = certificate.list_renewal_reasons(ca_dir, host, names) if ca_dir else []
     files = {"ca.crt": "ca.crt", "node.key": f"{host}.key", "node.crt": f"{host}.crt"} if ca_dir else {}
+    machines = [member["transport"].rpartition(":")[0] for member in members if has_data(member)]
     return {
         "config": {
             "address": address,
@@ -87,6 +88,8 @@ def _compute_host(params: Params, state: State, members: list[Member], absent: l
             # Sorted, so that the order of the inventory changes no file.
             "seed_hosts": sorted(member["transport"] for member in members if is_eligible(member)),
             "zones": sorted({member["zone"] for member in members} - {""}),
+            # On a single machine, the setting would leave every shard without a replica.
+            "separates_hosts": 1 < len(set(machines)) < len(machines),
             "data_dirs": params["data_dir"],
         },
         "jvm": {"heap_mib": heap // MIB, "options": params["jvm_options"]},

@@ -44,6 +44,16 @@ def list_behind(states: Mapping[str, State]) -> list[str]:
     return sorted(peer for peer, count in counts.items() if count == max(counts.values()))
 
 
+def list_peers_lacking_writes(states: Mapping[str, State], name: str) -> list[str]:
+    """Return the running peers to which the instance ``name`` sent no session writes for a while."""
+    host, _slash, own_name = name.rpartition("/")
+    running = [peer for peer, instance in collect_instances(states).items() if instance["running"]]
+    if host in states:
+        return [peer for peer in running if peer in states[host]["dropped_peers"].get(own_name, ())]
+    # A host that has left the inventory is not asked. After a cut, it has dropped those that have dropped it.
+    return [peer for peer in running if name in states[peer.rpartition("/")[0]]["returned_peers"]]
+
+
 def list_served(state: State) -> list[str]:
     """Return the addresses of a balancer. Another system moves the VIP among the balancers."""
     return [entry["address"] for entries in state["interfaces"].values() for entry in entries if state["balancer"]]
@@ -123,11 +133,7 @@ def _check_redundancy(states: Mapping[str, State]) -> list[str]:
         f"{name} was stopped by hand, and cannot take over. Start it with systemctl"
         for name in list_stopped_by_hand(states)
     ]
-    warnings += [
-        f"{name} was out of the cluster for a while, and lacks the session changes of that time. Restart it before any "
-        "other Tomcat; a rolling change does so"
-        for name in list_behind(states)
-    ]
+    warnings += [_describe_behind(states, name) for name in list_behind(states)]
     hosts_by_role = {
         "Tomcat": [
             host for host, state in states.items() if any(own["answers"] for own in state["instances"].values())
@@ -139,6 +145,16 @@ def _check_redundancy(states: Mapping[str, State]) -> list[str]:
         for role, hosts in hosts_by_role.items()
         if len(hosts) == 1
     ]
+
+
+def _describe_behind(states: Mapping[str, State], name: str) -> str:
+    cause = f"{name} was out of the cluster for a while, and lacks the session changes of that time"
+    if not list_peers_lacking_writes(states, name):
+        return f"{cause}. Restart it before any other Tomcat; a rolling change does so"
+    return (
+        f"{cause}. Its restart loses what users wrote on it in that time. When those sessions have ended, or if you "
+        "accept the loss, restart it before any other Tomcat; a rolling change needs tomcat_allow_data_loss=true"
+    )
 
 
 def _list_differences(worker: WorkerState, instance: InstanceState) -> list[str]:

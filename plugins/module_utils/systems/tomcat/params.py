@@ -47,6 +47,7 @@ def parse_params(host_input: HostInput) -> Params:
         tomcats=tomcats,
         balancers=balancers,
         allow_unsafe_change=variables["allow_unsafe_change"],
+        allow_data_loss=variables["allow_data_loss"],
         drain_seconds=variables["drain_seconds"],
         quiet_seconds=variables["quiet_seconds"],
         status_url=variables["status_url"],

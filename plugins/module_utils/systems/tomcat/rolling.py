@@ -11,12 +11,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import TypedDict
 
+from ...pipeline.errors import raise_errors
 from ...pipeline.plan import Step, Turn, shorten_reasons
 from . import safety
 from .catalina.state import describe_server
 from .catalina.types import Peer, Restart
 from .effects import join_effects, list_reload_effects, list_restart_effects
-from .health import collect_instances
+from .health import collect_instances, list_peers_lacking_writes
 from .mod_jk.parser import parse_rendered
 from .mod_jk.types import WorkerUse
 from .rollout import Batch, Rollout
@@ -120,6 +121,8 @@ class RollingChange:
         self.turns: list[Turn] = []
         #: instances whose members no turn can wait for
         self.unchecked_members: list[str] = []
+        #: instances that the turns so far have restarted or removed
+        self._finished: set[str] = set()
 
     def _list_not_replicated(self) -> list[str]:
         tomcats = [params["tomcat"] for params in self._cluster.params.values() if params["tomcat"]]
@@ -229,6 +232,7 @@ class RollingChange:
 
     def _remove(self, leaving: Mapping[str, str], drain_seconds: int) -> None:
         cluster = self._cluster
+        self._finished.update(leaving)
         for host in dict.fromkeys(name.rpartition("/")[0] for name in leaving):
             ids = [name for name in leaving if name.rpartition("/")[0] == host]
             arguments = RemoveTurn(
@@ -240,12 +244,35 @@ class RollingChange:
             )
             acting_host = host if host in cluster.params else cluster.shared_params["host"]
             self.turns.append(Turn(", ".join(ids), {acting_host: arguments}, ["remove_instances"]))
-            action, clients = (
-                ("stop", "its sessions may end") if self._is_unsafe else ("drain, stop", self._describe_sessions())
-            )
+            if self._is_unsafe:
+                action, clients = "stop", "its sessions may end"
+            else:
+                action, clients = "drain, stop", join_effects([*self._check_writes(ids), self._describe_sessions()])
             self.steps.append(Step(", ".join(ids), action, "no longer in the inventory", clients))
         for name in leaving:
             self.rollout.instances.pop(name, None)
+
+    def _check_writes(self, ids: Sequence[str]) -> list[str]:
+        """Return the effect if the stop of these instances can lose writes. Raises ValidationError without consent."""
+        reasons = []
+        for name in ids:
+            peers = set(list_peers_lacking_writes(self._cluster.states, name)).difference(self._finished, ids)
+            if peers:
+                reasons.append(
+                    f"{name} may have session writes that did not reach {', '.join(sorted(peers))} during a cut or a "
+                    "pause. This run would stop it, and lose them. To lose none, wait until those sessions have ended"
+                )
+        clustered = [peer["id"] for peer in self._peers if peer["id"] in self.rollout.list_clustered()]
+        unchecked = [name for name in clustered if not self.rollout.reports_members(name)]
+        is_down = all(name in self.rollout.targets and not self.rollout.find_serving(name) for name in ids)
+        if unchecked and not is_down:
+            reasons.append(
+                f"no list of members from {', '.join(unchecked)}, so the stop of {', '.join(ids)} may lose session "
+                "writes. Look for /.steadfast in the log. After an upgrade of the role, the list comes with a restart"
+            )
+        if not any(params["allow_data_loss"] for params in self._cluster.params.values()):
+            raise_errors(f"{reason}. To go on, run once with -e tomcat_allow_data_loss=true" for reason in reasons)
+        return ["session writes that only it has are lost"] if reasons else []
 
     def _describe_sessions(self) -> str:
         if not self.has_cluster:
@@ -313,6 +340,8 @@ class RollingChange:
         effects = [*list_restart_effects(rollout, batch, self._parsed, balancers), self._describe_sessions()]
         step = self._add_step(batch, "drain, restart", join_effects(effects))
         safety.check_takeover(rollout, batch, step.reason)
+        if losses := self._check_writes(batch.ids):
+            self.steps[-1] = Step(step.node, step.action, step.reason, join_effects([*losses, step.clients]))
         if rollout.list_served(batch.ids):
             self._wait_for_members(name)
         if self._balancers and any(map(rollout.find_serving, batch.start)):
@@ -342,6 +371,7 @@ class RollingChange:
         arguments = {host: RestartTurn(tomcat_hosts=[batch.host]) for host in self._cluster.params}
         arguments[batch.host]["restart"] = self._describe_restart(batch, peers)
         rollout.finish(batch)
+        self._finished.update(batch.ids)
         for host, entry in entries.items():
             arguments[host].update({"step_on_success": self._get_step(host), "step_on_failure": entry["before"]})
         self.turns.append(Turn(name, arguments, ["restart"]))

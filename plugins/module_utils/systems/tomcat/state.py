@@ -66,6 +66,9 @@ def read_state(run: Run, query: Query) -> State:
     problems += members.errors
 
     layout, not_checked = build_layout(os_family, query.layout_overrides), list(members.warnings)
+    disabled = [
+        format_unit(query.service_name, name) for name, unit in units.items() if unit.pid and not unit.is_enabled
+    ]
     expected_balancer = expected["balancer"] if expected else None
     if expected is None and format_mark("mod_jk") in read_text(layout["conf_file"]):
         expected_balancer = ExpectedBalancer(layout=layout, workers={}, pages=[])
@@ -79,6 +82,9 @@ def read_state(run: Run, query: Query) -> State:
     if balancer:
         problems += balancer["problems"]
         not_checked += balancer["warnings"]
+        if balancer["running"] and not systemd.starts_at_boot(run, layout["service_name"]):
+            disabled.append(layout["service_name"])
+    not_checked += [f"{unit} does not start at boot. Run there: systemctl enable {unit}" for unit in disabled]
     if expected is None and (instances or balancer):
         not_checked.append("its pages were not checked, because no run of the role has finished on this node")
     elif expected is None:
@@ -106,6 +112,11 @@ def read_state(run: Run, query: Query) -> State:
             if expected and state["membership"]
             for peer in membership.list_returned(state["membership"], expected["peers"])
         ],
+        dropped_peers={
+            name: membership.list_dropped(state["membership"], expected["peers"])
+            for name, state in instances.items()
+            if expected and state["membership"]
+        },
         balancer=balancer,
     )
 

@@ -30,6 +30,7 @@ class Params(CommonParams):
     tomcats: list[str]
     balancers: list[str]
     allow_unsafe_change: bool
+    allow_data_loss: bool
     drain_seconds: int
     quiet_seconds: int
     status_url: str
@@ -92,6 +93,8 @@ class State(CommonState):
     instances: dict[str, InstanceState]
     #: each peer that an instance of this node has dropped and added again, once for each such instance
     returned_peers: list[str]
+    #: instance of this node -> the peers that it has dropped since their start, whether they are back or not
+    dropped_peers: dict[str, list[str]]
     balancer: Optional[BalancerState]
     not_checked: list[str]
 

@@ -57,12 +57,21 @@ def test_green_is_not_enough(view: dict[str, Any], problem: str, warning: str) -
     assert [warning in message for message in verdict.warnings] == [True] * bool(warning)
 
 
-def test_two_data_nodes_on_one_machine_get_a_warning() -> None:
-    for config, count in (({}, 1), ({"cluster.routing.allocation.same_shard.host": True}, 0)):
+def test_two_data_nodes_on_one_machine_share_no_shard_by_default() -> None:
+    name = "cluster.routing.allocation.same_shard.host"
+    assert name not in World().settings()
+    for config, count in (({}, 0), ({name: True}, 0), ({name: False}, 1)):
         world = World(config=config)
         world.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
         world.seeing("es2", interfaces=world.states["es1"]["interfaces"], members=["es2"]).check()
         assert sum("one machine can have all copies" in warning for warning in world.warnings) == count
+
+
+def test_a_cluster_on_a_single_machine_keeps_its_replicas() -> None:
+    world = World(HOSTS[:2])
+    world.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
+    world.seeing("es2", interfaces=world.states["es1"]["interfaces"], members=["es2"])
+    assert "cluster.routing.allocation.same_shard.host" not in world.settings()
 
 
 @pytest.mark.parametrize("name", ["indices.breaker.request.limit", "thread_pool.write.queue_size", "some.plugin.limit"])

@@ -14,7 +14,15 @@ from elasticsearch_world import HOSTS, STOPPED, World, state
 from module_utils.systems.elasticsearch import health
 from module_utils.systems.elasticsearch.api import Client, Credentials
 from module_utils.systems.elasticsearch.local import find_cause
-from module_utils.systems.elasticsearch.shards import MOVING, NO_PLACE, STUCK, VERSION, classify_unassigned
+from module_utils.systems.elasticsearch.shards import (
+    BLOCKED,
+    MOVING,
+    NO_PLACE,
+    STUCK,
+    VERSION,
+    classify_unassigned,
+    summarize_shards,
+)
 from module_utils.systems.elasticsearch.state import read_view
 from stand_in import Asked, serving
 
@@ -36,7 +44,7 @@ def viewed(answers: dict[str, Any]) -> dict[str, Any]:
     ("case", "kind", "words"),
     [
         ("too many replicas", NO_PLACE, "more replicas"),
-        ("filter", NO_PLACE, "index.routing.allocation.require"),
+        ("filter", BLOCKED, "index.routing.allocation.require"),
         ("limited", STUCK, "cluster.routing.allocation.enable"),
         ("upgrade", VERSION, "not upgraded yet"),
         ("disk", STUCK, "low watermark"),
@@ -50,10 +58,10 @@ def test_each_yellow_has_its_reason(case: str, kind: str, words: str) -> None:
 def test_a_view_names_shards_and_reasons() -> None:
     found = state(**viewed(YELLOW["answers"]))
     kinds = {item["shard"]: item["kind"] for item in found["unassigned"]}
-    assert kinds == {"big[0]": NO_PLACE, "pinned[0]": NO_PLACE, "late[0]": MOVING}
+    assert kinds == {"big[0]": NO_PLACE, "pinned[0]": BLOCKED, "late[0]": MOVING}
     assert (found["status"], found["voting"]) == ("yellow", ["node1", "node2", "node3"])
     assert "pinned" in found["only_copies"]["node1"]
-    assert [sentence.partition(":")[0] for sentence in found["problems"]] == ["shard late[0]"]
+    assert [sentence.partition(":")[0] for sentence in found["problems"]] == ["shard late[0]", "shard pinned[0]"]
     assert "shard big[0]" in health.describe_cluster({"node1": found})
 
 
@@ -117,3 +125,38 @@ def test_a_node_that_was_stopped_by_hand_is_a_warning_while_clients_are_served()
 def test_a_vote_that_an_operator_has_taken_is_a_warning() -> None:
     verdict = health.check_health(World().seeing(voting=["es1"], excluded_voters=["es3"]).states)
     assert (verdict.problems, "es3 may not vote" in str(verdict.warnings)) == ([], True)
+
+
+DRAINED = {"filter": 'node matches cluster setting [cluster.routing.allocation.exclude] filters [_name:"es3"]'}
+
+
+@pytest.mark.parametrize(
+    ("es2", "es3", "copies", "is_failure"),
+    [
+        *(({name: "no"}, {name: "no"}, 1, True) for name in ("filter", "awareness", "data_tier", "shards_limit")),
+        ({"data_tier": "no"}, {"data_tier": "no", **DRAINED}, 1, True),
+        ({"awareness": "no"}, DRAINED, 1, False),
+        ({"same_shard": "same host"}, {"same_shard": "same host"}, 1, False),
+        ({"same_shard": "has a copy"}, {"awareness": "no"}, 2, False),
+    ],
+)
+def test_a_rule_that_leaves_one_copy_fails_verify_and_closes_no_gate(
+    es2: dict[str, str], es3: dict[str, str], copies: int, is_failure: bool
+) -> None:
+    decisions = [
+        {"deciders": [{"decider": name, "decision": "NO", "explanation": text} for name, text in denials.items()]}
+        for denials in ({"same_shard": "has a copy"}, es2, es3)
+    ]
+    table = [*({"node": host, "state": "STARTED"} for host in HOSTS[:copies]), {"state": "UNASSIGNED"}]
+    cluster_state = {
+        "metadata": {},
+        "nodes": {host: {"name": host} for host in HOSTS},
+        "routing_table": {"indices": {"logs": {"shards": {"0": table}}}},
+    }
+    explanation = {"can_allocate": "no", "node_allocation_decisions": decisions}
+    world = World().seeing(**summarize_shards(cluster_state, lambda _shard: explanation, {}))
+    problems = health.check_health(world.states).problems
+    assert ["logs[0]" in problem for problem in problems] == [True] * is_failure
+    assert health.check_node(world.states["es1"], has_absent=True) == []
+    assert health.check_stop(world.states["es1"], "es1", 3) == health.check_no_worse(world.states["es1"], []) == []
+    assert len(world.plan().turns) == 3

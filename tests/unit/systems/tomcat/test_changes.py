@@ -106,6 +106,7 @@ CHANGES: list[tuple[str, Any, str]] = [
     ("tomcat_user", "other", "refused: tomcat_user was tomcat in the last run"),
     ("tomcat_service_name", "other", "refused: tomcat_service_name was steadfast-tomcat in the last run"),
     ("tomcat_unit_dir", "/srv/a", "refused: tomcat_unit_dir was /etc/systemd/system in the last run"),
+    ("tomcat_allow_data_loss", True, NOTHING),
     ("tomcat_allow_unsafe_change", True, NOTHING),
     ("mod_jk_group", "other", "refused: this host is neither in the group"),
     ("mod_jk_members", [], "refused: this host is neither in the group"),

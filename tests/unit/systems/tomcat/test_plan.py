@@ -169,3 +169,30 @@ def test_each_refusal_names_the_variable_that_opens_it(
     assert (
         World(inventory(before)).plan(inventory(after, ajp_secret="new", allow_unsafe_change=True, **variables)).steps
     )
+
+
+@pytest.mark.parametrize("after", [inventory("123", java_options="-Xmx1g"), inventory("12")], ids=["restart", "leave"])
+def test_no_tomcat_stops_without_consent_while_members_are_unknown(
+    after: Inventory, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    world = World(inventory("123"))
+    states = world.read_states(list(after["hosts"]))
+    states["app2"]["instances"]["main"]["membership"] = None
+    monkeypatch.setattr(world, "read_states", lambda _hosts: states)
+    with pytest.raises(ValidationError, match=r"app2/main.*tomcat_allow_data_loss=true"):
+        world.plan(after)
+    assert any("writes" in step.clients for step in world.plan({**after, "allow_data_loss": True}).steps)
+
+
+@pytest.mark.parametrize("after", [inventory("123", java_options="-Xmx1g"), inventory("12")], ids=["restart", "leave"])
+def test_no_tomcat_stops_without_consent_after_a_cut(after: Inventory, monkeypatch: pytest.MonkeyPatch) -> None:
+    world = World(inventory("123"))
+    states = world.read_states(list(after["hosts"]))
+    for host in after["hosts"]:
+        peers = ["app1/main", "app2/main"] if host == "app3" else ["app3/main"]
+        states[host].update(dropped_peers={"main": peers}, returned_peers=peers)
+    monkeypatch.setattr(world, "read_states", lambda _hosts: states)
+    with pytest.raises(ValidationError, match=r"app3/main may have session writes.*tomcat_allow_data_loss=true"):
+        world.plan(after)
+    steps = world.plan({**after, "allow_data_loss": True}).steps
+    assert [step.node for step in steps if "writes" in step.clients] == ["app3/main"]

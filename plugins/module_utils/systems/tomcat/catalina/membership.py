@@ -75,6 +75,12 @@ def list_returned(membership: Membership, peers: Sequence[Peer]) -> list[str]:
     return [peer["id"] for peer in peers if returned and _resolve(peer) & returned]
 
 
+def list_dropped(membership: Membership, peers: Sequence[Peer]) -> list[str]:
+    """Return the peers that may lack session writes of this instance, also those that are still cut off."""
+    dropped = set(membership["dropped"])
+    return [peer["id"] for peer in peers if dropped and _resolve(peer) & dropped]
+
+
 def list_strangers(membership: Membership, peers: Sequence[Peer]) -> list[str]:
     """Return ``ADDRESS:PORT`` of the members that are none of these peers."""
     known = {receiver for peer in peers for receiver in _resolve(peer)}

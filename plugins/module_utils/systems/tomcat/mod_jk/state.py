@@ -8,7 +8,6 @@ from collections.abc import Sequence
 
 from ....host.listeners import Listener, list_own_addresses, read_tcp_listeners
 from ....host.process import Run
-from ....pipeline.types import Findings
 from .. import ajp, ports
 from ..catalina.instances import is_absent
 from . import drains, sessions, status
@@ -83,9 +82,8 @@ def read_balancer(
         endpoints.update((address, page["port"]) for address in own if not ports.is_loopback(address))
         # An application whose Tomcats are all down or stopped on purpose is not requested.
         if not page["members"] or not set(page["members"]).isdisjoint(checked):
-            findings = _check_page(page, parsed.workers, usable, own)
-            problems += [error for error in findings.errors if error not in problems]
-            warnings += [warning for warning in findings.warnings if warning not in warnings]
+            errors = _check_page(page, parsed.workers, usable, own)
+            problems += [error for error in errors if error not in problems]
     workers = {
         name: WorkerState(
             instance=wanted[name]["instance"] if name in wanted else "",
@@ -113,11 +111,11 @@ def read_balancer(
     )
 
 
-def _check_page(page: Page, file: WorkersFile, usable: Sequence[str], addresses: Sequence[str]) -> Findings:
+def _check_page(page: Page, file: WorkersFile, usable: Sequence[str], addresses: Sequence[str]) -> list[str]:
     """Request a page at each address, under each name and at each worker. Then carry a session through the workers."""
     members, urls = [name for name in page["members"] if name in usable], _list_urls(page, addresses)
     if page["members"] and not members:
-        return Findings([f"{page['path']}: no worker can serve it"])
+        return [f"{page['path']}: no worker can serve it"]
     visits = [(url, host, "") for url, host in urls]
     visits += [(url, host, file.workers[name].route) for url, host in urls[:1] for name in members]
     is_refused = bool(visits)
@@ -127,10 +125,14 @@ def _check_page(page: Page, file: WorkersFile, usable: Sequence[str], addresses:
             continue
         is_refused = False
         if problems:
-            return Findings([f"{url}{host and ' as ' + host}{route and ' at ' + route}: {'; '.join(problems)}"])
+            return [f"{url}{host and ' as ' + host}{route and ' at ' + route}: {'; '.join(problems)}"]
     problems = _check_replication(page, file, members) if page["replicated"] and len(members) > 1 else []
-    warning = f"not checked whether port {page['port']} serves: its access rules refuse the balancer itself"
-    return Findings([f"{page['path']}: {problem}" for problem in problems], [warning] if is_refused else [])
+    if is_refused:
+        problems.append(
+            f"not checked whether port {page['port']} serves: its access rules refuse the balancer itself. "
+            "Add 'Require local' to them, or set verify: false for this site in mod_jk_sites"
+        )
+    return [f"{page['path']}: {problem}" for problem in problems]
 
 
 def _list_addresses(page: Page, sockets: Sequence[Listener], addresses: Sequence[str]) -> list[str]:

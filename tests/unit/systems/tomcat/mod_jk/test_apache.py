@@ -230,5 +230,12 @@ def test_a_site_that_refuses_all_clients_does_not_serve(stage: Any) -> None:
     assert stage.read_state()["warnings"] == []
     stage.balancer({"extra": "<Location />\nRequire all denied\n</Location>"}).apply()
     stage.wait(lambda: "answers with 403" in str(stage.problems()))
-    stage.serve({"extra": "<Location />\nRequire env FRIEND\n</Location>"})
-    assert "its access rules refuse the balancer itself" in str(stage.read_state()["warnings"])
+
+
+def test_a_site_that_refuses_the_check_fails_until_the_advice_is_followed(stage: Any) -> None:
+    rules = "<Location />\nRequire env FRIEND\n{}</Location>"
+    stage.serve({"extra": rules.format("Require local\n")})
+    stage.balancer({"extra": rules.format("")}).apply()
+    stage.wait(lambda: "its access rules refuse the balancer itself" in str(stage.problems()))
+    stage.balancer({"extra": rules.format(""), "verify": False}).apply()
+    assert stage.problems() == []
