@@ -155,11 +155,16 @@ def _describe_effect(planned: PlannedStep) -> str:
 def _check_steps(machine: Machine, steps: Sequence[PlannedStep]) -> None:
     settings = machine.settings
     known = [*(probe["name"] for probe in list_probes(machine)), *machine.dropped_probes, *PROBE_KINDS, EVERY_PROBE]
+    missing = [
+        f"'{planned.title}': {planned.target} has no {name}."
+        for planned in steps
+        for name in find_missing_names(planned.options, machine.cluster.facts[planned.target])
+    ]
+    if missing:
+        raise DrillError(f"{' '.join(missing)} Check the spelling.")
     for planned in steps:
         for name in (name for name in {**settings.budgets, **planned.step.get("budgets", {})} if name not in known):
             raise DrillError(f"A budget has no effect: there is no probe {suggest_word(name, known)}.")
-        if missing := find_missing_names(planned.options, machine.cluster.facts[planned.target]):
-            raise DrillError(f"'{planned.title}': {planned.target} has no {missing[0]}. Correct that name.")
         # A step with its own max_seconds may be a short interruption on purpose.
         if planned.missed_failover_ms and not planned.step.get("max_seconds"):
             raise DrillError(
