@@ -30,7 +30,7 @@
           playbook: heartbeat
           with: {<<: *running, heartbeat_deadtime: "6"}
           says: node2 write nothing.*node2. heartbeat.service was stopped by hand and stays stopped
-        - {name: Verify without that node, playbook: heartbeat_verify, says: no node can take over if node1 fails}
+        - {name: Verify without that node, playbook: heartbeat_verify, with: *running, says: no node can take over if node1 fails}
         - name: See that it has the file and stays stopped, and start it
           at: node2
           shell: |
@@ -48,6 +48,33 @@
               - "{{ hostvars.node1.heartbeat_vip_groups[0] }}"
               - "{{ hostvars.node1.heartbeat_vip_groups[1] | combine({'services': []}) }}"
           says: node. reload steadfast-page(.service)? ends
+
+        - name: Plan to name the service in another way
+          playbook: heartbeat
+          options: [--check]
+          with:
+            <<: *running
+            heartbeat_deadtime: "6"
+            heartbeat_vip_groups:
+              - "{{ hostvars.node1.heartbeat_vip_groups[0] }}"
+              - "{{ hostvars.node1.heartbeat_vip_groups[1] | combine({'services': ['systemd:steadfast-page']}) }}"
+          says: node. reload restart of [^ ]*steadfast-page
+
+        - name: Let a timer start the service on its standby
+          at: node1
+          shell: |
+            printf '[Timer]\nOnCalendar=2100-01-01\n[Install]\nWantedBy=timers.target\n' > /etc/systemd/system/steadfast-page.timer
+            systemctl enable steadfast-page.timer
+        - {name: Verify with the timer, playbook: heartbeat_verify, with: *running, fails: true, says: "node1: steadfast-page.timer starts at boot"}
+        - {name: Let the role disable it, playbook: heartbeat, with: {<<: *running, heartbeat_deadtime: "6"}}
+        - name: See that it is disabled, and remove it
+          at: node1
+          shell: if systemctl is-enabled steadfast-page.timer; then exit 1; fi; rm /etc/systemd/system/steadfast-page.timer; systemctl daemon-reload
+        - name: Verify with a mistyped address, so that nothing is asked
+          playbook: heartbeat_verify
+          with: {<<: *running, ha_client_ports: ["192.0.2.99:80"]}
+          fails: true
+          says: It is not known whether clients are served.*192.0.2.99
 
         - name: Install a service that does not start
           shell: |
@@ -67,12 +94,17 @@
           shell: timeout 30 bash -c 'until echo > /dev/tcp/{{ hostvars.node1.lab_networks.service.vips[1] }}/8080; do sleep 1; done'
         - {name: Take it out again, playbook: heartbeat, with: {<<: *running, heartbeat_deadtime: "6"}}
 
-        - {name: Pause the monitoring, at: node1, shell: hbctl pause}
-        - {name: Verify with the pause, playbook: heartbeat_verify, says: monitoring is paused}
+        - name: Verify with an address and a link that no run has set up
+          playbook: heartbeat_verify
+          with: {heartbeat_links: [{device: eth9}]}
+          fails: true
+          says: "declared, but not in use: .*, the link on eth9"
+        - {name: "Pause the monitoring, and disable the daemon at boot", at: node1, shell: hbctl pause; systemctl disable heartbeat}
+        - {name: Verify with the pause, playbook: heartbeat_verify, with: *running, says: monitoring is paused.*node1. heartbeat does not start at boot}
         - name: End the pause, and mask the service on its standby
           at: node1
-          shell: hbctl resume; mv /etc/systemd/system/steadfast-page.service /root; systemctl mask steadfast-page
-        - {name: Verify with the mask, playbook: heartbeat_verify, fails: true, says: "node1: it cannot start steadfast-page, which is masked"}
+          shell: hbctl resume; systemctl enable heartbeat; mv /etc/systemd/system/steadfast-page.service /root; systemctl mask steadfast-page
+        - {name: Verify with the mask, playbook: heartbeat_verify, with: *running, fails: true, says: "node1: it cannot start steadfast-page, which is masked"}
         - {name: Unmask it, at: node1, shell: systemctl unmask steadfast-page; mv /root/steadfast-page.service /etc/systemd/system; systemctl daemon-reload}
 
         - {name: Send a group away from its home, at: node1, shell: hbctl standby local}
@@ -94,6 +126,14 @@
             {{ on_all }} 'rm -r /var/lib/hyperv /usr/bin/unattended-upgrade /etc/apt/apt.conf.d/99scenario
               systemctl mask --now apt-daily-upgrade.timer'; done
 
+        - name: Plan to let the name of a node lead to a VIP
+          playbook: heartbeat
+          options: [--check]
+          with:
+            <<: *running
+            node_addresses: ["{% raw %}{{ lab_networks.service.vips[0] if inventory_hostname == 'node1' else lab_addresses.service }}{% endraw %}"]
+          says: is a VIP, so the name of node1 would move with it
+
         - name: Name a time server that does not exist
           playbook: heartbeat
           with: {<<: *running, node_time_servers: [ntp.invalid]}
@@ -106,7 +146,9 @@
             cd "$(mktemp -d)"
             cp -a /etc/ha.d/. .
             install /bin/true resource.d/floatip
-            echo node1 floatip > haresources
+            echo node1 floatip LVM::vg0 Filesystem::/dev/vg0/a::/a > haresources
             hbctl migrate --to pacemaker --config-dir . > output
             if grep floatip.service output; then exit 1; fi
             sed -n '/Left to do/,$p' output | grep 'resource.d/floatip is a script'
+            grep ocf:heartbeat:LVM output
+            if grep 'has no counterpart' output | grep -E 'LVM|Filesystem'; then exit 1; fi

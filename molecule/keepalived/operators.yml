@@ -43,7 +43,14 @@
 
         - {name: Make the files look as if written by hand, shell: "{{ on_all }} 'sed -i.role /^#/d /etc/keepalived/keepalived.conf'; done"}
         - {name: Verify such a group, playbook: keepalived_verify, says: "this role did not write keepalived.conf, so the files were not compared"}
-        - {name: Put the files back, shell: "{{ on_all }} 'mv /etc/keepalived/keepalived.conf.role /etc/keepalived/keepalived.conf'; done"}
+        - name: Add an instance without an address, with another router id on each node
+          shell: |
+            {{ on_all }} 'printf "vrrp_instance routes {\ninterface eth0\nvirtual_router_id 20${0#node}\nadvert_int 1\n}\n" >> /etc/keepalived/keepalived.conf
+              systemctl reload keepalived' $node; done
+            {{ on_all }} 'timeout 60 sh -c "until journalctl -u keepalived | grep -q routes.*MASTER; do sleep 1; done"'; done
+        - {name: Verify with that instance, playbook: keepalived_verify, fails: true, says: routes has different virtual router ids.*routes has 3 masters}
+        - name: Put the files back
+          shell: "{{ on_all }} 'mv /etc/keepalived/keepalived.conf.role /etc/keepalived/keepalived.conf; systemctl reload keepalived'; done"
 
         - name: Move the configuration into an included file, and cut a backup off
           shell: |
@@ -56,6 +63,15 @@
           shell: |
             {{ lab }} heal
             {{ on_all }} 'cd /etc/keepalived; mv conf.d/a.conf keepalived.conf; rmdir conf.d; systemctl reload keepalived'; done
+        - {name: Install a check that only root may run, shell: "{{ on_all }} 'install -m 700 /bin/true /usr/local/bin/private-check'; done"}
+        - name: Plan to use it
+          playbook: keepalived
+          options: [--check]
+          with:
+            keepalived_scripts:
+              - {name: chk_nginx, command: /usr/local/bin/private-check}
+              - {name: chk_haproxy, service: haproxy.service}
+          says: the user keepalived_script may not run /usr/local/bin/private-check
         - name: Mistype an address
           playbook: keepalived
           with: {keepalived_instances: [{name: web, virtual_router_id: 51, addresses: [{ip: 192.0.2.300}]}]}

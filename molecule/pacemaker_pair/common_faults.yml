@@ -81,6 +81,17 @@
             eventually has_joined node2
             test "$(on node1 systemctl show --property=MainPID nginx)" = "$before"
 
+        - name: Let a timer start the web server on the idle node
+          at: node2
+          shell: |
+            printf '[Timer]\nOnCalendar=2100-01-01\n[Install]\nWantedBy=timers.target\n' > /etc/systemd/system/nginx.timer
+            systemctl enable nginx.timer
+        - {name: Run with the timer, with: *pair, fails: true, says: "nginx.timer is enabled, and can start web-server"}
+        - {name: Follow the advice to disable it, at: node2, shell: systemctl disable --now nginx.timer}
+        - {name: Forget a ban of the idle node, at: node1, shell: crm_resource --ban --resource web --node node2}
+        - {name: Verify with the ban, playbook: pacemaker_verify, with: *pair, fails: true, says: "no other node may run.*pacemaker_clear -e resource=web"}
+        - {name: Follow the advice to clear it, playbook: pacemaker_clear, with: {resource: web}}
+
         - {name: Freeze the web server, at: node1, shell: systemctl kill --signal=STOP nginx}
         - {name: Verify with the frozen server, playbook: pacemaker_verify, with: *pair, fails: true, says: "clients are not served by nginx"}
         - {name: Let it go on, at: node1, shell: systemctl kill --signal=CONT nginx}

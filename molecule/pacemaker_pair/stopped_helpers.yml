@@ -10,7 +10,16 @@
       ansible.builtin.include_tasks: ../pacemaker/tasks/step.yml
       loop_control: {loop_var: step, label: "{{ step.name }}"}
       loop:
-        - {name: Stop them, at: node2, shell: systemctl stop pcsd corosync-qdevice}
+        - name: Stop them, and let the stop of one end as failed
+          at: node2
+          shell: |
+            mkdir -p /run/systemd/system/corosync-qdevice.service.d
+            printf '[Service]\nExecStopPost=/bin/false\n' > /run/systemd/system/corosync-qdevice.service.d/fail.conf
+            systemctl daemon-reload
+            systemctl stop pcsd corosync-qdevice
+            rm /run/systemd/system/corosync-qdevice.service.d/fail.conf
+            systemctl daemon-reload
+            systemctl is-failed corosync-qdevice
         - name: Run the playbook
           says: &warnings "node2: pcsd.service was stopped by hand.*node2: corosync-qdevice.service was stopped by hand"
         - {name: Verify the cluster, playbook: pacemaker_verify, says: *warnings}

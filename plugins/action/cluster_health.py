@@ -13,10 +13,10 @@ from typing import ClassVar, Literal, TypedDict
 
 from ansible.utils.display import Display
 
-from ..module_utils.pipeline.errors import ValidationError, format_list
+from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message
 from ..module_utils.pipeline.types import CommonState, Findings
-from ..plugin_utils.clients import check_answers
-from ..plugin_utils.results import collect_cluster
+from ..plugin_utils.clients import check_answers, is_check_waived
+from ..plugin_utils.results import AnyCluster, collect_cluster
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option
 
@@ -37,6 +37,7 @@ class ActionModule(StepAction):
     options: ClassVar[Mapping[str, Option]] = {
         "state": {"type": "dict"},
         "last": {"type": "dict", "default": {}},
+        "strict": {"type": "bool", "default": False},
     }
 
     def run_step(self) -> Verdict:
@@ -45,7 +46,11 @@ class ActionModule(StepAction):
                 cluster = collect_cluster(self, "__cluster_state")
                 states, findings = cluster.states, check_answers(self, cluster.states, "__cluster_answers")
                 absent = [f"{host} is absent, and was not checked" for host in cluster.members if host not in states]
-                findings = Findings(findings.errors, [*findings.warnings, *absent])
+                findings = Findings(
+                    [*findings.errors, *self._check_declared(cluster)],
+                    [*findings.warnings, *absent],
+                    findings.unverified,
+                )
             else:
                 states, findings = {self.host: self.arguments["state"]}, Findings()
         except ValidationError as error:
@@ -55,10 +60,24 @@ class ActionModule(StepAction):
             }
         return self._judge(states, findings)
 
+    def _check_declared(self, cluster: AnyCluster) -> list[str]:
+        """A run has just applied the variables. For verify, they may be newer than the nodes."""
+        list_missing, advice = self.system.list_missing, f"Run steadfast.ha.{self.system.name}"
+        if not (list_missing and self.arguments["strict"]):
+            return []
+        running = {host: state for host, state in cluster.states.items() if state["running"]}
+        missing = {host: ", ".join(list_missing(cluster.params[host], state)) for host, state in running.items()}
+        return group_by_message(
+            {host: [f"declared, but not in use: {names}. {advice}"] for host, names in missing.items() if names}
+        )
+
     def _judge(self, states: Mapping[str, CommonState], findings: Findings) -> Verdict:
         node_problems = [f"{node}: {problem}" for node, state in states.items() for problem in state["problems"]]
         health = self.system.check_health(states).add(findings)
         problems = health.problems
+        if not problems and health.unverified and self.arguments["strict"] and not is_check_waived(self):
+            message = format_list("It is not known whether clients are served.", health.unverified)
+            return {"verdict": "unhealthy", "msg": message}
         if not problems:
             Display().display(health.summary)
             for message in health.warnings:

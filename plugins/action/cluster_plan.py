@@ -19,6 +19,7 @@ from ..module_utils.pipeline.members import check_all_present
 from ..module_utils.pipeline.plan import Plan, Step, describe_health_before, format_steps
 from ..module_utils.pipeline.templates import mask_secrets
 from ..module_utils.pipeline.types import Findings, Health
+from ..module_utils.pipeline.vips import check_node_addresses
 from ..plugin_utils import prerequisites
 from ..plugin_utils.clients import check_answers
 from ..plugin_utils.no_log import Result
@@ -116,7 +117,18 @@ class ActionModule(StepAction):
                 else:
                     warnings[host].append(f"not checked until the role node has prepared the node: {unmet['message']}")
         raise_errors(group_by_message(errors))
-        return [*findings.warnings, *group_by_message(warnings)]
+        return [*findings.warnings, *group_by_message(warnings), *self._check_node_addresses(cluster)]
+
+    def _check_node_addresses(self, cluster: AnyCluster) -> list[str]:
+        if not self.system.list_offers:
+            return []
+        running = [state for state in cluster.states.values() if state["running"]]
+        vips = {vip for state in running for offer in self.system.list_offers(state) for vip in offer["addresses"]}
+        vips |= {probe["address"] for own in cluster.validations.values() for probe in own["new_addresses"]}
+        results = read_results(self, "__node_params")
+        params = {host: result.get("params") or {} for host, result in results.items()}
+        addresses = {host: own["addresses"] for host, own in params.items() if own.get("manage_hosts")}
+        return check_node_addresses(addresses, vips)
 
     def _check_programs(self, cluster: AnyCluster, plan: Plan) -> list[str]:
         """Raise ValidationError if a user's unit names a missing program. Return warnings if it may still come."""

@@ -33,6 +33,10 @@ options:
     description: The last result of this task, to count the tries.
     type: dict
     default: {}
+  strict:
+    description: Whether to fail for a service that could not be asked, and for variables that no run has applied.
+    type: bool
+    default: false
 """
 
 EXAMPLES = r"""

@@ -72,6 +72,17 @@ running:
   type: bool
   returned: always
   sample: true
+link_devices:
+  description: The interfaces and serial ports in C(ha.cf).
+  type: list
+  elements: str
+  returned: when the daemon answers and the file can be parsed
+  sample: [eth0]
+is_disabled:
+  description: Whether the unit of the daemon is disabled at boot.
+  type: bool
+  returned: when the daemon answers
+  sample: false
 service_errors:
   description: Why this node could not start a service of a group.
   type: list

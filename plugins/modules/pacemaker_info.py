@@ -181,6 +181,11 @@ lost_redundancy:
   elements: str
   returned: always
   sample: ["the cluster has one node, so nothing can fail over"]
+fence_failures:
+  description: With O(simulates_failover), each peer that this node could not fence, and why.
+  type: dict
+  returned: always
+  sample: {}
 offers:
   description: For each address that this node has, its C(name) and C(addresses), and the sockets of its services.
   type: list
@@ -276,10 +281,11 @@ def main() -> None:
 
     try:
         state = poll(read, is_final, params["wait"], 1)
-        for check in (check_failover, check_fence_devices) if params["simulates_failover"] else ():
-            findings = check(cli, state)
-            state["problems"] += findings.errors
-            state["lost_redundancy"] += findings.warnings
+        if params["simulates_failover"]:
+            failover, fencing = check_failover(cli, state), check_fence_devices(cli, state)
+            state["problems"] += failover.errors
+            state["lost_redundancy"] += [*failover.warnings, *fencing.warnings]
+            state["fence_failures"] = fencing.failures
         result = dict(state)
         if params["export"] and state["running"]:
             export = Export(cli.query_cib())

@@ -49,6 +49,11 @@ def check_answers(action: StepAction, states: Mapping[str, CommonState], answers
     return clients.check_clients(_list_offers(action, states), _read_client_ports(action), answers)
 
 
+def is_check_waived(action: StepAction) -> bool:
+    """Return whether the user has said that no port is to be asked. Raises ValidationError."""
+    return _read_client_ports(action) == []
+
+
 def _read_client_ports(action: StepAction) -> clients.Declared:
     """Return the entries of ``ha_client_ports``. Raises ValidationError."""
     return clients.parse_client_ports(to_builtin(action._templar.template(action.task_vars.get(clients.VARIABLE))))

@@ -40,6 +40,7 @@ def make_bare_state() -> dict[str, Any]:
         "corosync": {**corosync, "file": summarize_file("", "")},
         "units": {service: {"pid": 0, "is_enabled": False} for service in DEFAULT_LAYOUT["services"]},
         "stopped_helpers": {},
+        "fence_failures": {},
         "interfaces": {},
         "local": {},
         "offers": [],

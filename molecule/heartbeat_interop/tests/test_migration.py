@@ -89,7 +89,8 @@ def test_lost_messages_and_the_days_after(pair: Pair, tmp_path: Path) -> None:
     assert not pair.sh("node1", "ls /run/lose-*; true")
     before = state(pair)
     assert pair.play("heartbeat_migrate").count("changed=0") == 2
-    pair.play("heartbeat_verify")
+    # The service of this pair has no port.
+    pair.play("heartbeat_verify", "-e", json.dumps({"ha_client_ports": []}))
     assert "heartbeat_keep_config" in pair.play("heartbeat", "-e", json.dumps(LINKS), fails=True)
     assert "Nothing to do" in pair.play("heartbeat", "-e", "heartbeat_keep_config=true")
     assert state(pair) == before

@@ -17,7 +17,8 @@ _PROCESS = re.compile(r'\("([^"]*)",pid=(\d+),')
 _UID = re.compile(r" uid:(\d+) ")
 #: The kernel keeps only so many characters of the name of a process.
 _PROCESS_NAME_LENGTH = 15
-_SSH_PORT = 22
+#: SSH, rpcbind, pcsd, LLMNR and node_exporter: they belong to the node, not to a service of the cluster
+_NODE_PORTS = (22, 111, 2224, 5355, 9100)
 
 
 class Listener(TypedDict):
@@ -46,8 +47,8 @@ class Offer(TypedDict):
     has_services: bool
     #: service -> its sockets; without the services that have none
     listeners: dict[str, list[Listener]]
-    #: whether another socket at these addresses may belong to one of the services, under a name that is not known
-    may_have_more: bool
+    #: other TCP sockets at these addresses, if they may belong to a service under a name that is not known
+    other_listeners: list[Listener]
 
 
 def read_listeners(run: Run) -> list[Listener]:
@@ -106,21 +107,21 @@ def build_offer(name: str, addresses: Collection[str], services: Collection[str]
     """
     names = {service.rpartition(":")[2].rpartition("/")[2].removesuffix(".service") for service in services}
     listeners: dict[str, list[Listener]] = {}
-    has_other_port = False
+    others: list[Listener] = []
     for listener in sockets:
         owners = [name for name in sorted(names) if {name, name[:_PROCESS_NAME_LENGTH]} & set(listener["owners"])]
         if not owners and listener["protocol"] == "tcp" and listener["address"] in addresses:
             owners = listener["owners"]
         if owners and listener not in listeners.get(owners[0], ()):
             listeners.setdefault(owners[0], []).append(listener)
-        elif not owners and listener["protocol"] == "tcp" and listener["port"] != _SSH_PORT:
-            has_other_port |= any(is_listening_at(listener, address) for address in addresses)
+        elif not owners and listener["protocol"] == "tcp" and listener["port"] not in _NODE_PORTS:
+            others += [listener] if any(is_listening_at(listener, address) for address in addresses) else []
     return {
         "name": name,
         "addresses": list(addresses),
         "has_services": bool(services),
         "listeners": listeners,
-        "may_have_more": has_other_port and not names <= listeners.keys(),
+        "other_listeners": [] if names <= listeners.keys() else others,
     }
 
 

@@ -32,6 +32,8 @@ STOP_MARK = "/run/steadfast-stopped-"
 
 #: SD_MESSAGE_UNIT_STARTED in sd-messages.h
 _STARTED_MESSAGE = "39f53479d3a045ac8e11786248231fbf"
+#: SD_MESSAGE_UNIT_STOPPING
+_STOPPING_MESSAGE = "de5b426a63be47a7b6ac3eaac82e2f6f"
 _RUNNING_STATES = ("active", "reloading")
 #: what systemd says about a setting that it applies nevertheless
 _IS_ADVICE = re.compile(r"obsolete|deprecated|legacy|not safe|unsafe")
@@ -84,6 +86,20 @@ def is_running(unit: Unit) -> bool:
     return unit.get("ActiveState") in _RUNNING_STATES and get_main_pid(unit) > 0
 
 
+def starts_at_boot(run: Run, name: str) -> bool:
+    """Tell whether a unit is enabled."""
+    file_state = read_unit(run, name, "UnitFileState").get("UnitFileState")
+    # systemd generates the unit of an init script, and knows its state only when asked like this.
+    if file_state == "generated":
+        return run(["systemctl", "is-enabled", name])[0] == 0
+    return file_state in ("enabled", "enabled-runtime")
+
+
+def list_boot_triggers(run: Run, unit: Unit) -> list[str]:
+    """Return the enabled socket, path and timer units that start a unit. Needs the property TriggeredBy."""
+    return [name for name in sorted(unit.get("TriggeredBy", "").split()) if starts_at_boot(run, name)]
+
+
 def parse_timestamp(unit: Unit, name: str) -> float:
     """Return a timestamp property in seconds since 1970, or infinity if systemd has none."""
     text = unit.get(name, "").split(" ", 1)[-1]
@@ -95,21 +111,26 @@ def parse_timestamp(unit: Unit, name: str) -> float:
     return float("inf")
 
 
-def describe_manual_stop(run: Run, name: str) -> str:
+def describe_manual_stop(run: Run, name: str, *, may_fail: bool = False) -> str:
     """Return a warning with the command that starts a unit, if an operator has stopped it. Otherwise ''.
 
     That is a unit that is masked and does not run. Or it ran in this boot, has ended without a failure, and no run has
     stopped it (``STOP_MARK``). ``name`` has its suffix. The caller checks that its role has set the unit up.
+    ``may_fail`` is for a program that can end with an error when it is told to stop.
     """
     unit = read_unit(run, name, "LoadState", "ActiveState", "Result", "InactiveExitTimestamp")
     warning = f"{name} was stopped by hand and stays stopped. To start it:"
     if unit.get("LoadState") == "masked" and unit.get("ActiveState") in ("inactive", "failed"):
         return f"{warning} systemctl unmask {name} && systemctl start {name}"
-    if (unit.get("LoadState"), unit.get("ActiveState"), unit.get("Result")) != ("loaded", "inactive", "success"):
-        return ""
     started_at = parse_timestamp(unit, "InactiveExitTimestamp")
+    if may_fail and unit.get("ActiveState") == "failed":
+        if not started_at < _read_logged_time(run, name, _STOPPING_MESSAGE, "JOB_TYPE=stop") < float("inf"):
+            return ""
+    elif (unit.get("LoadState"), unit.get("ActiveState"), unit.get("Result")) != ("loaded", "inactive", "success"):
+        return ""
     if started_at == float("inf"):
-        started_at = _read_logged_start(run, name)
+        # systemd forgets the times of a disabled unit when it stops.
+        started_at = _read_logged_time(run, name, _STARTED_MESSAGE)
     marked_at = os.stat(STOP_MARK + name).st_mtime if os.path.exists(STOP_MARK + name) else 0.0
     return f"{warning} systemctl start {name}" if marked_at < started_at < float("inf") else ""
 
@@ -119,9 +140,9 @@ def mark_stop(name: str) -> None:
     Path(STOP_MARK + name).touch()
 
 
-def _read_logged_start(run: Run, name: str) -> float:
-    """Return the last start in this boot, or infinity. systemd forgets the times of a disabled unit when it stops."""
-    matches = ["_PID=1", f"UNIT={name}", f"MESSAGE_ID={_STARTED_MESSAGE}"]
+def _read_logged_time(run: Run, name: str, message_id: str, *more_matches: str) -> float:
+    """Return when systemd has last logged a message about a unit in this boot, or infinity."""
+    matches = ["_PID=1", f"UNIT={name}", f"MESSAGE_ID={message_id}", *more_matches]
     output = run(["journalctl", "--boot", "--lines=1", "--quiet", "--no-pager", "--output=short-unix", *matches])[1]
     seconds = re.match(r"\d+\.\d+", output)
     return float(seconds[0]) if seconds else float("inf")

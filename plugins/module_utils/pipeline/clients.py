@@ -25,7 +25,6 @@ _MYSQL_PORT = 3306
 _WEB_PORTS = {80: "http", 8000: "http", 8080: "http", 443: "https", 8443: "https"}
 _WEB_SERVERS = frozenset(("apache2", "httpd", "lighttpd", "caddy", "varnishd"))
 _DEFAULT_PORTS = {"http": 80, "https": 443, "tcp": 0}
-_ADVICE = f"To name the ports that clients use, set {VARIABLE}"
 
 #: running node -> what it offers
 Offers = Mapping[str, Sequence[Offer]]
@@ -95,7 +94,7 @@ def list_endpoints(host: str, offers: Offers, declared: Declared) -> list[Endpoi
 
 def check_clients(offers: Offers, declared: Declared, answers: Mapping[str, Sequence[Answer]]) -> Findings:
     """Return an error for each service that does not serve. ``answers``: node -> what it got."""
-    errors, warnings = [], []
+    errors, warnings, unverified = [], [], list[str]()
     for holder, held in offers.items():
         for service in _list_services(holder, held, declared):
             client = _choose_client(holder, offers)
@@ -109,15 +108,17 @@ def check_clients(offers: Offers, declared: Declared, answers: Mapping[str, Sequ
             findings = _check_sockets(holder, offer)
             errors += findings.errors
             warnings += findings.warnings
-    # No error: one variable may serve several clusters.
+            unverified += findings.unverified
     vips = {address for held in offers.values() for offer in held for address in offer["addresses"]}
-    warnings += [
+    not_held = [
         f"not checked: {_format_endpoint(entry['address'], entry['port'])}, because no node of this cluster holds that "
         f"address. If it is mistyped, correct {VARIABLE}"
         for entry in declared or ()
         if entry["address"] not in ("", *vips)
     ]
-    return Findings(errors, warnings)
+    # One variable may serve several clusters. But at least one entry has to be for this one.
+    unverified += not_held if len(not_held) == len(declared or ()) else []
+    return Findings(errors, [*warnings, *not_held], unverified)
 
 
 def _choose_client(holder: str, offers: Offers) -> str:
@@ -131,7 +132,7 @@ def _list_services(holder: str, offers: Sequence[Offer], declared: Declared) -> 
         for entry in declared or ():
             for address in (address for address in addresses if entry["address"] in ("", address)):
                 yield _Service(offer["name"], holder, [{**entry, "address": address}])
-        for name, listeners in offer["listeners"].items() if declared is None else ():
+        for name, listeners in _choose_listeners(offer).items() if declared is None else ():
             endpoints = {
                 (address, listener["port"]): _build_endpoint(address, listener["port"], listener["owners"])
                 for address in addresses
@@ -140,6 +141,18 @@ def _list_services(holder: str, offers: Sequence[Offer], declared: Declared) -> 
             }
             if endpoints:
                 yield _Service(name, holder, [endpoints[key] for key in sorted(endpoints)])
+
+
+def _list_sockets_at_vips(offer: Offer) -> list[Listener]:
+    sockets = [listener for listeners in offer["listeners"].values() for listener in listeners]
+    return [entry for entry in sockets if any(is_listening_at(entry, vip) for vip in offer["addresses"])]
+
+
+def _choose_listeners(offer: Offer) -> Mapping[str, Sequence[Listener]]:
+    """A script or an agent is not called like its program. Then the web server at the VIP is taken for its service."""
+    if _list_sockets_at_vips(offer):
+        return offer["listeners"]
+    return {offer["name"]: [entry for entry in offer["other_listeners"] if entry["port"] in _WEB_PORTS]}
 
 
 def _may_ask(listener: Listener) -> bool:
@@ -181,9 +194,21 @@ def _check_sockets(holder: str, offer: Offer) -> Findings:
         return Findings()
     vips = ", ".join(offer["addresses"])
     sockets = [(name, listener) for name, listeners in offer["listeners"].items() for listener in listeners]
-    is_at_vip = any(is_listening_at(entry, vip) for _name, entry in sockets for vip in offer["addresses"])
-    if is_at_vip or not sockets or offer["may_have_more"]:
-        return Findings(warnings=[f"not checked whether the service at {vips} answers clients. {_ADVICE}"])
+    if at_vips := _list_sockets_at_vips(offer) or offer["other_listeners"]:
+        ports = ", ".join(dict.fromkeys(f"{entry['port']}/{entry['protocol']}" for entry in at_vips))
+        is_mysql = any(entry["port"] == _MYSQL_PORT for entry in at_vips)
+        caution = " MySQL blocks a host after 100 connections without a login, so prefer the port of a health check."
+        message = (
+            f"not checked whether the service at {vips} answers clients. Open ports: {ports}. Put a TCP port that "
+            f"shows it into {VARIABLE}.{caution if is_mysql else ''} To do without this check, set it to []"
+        )
+        return Findings(warnings=[message], unverified=[message])
+    if not sockets:
+        message = (
+            f"{vips} has a service or a check, but on {holder} no port for clients was found at that address. If one "
+            f"should be open, look at the service. Otherwise name the ports in {VARIABLE}, or set it to []"
+        )
+        return Findings(warnings=[message], unverified=[message])
     places = ", ".join(f"{name} on {_format_endpoint(entry['address'], entry['port'])}" for name, entry in sockets)
     return Findings(
         errors=[

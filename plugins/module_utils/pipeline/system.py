@@ -71,6 +71,8 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     list_offers: Optional[Callable[[StateT], Sequence[Offer]]] = None
     #: For systems without VIPs: return where this node waits for clients. Another node then asks it there.
     list_client_ports: Optional[Callable[[StateT], Sequence[Endpoint]]] = None
+    #: For verify, if the state module does not compare them: return what a running node lacks of its variables.
+    list_missing: Optional[Callable[[ParamsT, StateT], Sequence[str]]] = None
     #: Return what a drill has to know: who serves, what a client asks, and how long each fault may hurt.
     describe_drill: Optional[Callable[[DrillQuery[StateT]], Profile]] = None
     #: other roles whose variables belong to this system; they keep their prefix

@@ -155,6 +155,8 @@ class Findings:
     errors: Sequence[str] = ()
     #: also what could not be checked, with the reason
     warnings: Sequence[str] = ()
+    #: see ``Health``
+    unverified: Sequence[str] = ()
 
 
 @dataclass(frozen=True)
@@ -167,7 +169,14 @@ class Health:
     summary: str
     #: other checks that could not be made, with the reason, and redundancy that was given up.
     warnings: Sequence[str] = ()
+    #: Those of the warnings that say that it is not known what clients ask. ``SYSTEM_verify`` fails on them.
+    unverified: Sequence[str] = ()
 
     def add(self, findings: Findings) -> Health:
         """Return this verdict with more problems and warnings."""
-        return Health([*self.problems, *findings.errors], self.summary, [*self.warnings, *findings.warnings])
+        return Health(
+            [*self.problems, *findings.errors],
+            self.summary,
+            [*self.warnings, *findings.warnings],
+            [*self.unverified, *findings.unverified],
+        )

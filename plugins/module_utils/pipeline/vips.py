@@ -4,7 +4,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+import ipaddress
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from ..host.network import AddressProbe, Interfaces
 from .plan import shorten_reasons
@@ -73,6 +74,29 @@ def check_new_addresses(source: str, probes: Iterable[AddressProbe], members: It
             for address, probe in taken.items()
         ],
     )
+
+
+def check_node_addresses(node_addresses: Mapping[str, Sequence[str]], vips: Collection[str]) -> list[str]:
+    """Return a warning for each node whose name in /etc/hosts would lead to whichever node holds a VIP."""
+    return [
+        f"node_addresses: {address} is a VIP, so the name of {node} would move with it. Set an address that stays there"
+        for node, addresses in node_addresses.items()
+        for address in addresses
+        if address in vips
+    ]
+
+
+def list_missing_vips(declared: Iterable[str], present: Iterable[str]) -> list[str]:
+    """Return the declared addresses that a daemon does not know, however each is spelt."""
+    known = set(map(_normalize, present))
+    return [address for address in declared if _normalize(address) not in known]
+
+
+def _normalize(address: str) -> str:
+    try:
+        return str(ipaddress.ip_interface(address).ip)
+    except ValueError:
+        return address
 
 
 def list_missing_standbys(held: Held, drained: Sequence[str] = ()) -> list[str]:

@@ -19,6 +19,7 @@
   steadfast.ha.cluster_health:
     system: "{{ cluster_system }}"
     last: "{{ __cluster_health | default({}) }}"
+    strict: "{{ __cluster_is_verifying | default(false) }}"
   register: __cluster_health
   run_once: true
 

@@ -10,4 +10,5 @@
     loop_var: __cluster_check
   vars:
     __cluster_settle_timeout: "{{ cluster_wait | default(10) }}"
+    __cluster_is_verifying: true
     __cluster_plan: {expected: {}}

@@ -85,7 +85,7 @@
         argv: [systemctl, is-failed, "{{ __keepalived_timer }}.service"]
       register: __keepalived_is_failed
       changed_when: false
-      failed_when: false
+      failed_when: not __keepalived_is_failed.stdout | default('')
 
     - name: Fail if the reload has failed
       ansible.builtin.assert:

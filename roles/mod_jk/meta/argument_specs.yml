@@ -129,7 +129,7 @@ argument_specs:
           verify:
             type: bool
             default: true
-            description: Whether the health check requests its pages. Switch it off for a site that demands client certificates.
+            description: Whether the health check requests its pages. Switch it off for a site that demands client certificates or a password.
           document_root:
             type: path
             description: Directory of what Apache serves itself.

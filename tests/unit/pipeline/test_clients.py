@@ -61,6 +61,7 @@ def answer_all(offers: dict[str, list[Offer]], **errors: dict[int, str]) -> dict
         (["/usr/bin/killall", "-0", "nginx"], [VIP6, "fe80::1"], [(VIP6, 80), (VIP6, 25)]),
         (["tomcat10.service"], [VIP], [(VIP, 8009)]),
         (["mariadb", "freeradius"], [VIP], []),
+        (["php8.2-fpm", "ocf:heartbeat:apache"], [VIP], [(VIP, 80)]),
         ([], [VIP], []),
     ],
 )
@@ -97,13 +98,13 @@ def test_a_node_with_the_vip_on_lo_is_no_witness_and_a_missing_answer_is_no_succ
     assert "not checked: n1 has not asked" in check_clients(offers, None, {"n2": answers["n2"]}).errors[0]
 
 
-def test_a_service_that_listens_only_elsewhere_fails_and_one_that_cannot_be_asked_is_a_warning() -> None:
+def test_a_service_that_listens_only_elsewhere_fails_and_one_that_cannot_be_asked_is_not_verified() -> None:
     (error,) = check_clients(make_offers("app"), None, {}).errors
     assert f"not served at {VIP}" in error
     assert "app on 192.0.2.11:8080" in error
-    for services in (["mariadb"], ["freeradius"], ["unknown"], ["php8.2-fpm", "ocf:heartbeat:apache"]):
+    for services in (["mariadb"], ["freeradius"], ["mariadb", "MailTo"]):
         findings = check_clients(make_offers(*services), None, {})
-        assert (findings.errors, len(findings.warnings)) == ([], 1)
+        assert (findings.errors, len(findings.warnings), len(findings.unverified)) == ([], 1, 1)
     assert check_clients(make_offers("app"), [], {}) == check_clients(make_offers(), None, {})
 
 
@@ -121,6 +122,15 @@ def test_each_declared_port_has_to_answer() -> None:
 def test_a_declared_address_that_no_node_holds_is_not_passed_over() -> None:
     (warning,) = check_clients(make_offers(), parse_client_ports(["192.0.2.99:443"]), {}).warnings
     assert "not checked: 192.0.2.99:443" in warning
+    assert check_clients(make_offers(), parse_client_ports(["192.0.2.99:443"]), {}).unverified == [warning]
+    assert not check_clients(make_offers(), parse_client_ports(["192.0.2.99:443", 80]), {}).unverified
+
+
+@pytest.mark.parametrize(("port", "words"), [(5432, "Open ports: 5432/tcp"), (22, "no port"), (2224, "no port")])
+def test_a_port_that_may_belong_to_a_script_has_to_be_named(port: int, words: str) -> None:
+    sockets = parse_listeners(f"tcp LISTEN 0 5 *:{port} *:*", {})
+    findings = check_clients({"n1": [build_offer("db", [VIP], ["start-db"], sockets)]}, None, {})
+    assert [words in message for message in findings.unverified] == [True]
 
 
 @pytest.mark.parametrize(

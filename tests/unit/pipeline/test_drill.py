@@ -25,7 +25,7 @@ def make_offer(name: str = "web", address: str = VIP, *ports: int, bound_to: str
         "addresses": [address],
         "has_services": bool(ports),
         "listeners": {"service": listeners} if ports else {},
-        "may_have_more": False,
+        "other_listeners": [],
     }
 
 

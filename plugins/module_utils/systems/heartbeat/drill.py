@@ -46,7 +46,10 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         Effect.RETURN: move,
         Effect.CRASH: silence,
         Effect.SILENCE: silence,
-        Effect.REJOIN: Bound(2 * keepalive_ms + move.outage_ms, format_timer("heartbeat_keepalive", keepalive_ms)),
+        Effect.REJOIN: Bound(
+            2 * keepalive_ms + move.outage_ms,
+            ", and ".join(filter(None, [format_timer("heartbeat_keepalive", keepalive_ms), restart])),
+        ),
     }
     if names:
         monitor_ms = state["timers_ms"].get("monitor_interval", _MONITOR_MS)

@@ -14,9 +14,9 @@ from typing import Optional
 
 from ...pipeline.manual_stops import check_manual_stops
 from ...pipeline.types import Health
-from ...pipeline.vips import describe_holders, list_missing_standbys
+from ...pipeline.vips import describe_holders, list_missing_standbys, list_missing_vips
 from .status import GroupStatus, Problem, Status, get_holders, get_peer_states, list_addresses, list_held_groups
-from .types import State
+from .types import Params, State
 
 
 @dataclass(frozen=True)
@@ -103,7 +103,30 @@ def check_health(states: Mapping[str, State]) -> Health:
     if len(held) > 1 and any(group.get("services") for status in statuses for group in status["groups"]):
         summary += " Only a drill shows that the services start and answer on another node."
     warnings = [*list_missing_standbys(held), *list_pauses(states)]
+    warnings += [
+        f"{host}: heartbeat does not start at boot. See heartbeat_enabled"
+        for host, state in states.items()
+        if state.get("is_disabled")
+    ]
     return Health(problems, summary, warnings).add(check_manual_stops(states))
+
+
+def list_missing(params: Params, state: State) -> list[str]:
+    """Return the declared VIPs, services and links that a running node does not have."""
+    if params["keep_config"]:
+        return []
+    groups = state["status"]["groups"]
+    missing = list_missing_vips(params["vips"], [address for group in groups for address in list_addresses(group)])
+    if all("services" in group for group in groups):
+        names = {service["name"] for group in groups for service in group["services"]}
+        # The daemon takes these scripts for addresses.
+        missing += [name for name in params["services"] if name not in {*names, "IPaddr", "IPaddr2", "IPv6addr"}]
+    if "link_devices" in state:
+        devices = [link.get("device") for link in params["links"]]
+        missing += [f"the link on {device}" for device in devices if device and device not in state["link_devices"]]
+        networks = {link.get("network") for link in params["links"]} - {None, ""}
+        missing += [f"links on {len(networks)} networks"] if len(networks) > len(state["link_devices"]) else []
+    return missing
 
 
 def list_pauses(states: Mapping[str, State]) -> list[str]:

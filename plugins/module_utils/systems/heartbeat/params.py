@@ -52,6 +52,11 @@ def parse_params(host_input: HostInput) -> Params:
         "node_name": variables["node_name"].lower(),
         "cluster_address": str(variables.get("node_cluster_address") or "").partition("/")[0],
         "vips": [address["ip"] for group in variables["vip_groups"] for address in group["addresses"]],
+        "services": [
+            str(service.get("name") if isinstance(service, dict) else service).partition("::")[0]
+            for group in variables["vip_groups"]
+            for service in group["services"]
+        ],
         "open_ports": _list_open_ports(variables),
         "present_key": find_signing_secret(present_authkeys),
         "secrets": _list_secrets(variables),

@@ -7,14 +7,17 @@ from __future__ import annotations
 import functools
 import os
 import re
+from collections.abc import Sequence
 from typing import NamedTuple, Optional, TypedDict
 
-from ...heartbeat.settings.load import local_node_name
+from ...heartbeat.settings.load import load_directory, local_node_name
+from ...heartbeat.settings.model import Group
 from ...host import network, systemd
 from ...host.files import read_text
 from ...host.listeners import build_offer, read_listeners
 from ...host.process import Run, poll
 from ...pipeline.types import StateQuery
+from .boot_units import find_boot_units
 from .config import MARK
 from .health import Expected, find_node_problems
 from .status import (
@@ -82,7 +85,13 @@ def read_state(
     groups = list_held_groups(daemon["status"]) if daemon["running"] else []
     sockets = read_listeners(run) if groups else []
     if daemon["running"]:
-        daemon["service_errors"] = _check_service_units(run, daemon["status"], installation.config_dir)
+        files = load_directory(installation.config_dir, daemon["node"])
+        daemon["service_errors"] = _check_service_units(run, daemon["status"], installation.config_dir, files.groups)
+        unit = systemd.read_unit(run, f"{installation.service_name}.service", "UnitFileState")
+        daemon["is_disabled"] = unit.get("UnitFileState") == "disabled"
+        if files.settings:
+            devices = [medium.device for medium in files.settings.media]
+            daemon["link_devices"] = sorted({*devices, *(serial.device for serial in files.settings.serials)})
     return {
         **daemon,
         "offers": [
@@ -103,7 +112,7 @@ def _is_settled(daemon: RunningState, wait_s: float) -> bool:
     return not daemon["problems"] and not any(delay is not None and delay < 1000 * wait_s for delay in delays)
 
 
-def _check_service_units(run: Run, status: Status, config_dir: str) -> list[str]:
+def _check_service_units(run: Run, status: Status, config_dir: str, groups: Sequence[Group]) -> list[str]:
     """A name without a suffix may also be a script or an agent, so only a mask counts against it."""
     names = {
         service["name"].removeprefix("systemd:") for group in status["groups"] for service in group.get("services", ())
@@ -117,7 +126,10 @@ def _check_service_units(run: Run, status: Status, config_dir: str) -> list[str]
             errors.append(f"it cannot start {name}, which is masked. Run there: systemctl unmask {name}")
         elif load_state == "not-found" and name.endswith(".service"):
             errors.append(f"it cannot start {name}, which is not installed. Install it there")
-    return errors
+    return errors + [
+        f"{unit} starts at boot, so after a reboot its service runs on two nodes. Run there: systemctl disable {unit}"
+        for unit in find_boot_units(run, config_dir, groups)
+    ]
 
 
 def _describe_manual_stop(run: Run, installation: Installation) -> str:

@@ -10,9 +10,6 @@ import pwd
 import re
 from collections.abc import Sequence
 
-from ...heartbeat.settings.model import Group
-from ...heartbeat.settings.resolve import find_boot_unit
-from ...heartbeat.settings.this_machine import ThisMachine
 from ...host import systemd
 from ...host.files import find_differing, read_text
 from ...host.process import Run
@@ -36,13 +33,6 @@ def find_missing(run: Run, config: Config, boot_units: Sequence[str]) -> list[st
     return missing + [f"{name} must not start at boot by itself" for name in boot_units]
 
 
-def find_boot_units(run: Run, config: Config, groups: Sequence[Group]) -> list[str]:
-    """Return the units that the cluster manages, and that still start at boot by themselves."""
-    machine = ThisMachine(config["config_dir"])
-    units = [find_boot_unit(service, machine, config["config_dir"]) for group in groups for service in group.services()]
-    return [name for name in dict.fromkeys([*config["service_units"], *units]) if name and _starts_at_boot(run, name)]
-
-
 def find_unknown_units(run: Run, config: Config) -> list[Unmet]:
     """Return an error for each entry of ``heartbeat_service_units`` that is not installed."""
     return [
@@ -53,14 +43,6 @@ def find_unknown_units(run: Run, config: Config) -> list[Unmet]:
         for name in config["service_units"]
         if systemd.read_unit(run, name, "LoadState").get("LoadState") == "not-found"
     ]
-
-
-def _starts_at_boot(run: Run, name: str) -> bool:
-    file_state = systemd.read_unit(run, name, "UnitFileState").get("UnitFileState")
-    # systemd generates the unit of an init script, and knows its state only when asked like this.
-    if file_state == "generated":
-        return run(["systemctl", "is-enabled", name])[0] == 0
-    return file_state in ("enabled", "enabled-runtime")
 
 
 def find_metrics_reasons(run: Run, config: Config) -> list[str]:

@@ -18,6 +18,7 @@ HEARTBEAT: System[Params, State, Values, Config, Validation] = System(
     check_configs=rules.check_configs,
     plan_change=plan.plan_change,
     check_health=health.check_health,
+    list_missing=health.list_missing,
     list_served=health.list_served,
     list_secrets=config.list_secrets,
     list_offers=lambda state: state["offers"],

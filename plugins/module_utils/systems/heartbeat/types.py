@@ -38,6 +38,8 @@ class Params(CommonParams):
     cluster_address: str
     #: the addresses of ``heartbeat_vip_groups``
     vips: list[str]
+    #: the names of its services, without arguments
+    services: list[str]
     #: the UDP ports that the role node opens; None if it does not manage the firewall
     open_ports: Optional[list[str]]
     key: str
@@ -87,6 +89,10 @@ class RunningState(_NodeState, total=False):
     peers: dict[str, str]
     #: why this node could not start a service of a group
     service_errors: list[str]
+    #: the interfaces and serial ports in its ha.cf; missing if that cannot be parsed
+    link_devices: list[str]
+    #: whether its unit is disabled at boot
+    is_disabled: bool
     status: Status
 
 

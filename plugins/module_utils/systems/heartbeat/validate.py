@@ -26,6 +26,7 @@ from ...host.network import probe_addresses
 from ...host.process import Run, read_arguments
 from ...pipeline.types import Action, Prerequisite, Unmet
 from . import support
+from .boot_units import find_boot_units
 from .changes import find_moving_addresses, find_split_brain_risks, list_new_targets
 from .config import MARK, SECRET_DIRECTIVE
 from .migration.validate import add_migration
@@ -126,7 +127,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
     old = load_directory(config["config_dir"], config["node_name"]).configuration
     running = old if old and configuration_hash(old) == daemon.configuration_hash else None
     changes = (old, new) if old and new and daemon.is_running else None
-    boot_units = support.find_boot_units(run, config, new.groups if new else ())
+    boot_units = find_boot_units(run, config["config_dir"], new.groups if new else (), config["service_units"])
     missing, metrics_reasons = support.find_missing(run, config, boot_units), support.find_metrics_reasons(run, config)
     shown_files = [entry for entry in config["daemon_files"] if not entry["path"][0].endswith("/authkeys")]
     validation: Validation = {

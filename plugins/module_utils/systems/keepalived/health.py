@@ -11,7 +11,7 @@ from ...pipeline import vips
 from ...pipeline.manual_stops import check_manual_stops
 from ...pipeline.types import Health
 from .header import OWN_TEMPLATE
-from .types import State
+from .types import Params, State
 
 
 def find_node_problems(state: State, holds: Iterable[str] = ()) -> list[str]:
@@ -80,17 +80,26 @@ def _check_nodes(states: Mapping[str, State]) -> Health:
             "instances, router id, addresses, version and advert interval were compared"
         )
     if running and not names:
-        warnings.append("not checked: keepalived runs no VRRP instance, and virtual servers are not examined")
-        return Health(problems, "keepalived runs, but no node holds an address.", warnings)
+        message = (
+            "not checked: keepalived runs no VRRP instance, and virtual servers are not examined. If that is "
+            "intended, set ha_client_ports to []"
+        )
+        return Health(problems, "keepalived runs, but no node holds an address.", [*warnings, message], [message])
     held = {node: [_describe_instance(state, name) for name in state["held_here"]] for node, state in states.items()}
     drained = [node for node, state in states.items() if state["is_in_maintenance"]]
     warnings += vips.list_missing_standbys(held, drained)
     warnings += [
         f"{node}: keepalived does not start at boot. Set keepalived_enabled to true, or start it after each boot"
         for node, state in running.items()
-        if not state["is_enabled"] and any(other["is_enabled"] for other in running.values())
+        if not state["is_enabled"]
     ]
     return Health(problems, vips.describe_holders(held, drained), warnings)
+
+
+def list_missing(params: Params, state: State) -> list[str]:
+    """Return the declared VIPs that a running node does not have in its configuration."""
+    running = [address for instance in state["instances"].values() for address in instance["addresses"]]
+    return vips.list_missing_vips(params["vips"], [*running, *state["vips"]])
 
 
 def list_ready_nodes(states: Mapping[str, State]) -> list[str]:

@@ -27,7 +27,7 @@ from .config_test import has_user, run_config_test
 from .file_rules import check_file
 from .header import parse_header
 from .listen import find_id_conflicts
-from .parser import Document, find_all, find_last, merge_blocks, parse_config
+from .parser import Document, find_all, find_last, get_value, merge_blocks, parse_config
 from .preprocessor import read_matching_files
 from .routers import list_passwords, list_vips, read_routers
 from .state import Options, find_daemon, read_options
@@ -69,7 +69,7 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
         for probe in new_addresses
         if not probe["is_local"]
     ]
-    warnings += _find_missing_scripts(wanted, config) if is_changing else []
+    warnings += check_scripts(run, wanted, config) if is_changing else []
     for message in check_services(run, config["services"] if is_changing else []):
         # In check mode, an earlier task of the play has not installed its service.
         if is_check_mode:
@@ -141,16 +141,34 @@ def _check_other_daemon(config: Config) -> list[str]:
     ]
 
 
-def _find_missing_scripts(document: Document, config: Config) -> list[str]:
-    """Keepalived ignores a check whose program it cannot find, and version 2.2 does not say so in its test."""
+def check_scripts(run: Run, document: Document, config: Config) -> list[str]:
+    """Return a warning for each check that cannot run. Version 2.2 does not find them in its own test."""
     own = [path for entry in config["support_files"] for path in entry["path"]]
-    scripts = find_all(merge_blocks(document.statements, "vrrp_script"), "script")
-    programs = [(script.location, script.value.partition(" ")[0]) for script in scripts]
-    return [
-        f"{location}: {program} is not on the node, so keepalived would ignore this check. Install it first"
-        for location, program in programs
-        if program not in own and not shutil.which(program)
-    ]
+    default_user = get_value(merge_blocks(document.statements, "global_defs"), "script_user", "root")
+    warnings = []
+    for check in find_all(document.statements, "vrrp_script"):
+        script, user = find_last(check.block, "script"), get_value(check.block, "user", default_user)
+        if script is None or (program := script.value.partition(" ")[0]) in own:
+            continue
+        path = shutil.which(program)
+        if not path:
+            advice = (
+                "is not executable. Correct its mode" if os.path.exists(program) else "is not on the node. Install it"
+            )
+            warnings.append(f"{script.location}: keepalived would ignore this check, because {program} {advice}")
+        elif not _may_execute(run, user, path):
+            warnings.append(
+                f"{script.location}: the user {user} may not run {program}, so this check cannot work. Correct the "
+                "modes of that file and its directories, or give the check another user"
+            )
+    return warnings
+
+
+def _may_execute(run: Run, user: str, path: str) -> bool:
+    """A user that the role has yet to create will have the rights of the user 'nobody'."""
+    if user == "root" or os.geteuid() or not shutil.which("runuser"):
+        return True
+    return run(["runuser", "--user", user if has_user(user) else "nobody", "--", "test", "-x", path])[0] == 0
 
 
 def list_restart_reasons(run: Run, config: Config, pid: int, config_file: str) -> list[str]:

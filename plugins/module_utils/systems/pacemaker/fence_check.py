@@ -4,7 +4,8 @@
 
 from __future__ import annotations
 
-from typing import Optional
+from collections.abc import Mapping
+from typing import NamedTuple, Optional
 from xml.etree.ElementTree import Element
 
 from ...pipeline.types import Findings
@@ -20,18 +21,23 @@ _TIMEOUT_S = 20
 _HIDDEN_VALUE = "lrm://"
 
 
-def check_fence_devices(cli: Cli, state: State) -> Findings:
-    """Find the peers that this node could not fence. That is an error if no third node could do it.
+class FenceCheck(NamedTuple):
+    """What one node finds."""
 
-    Raises HostError.
-    """
+    #: peer -> why this node could not fence it
+    failures: dict[str, str]
+    warnings: list[str]
+
+
+def check_fence_devices(cli: Cli, state: State) -> FenceCheck:
+    """Find the peers that this node could not fence. Raises HostError."""
     own_name, online = get_own_name(state), [name for name, node in state["nodes"].items() if node["online"]]
     if not state["fencing"]["enabled"] or own_name not in online or state["maintenance_mode"]:
-        return Findings()
+        return FenceCheck({}, [])
     cib = cli.query_cib()
     targets = find_existing_objects(cib).fence_devices
     elements = {get_id(resource): resource for resource in find_resources(cib)}
-    failures, warnings, answers = [], [], dict[str, Optional[bool]]()
+    failures, warnings, answers = {}, [], dict[str, Optional[bool]]()
     for peer in (name for name in online if name != own_name):
         devices = [
             name
@@ -42,14 +48,25 @@ def check_fence_devices(cli: Cli, state: State) -> Findings:
         if not devices or any(answers[name] for name in devices):
             continue
         if unknown := [name for name in devices if answers[name] is None]:
-            warnings.append(f"not checked whether this node can fence {peer} with {', '.join(unknown)}")
+            warnings.append(f"{own_name}: not checked whether this node can fence {peer} with {', '.join(unknown)}")
         else:
-            failures.append(
+            failures[peer] = (
                 f"this node cannot fence {peer}: it gets no answer from {', '.join(devices)}. Check the network to "
                 "that device, and that this node has its agent and the files that its parameters name"
             )
-    errors, warnings = (failures, warnings) if len(online) == 2 else ([], [*failures, *warnings])
-    return Findings(errors=errors, warnings=[f"{own_name}: {text}" for text in warnings])
+    return FenceCheck(failures, warnings)
+
+
+def judge_fence_failures(states: Mapping[str, State]) -> Findings:
+    """Judge the failures of all running nodes. One is an error if no other node could fence that peer either."""
+    errors: list[str] = []
+    warnings: list[str] = []
+    for host, state in states.items():
+        for peer, message in state["fence_failures"].items():
+            fencers = [other for other in states.values() if get_own_name(other) != peer]
+            has_fencer = any(peer not in other["fence_failures"] for other in fencers)
+            (warnings if has_fencer else errors).append(f"{host}: {message}")
+    return Findings(errors, warnings)
 
 
 def _ask_device(cli: Cli, device: Element) -> Optional[bool]:

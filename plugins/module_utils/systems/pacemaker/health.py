@@ -16,9 +16,10 @@ from .corosync import qdevice
 from .corosync.changes import compare_keys
 from .corosync.parser import get_link_port, get_number, index_nodes
 from .daemons import RESTART_COMMAND
+from .fence_check import judge_fence_failures
 from .serving import check_declared_resources, check_local_resources, list_available_nodes, list_leftovers
 from .state import list_own_addresses, list_own_names
-from .types import Failure, Finding, State, Status
+from .types import Failure, Finding, Params, State, Status
 
 #: The kinds of findings that a caller may tolerate. A missing node or quorum is never tolerated.
 KINDS = ("resources", "fencing", "corosync", "device", "failures", "maintenance", "probes", "takeover")
@@ -121,7 +122,22 @@ def check_health(states: Mapping[str, State]) -> Health:
     }
     lost_redundancy = dict.fromkeys(message for state in running.values() for message in state["lost_redundancy"])
     warnings = [*lost_redundancy, *list_stopped_helpers(states), *group_by_message(not_checked)]
-    return Health(problems, _summarize(states), warnings).add(check_manual_stops(states))
+    warnings += [
+        f"{host}: Pacemaker does not start at boot. See pacemaker_enabled"
+        for host, state in running.items()
+        if not state["units"]["pacemaker"]["is_enabled"]
+    ]
+    health = Health(problems, _summarize(states), warnings)
+    return health.add(check_manual_stops(states)).add(judge_fence_failures(running))
+
+
+def list_missing(params: Params, state: State) -> list[str]:
+    """Return the declared links that a running node does not have. The node compares the resources itself."""
+    node = index_nodes(state["corosync"]["loaded"]).get(state["corosync"]["id"])
+    declared = [address for address in params["addresses"] if address]
+    if node is None or len(declared) <= len(node.addresses):
+        return []
+    return [f"the link at {address}" for address in declared if address not in node.addresses.values()]
 
 
 def list_stopped_helpers(states: Mapping[str, State]) -> list[str]:

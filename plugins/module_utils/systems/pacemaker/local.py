@@ -26,11 +26,16 @@ def read_local_resources(
     boot_mounts = parse_boot_mounts(read_text("/etc/fstab"))
     primitives = list_primitives(resources)
     units = {
-        name: systemd.read_unit(run, name, "LoadState", "ActiveState", "UnitFileState")
+        name: systemd.read_unit(run, name, "LoadState", "ActiveState", "UnitFileState", "TriggeredBy")
         for name in {primitive.unit for primitive in primitives if primitive.unit}
     }
+    triggers = {name: systemd.list_boot_triggers(run, unit) for name, unit in units.items()}
+    # A socket or a timer that is a resource itself is disabled like any other unit.
+    triggers = {name: [trigger for trigger in own if trigger not in units] for name, own in triggers.items()}
     return {
-        primitive.name: describe_resource(primitive, units.get(primitive.unit, {}), links, boot_mounts)
+        primitive.name: describe_resource(
+            primitive, units.get(primitive.unit, {}), links, boot_mounts, triggers.get(primitive.unit, ())
+        )
         for primitive in primitives
     }
 
@@ -66,7 +71,11 @@ def parse_boot_mounts(fstab: str) -> list[str]:
 
 
 def describe_resource(
-    primitive: Primitive, unit: systemd.Unit, links: Sequence[network.Link], boot_mounts: Sequence[str]
+    primitive: Primitive,
+    unit: systemd.Unit,
+    links: Sequence[network.Link],
+    boot_mounts: Sequence[str],
+    boot_triggers: Sequence[str] = (),
 ) -> LocalResource:
     """Return what a node has of one primitive. ``unit`` is empty if the primitive is not a unit."""
     is_active: Optional[bool] = None
@@ -87,6 +96,7 @@ def describe_resource(
         missing=_find_missing_part(primitive, unit, link),
         is_active=is_active,
         is_enabled=is_exclusive and unit.get("UnitFileState") == "enabled",
+        boot_triggers=list(boot_triggers) if is_exclusive else [],
         boot_mount=primitive.mount_point if is_exclusive and primitive.mount_point in boot_mounts else "",
         dead_interface=link["ifname"] if link and "LOWER_UP" not in link.get("flags", ()) else "",
     )

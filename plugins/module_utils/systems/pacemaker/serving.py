@@ -49,6 +49,8 @@ def check_local_resources(state: State) -> Iterator[Finding]:
                 f"{local['unit']} starts at boot, so after a reboot {name} runs twice. "
                 f"Run 'systemctl disable {local['unit']}' on this node",
             )
+        if local["boot_triggers"]:
+            yield Finding("takeover", describe_boot_triggers(name, local))
         if local["boot_mount"]:
             yield Finding("takeover", describe_boot_mount(name, local))
         if local["is_active"] is not None and local["is_active"] != is_holder and _is_managed(state, resource):
@@ -79,6 +81,15 @@ def describe_boot_mount(name: str, local: LocalResource) -> str:
     return (
         f"/etc/fstab mounts {local['boot_mount']} at boot, so after a reboot {name} is mounted on two nodes, "
         "which destroys its data. Remove that line, or add the option noauto"
+    )
+
+
+def describe_boot_triggers(name: str, local: LocalResource) -> str:
+    """Return what to do about a socket, path or timer unit. The role does not disable it: the service may need it."""
+    units = " ".join(local["boot_triggers"])
+    return (
+        f"{units} is enabled, and can start {name} while another node runs it. Run 'systemctl disable --now {units}' "
+        "on this node. If the service needs that unit, make it a resource of the same group"
     )
 
 
@@ -141,7 +152,14 @@ def check_failover(cli: Cli, state: State) -> Findings:
         *stranded,
         *(name for key in stranded if key in state["local"] for name in state["local"][key]["containers"]),
     }
-    chosen_bans = _list_chosen_bans(cib)
+    # A ban that a move has left is easily forgotten. It is no decision to do without a standby.
+    moves_left = {ban["id"]: ban["resource"] for ban in state["bans"] if ban["id"].startswith("cli-ban-")}
+    message += "".join(
+        f". A move has left the ban {ban}: run steadfast.ha.pacemaker_clear -e resource={resource}"
+        for ban, resource in moves_left.items()
+        if resource in names
+    )
+    chosen_bans = _list_chosen_bans(cib) - set(moves_left)
     banned = {ban["node"] for ban in state["bans"] if ban["resource"] in names and ban["id"] in chosen_bans}
     has_standby = state["symmetric"] and set(list_available_nodes(state)) - banned - {own_name}
     return Findings(errors=[message]) if has_standby else Findings(warnings=[message])

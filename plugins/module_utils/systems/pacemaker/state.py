@@ -74,7 +74,7 @@ def read_state(cli: Cli, layout: Layout) -> State:
         "stopped_helpers": {
             service: warning
             for service in helpers
-            if (warning := systemd.describe_manual_stop(cli.run, layout["services"][service]))
+            if (warning := systemd.describe_manual_stop(cli.run, layout["services"][service], may_fail=True))
         },
         "units": {
             service: {"pid": systemd.get_main_pid(unit), "is_enabled": unit.get("UnitFileState") == "enabled"}
@@ -87,6 +87,7 @@ def read_state(cli: Cli, layout: Layout) -> State:
         "problems": [],
         "notes": [],
         "lost_redundancy": [],
+        "fence_failures": {},
     }
 
 

@@ -9,7 +9,7 @@ from ...pipeline.types import Arguments, StateQuery
 from .checks import check_configs
 from .config import BOOT_DELAY, COROSYNC_CONF, ENVIRONMENT, LINK_AGENT, LINK_FENCE_AGENT, list_secrets, render_config
 from .drill import describe_drill
-from .health import check_health, list_served_addresses
+from .health import check_health, list_missing, list_served_addresses
 from .params import parse_params
 from .plan import plan_change
 from .types import Params
@@ -42,6 +42,7 @@ PACEMAKER = System(
     check_configs=check_configs,
     plan_change=plan_change,
     check_health=check_health,
+    list_missing=list_missing,
     list_served=list_served_addresses,
     list_secrets=list_secrets,
     list_offers=lambda state: state["offers"],

@@ -253,6 +253,8 @@ class LocalResource(TypedDict):
     is_active: Optional[bool]
     #: whether the unit starts at boot, although not all nodes may run it
     is_enabled: bool
+    #: the same for the socket, path and timer units that start it
+    boot_triggers: list[str]
     #: its mount point if /etc/fstab mounts that at boot, or ''
     boot_mount: str
     #: the interface of its address if that has no carrier, or ''
@@ -281,6 +283,8 @@ class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'r
     host_name: str
     #: redundancy that an operator has given up
     lost_redundancy: list[str]
+    #: peer -> why this node could not fence it
+    fence_failures: dict[str, str]
     #: tolerated findings, and constraints that moves have left
     notes: list[str]
 

@@ -36,7 +36,7 @@ from .corosync.parser import Keys, find_value_line, list_nodes, parse_config
 from .layout import get_pcs_tokens_path
 from .local import read_local_resources
 from .password import read_password_hash, verify_password
-from .serving import describe_boot_mount
+from .serving import describe_boot_mount, describe_boot_triggers
 from .types import Config, Validation
 
 #: the time, level and subsystem of a log line, and the line that follows each error
@@ -256,6 +256,8 @@ def _validate_local_resources(cli: Cli, config: Config, validation: Validation) 
             validation["enabled_units"].append(resource["unit"])
         if resource["is_active"] and not primitive.is_cloned:
             validation["active_resources"].append(primitive.name)
+        if resource["boot_triggers"]:
+            validation["errors"].append(describe_boot_triggers(primitive.name, resource))
         if resource["boot_mount"]:
             validation["errors"].append(describe_boot_mount(primitive.name, resource))
 

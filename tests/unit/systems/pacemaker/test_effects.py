@@ -243,7 +243,8 @@ def test_the_address_of_another_machine_is_noticed() -> None:
 
 
 @pytest.mark.parametrize(
-    ("cause", "is_error"), [("capacity", True), ("ping", True), ("ban", False), ("standby", False)]
+    ("cause", "is_error"),
+    [("capacity", True), ("ping", True), ("ban", False), ("cli-ban-app", True), ("standby", False)],
 )
 def test_a_missing_standby_is_an_error_unless_it_was_given_up(
     cause: str, is_error: bool, serving: Element, programs: Cli, monkeypatch: pytest.MonkeyPatch
@@ -263,13 +264,13 @@ def test_a_missing_standby_is_an_error_unless_it_was_given_up(
         state["nodes"]["db2"]["standby"] = True
         with pytest.raises(ValidationError, match="db1 runs app, and all other nodes are"):
             operations.plan_standby("db1", state, enable=True)
-    elif cause == "ban":
+    elif cause in ("ban", "cli-ban-app"):
         SubElement(constraints, "rsc_location", id=cause, rsc="app", node="db2", score="-INFINITY")
     else:
         rule = SubElement(
             SubElement(constraints, "rsc_location", id=cause, rsc="app"), "rule", id="a", score="-INFINITY"
         )
         SubElement(rule, "expression", id="b", attribute="pingd", operation="not_defined")
-    state["bans"] = [{"id": cause, "resource": "app", "node": "db2"}] if cause in ("ban", "ping") else []
+    state["bans"] = [{"id": cause, "resource": "app", "node": "db2"}] if cause in ("ban", "cli-ban-app", "ping") else []
     findings = check_failover(programs, state)
     assert (len(findings.errors), len(findings.warnings)) == (is_error, not is_error)

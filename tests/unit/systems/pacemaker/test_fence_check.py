@@ -8,9 +8,9 @@ from collections.abc import Sequence
 from typing import Optional
 
 import pytest
-from module_utils.pipeline.types import Findings
 from module_utils.systems.pacemaker.cli import Cli
-from module_utils.systems.pacemaker.fence_check import check_fence_devices
+from module_utils.systems.pacemaker.fence_check import FenceCheck, check_fence_devices
+from module_utils.systems.pacemaker.health import check_health
 from pacemaker_simulator import Simulator
 
 CIB = """<cib><configuration><resources><primitive id="power" class="stonith" type="{agent}">
@@ -21,7 +21,7 @@ CIB = """<cib><configuration><resources><primitive id="power" class="stonith" ty
 
 def check(
     nodes: int, exit_code: int, agent: str = "fence_apc", password: str = "secret", rule: str = ""
-) -> tuple[Findings, list[tuple[Sequence[str], Optional[str]]]]:
+) -> tuple[FenceCheck, list[tuple[Sequence[str], Optional[str]]]]:
     """Return the findings of db1, and each call of an agent with its input."""
     calls = []
 
@@ -39,19 +39,24 @@ def check(
 
 def test_the_agent_runs_once_and_gets_its_password_on_standard_input() -> None:
     findings, calls = check(3, 0)
-    assert [*findings.errors, *findings.warnings] == []
+    assert findings == ({}, [])
     assert calls == [(["timeout", "20", "/usr/sbin/fence_apc"], "password=secret\naction=monitor\n")]
 
 
-@pytest.mark.parametrize(("nodes", "errors", "warnings"), [(2, 1, 0), (3, 0, 2)])
-def test_a_device_without_an_answer_is_an_error_only_in_a_pair(nodes: int, errors: int, warnings: int) -> None:
-    findings, _calls = check(nodes, 1)
-    assert (len(findings.errors), len(findings.warnings)) == (errors, warnings)
-    assert "cannot fence db2: it gets no answer from power" in [*findings.errors, *findings.warnings][0]
+@pytest.mark.parametrize(
+    ("nodes", "failing", "errors", "warnings"), [(2, ["db1"], 1, 0), (3, ["db1"], 0, 1), (3, ["db1", "db3"], 2, 0)]
+)
+def test_a_node_that_no_peer_can_fence_is_an_error(nodes: int, failing: list[str], errors: int, warnings: int) -> None:
+    states = Simulator(nodes).check().states
+    for host in failing:
+        states[host]["fence_failures"] = {"db2": check(nodes, 1)[0].failures["db2"]}
+    health = check_health(states)
+    assert (len(health.problems), len(health.warnings)) == (errors, warnings)
+    assert "db1: this node cannot fence db2: it gets no answer from power" in [*health.problems, *health.warnings][0]
 
 
 @pytest.mark.parametrize("device", [{"agent": "external/ipmi"}, {"password": "lrm://"}, {"rule": '<rule id="r"/>'}])
 def test_a_device_that_only_the_fencer_can_run_is_named_as_not_checked(device: dict[str, str]) -> None:
     findings, calls = check(2, 1, **device)
-    assert (list(findings.errors), calls) == ([], [])
+    assert (list(findings.failures), calls) == ([], [])
     assert findings.warnings == ["db1: not checked whether this node can fence db2 with power"]

@@ -43,7 +43,11 @@ def judge(new_cib: Element, make: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
             status = {"agent": primitive.agent, "nodes": ["db1"], "active": True, "managed": True, "target_role": ""}
             state["resources"][primitive.name] = {**FLAGS, **status, "parent": "", **facts.get("status", {})}
             state["local"][primitive.name] = local.describe_resource(
-                primitive, unit if primitive.unit else {}, [link], mounts
+                primitive,
+                unit if primitive.unit else {},
+                [link],
+                mounts,
+                facts.get("triggers", []) if primitive.unit else [],
             )
         state["nodes"]["db2"].update(facts.get("db2", {}))
         state["corosync"].update(facts.get("corosync", {}))
@@ -61,6 +65,7 @@ def judge(new_cib: Element, make: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
         ("db2", {"unit": {"UnitFileState": "enabled"}}, "Run 'systemctl disable nginx.service'"),
         ("db2", {"unit": {"ActiveState": "active"}}, "nginx.service is active on this node, but Pacemaker runs"),
         ("db1", {"unit": {"ActiveState": "failed"}}, "nginx.service is not active"),
+        ("db2", {"triggers": ["nginx.socket"]}, "Run 'systemctl disable --now nginx.socket'"),
         ("db2", {"has_vip": True}, "192.0.2.100 is active on this node"),
         ("db1", {"has_vip": False}, "192.0.2.100 is not active"),
         ("db2", {"unit": {"LoadState": "not-found"}}, "cannot start web-server: the unit nginx.service is not"),
