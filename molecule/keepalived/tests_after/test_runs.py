@@ -36,9 +36,10 @@ def test_a_wrong_template_changes_nothing(runs: Runs) -> None:
 def test_a_run_after_failovers_changes_nothing(runs: Runs, is_full: bool) -> None:
     plays = runs.side_effects(PLAY)
     assert plays[1].changed == plays[-1].changed == ()
-    # A reload and one after drills; in the full list a restart, its way back, one beside a drained node, two for a node
-    # that was set up by hand, two about firewalls, one more address, its way back, and one after the game day.
-    assert len(plays) == (12 if is_full else 2)
+    # A reload and one after drills; in the full list a restart, its way back, one beside a drained node, two about
+    # weights, two for a node that was set up by hand, two about firewalls, one more address, its way back, and one
+    # after the game day.
+    assert len(plays) == (14 if is_full else 2)
 
 
 @pytest.mark.full_list
