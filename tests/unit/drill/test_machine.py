@@ -369,3 +369,10 @@ def test_a_series_that_ends_early_names_the_drills_that_were_not_held() -> None:
     healthy = Assessment(holders=["n1"], profile=PROFILE)
     machine = World(assessments=[healthy, healthy, Assessment(node_problems=["n1 is down"])]).play()
     assert find_failure(machine).endswith("Not measured: 'The serving node is cut off', 'Return of the lost node'.")
+
+
+def test_the_cluster_forgets_a_check_that_has_timed_out_because_its_daemon_was_frozen() -> None:
+    world = World(replace(PROFILE, cleanup_command="echo forget; false"))
+    world.play(drills=group_steps([{"fault": "freeze", "target": "other"}]))
+    commands = {host: request.node.get("heal_command") for host, request in world.requests if request.node}
+    assert subprocess.check_output(["sh", "-c", str(commands["n2"])], text=True) == "forget\n"

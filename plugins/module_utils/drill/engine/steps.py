@@ -110,8 +110,7 @@ def plan_steps(
             seconds = max(seconds, _DEFAULT_S if is_healed else _UNTIL_RETURN_S)
         if cluster.profile and step["fault"] in ("service_stop", "service_start"):
             options.update(_build_start_options(cluster.profile, options.get("unit", "")))
-        is_recorded = effect in (Effect.SERVICE, Effect.FULL_DISK)
-        cleanup = cluster.profile.cleanup_command if cluster.profile and is_recorded else ""
+        cleanup = _build_cleanup_command(cluster.profile, effect)
         max_seconds = step.get("max_seconds") or settings.max_downtime or round(seconds)
         lasts = step["fault"] not in (*RETURNS, "process_kill", "reboot")
         failover_ms = bound.delay_ms + bound.outage_ms if bound else 0
@@ -213,6 +212,14 @@ def _classify(
     if step["fault"] in ("service_stop", "process_kill", "freeze") and not is_own_unit:
         return Effect.SERVICE
     return Effect.SILENCE if options.get("method") == "forced" else _EFFECTS.get(step["fault"])
+
+
+def _build_cleanup_command(profile: Optional[Profile], effect: Optional[Effect]) -> str:
+    command = profile.cleanup_command if profile else ""
+    if command and effect is Effect.HANG:
+        # A check that was frozen with its daemon times out. If the node was fenced instead, its daemon may not be back.
+        return f"{command} || true"
+    return command if effect in (Effect.SERVICE, Effect.FULL_DISK) else ""
 
 
 def _build_start_options(profile: Profile, unit: str) -> FaultOptions:
