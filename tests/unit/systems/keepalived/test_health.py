@@ -31,7 +31,7 @@ def make_state(role: str, addresses: tuple[str, ...] = (VIP,), seconds: int = 1,
     settings = {"virtual_router_id": 51, "version": 2, "advert_interval": seconds}
     instances = {"web": {"state": role, "addresses": list(addresses), **settings}}
     running = {"running": True, "problems": [], "shared_hash": "1", "held_here": ["web"] if role == "master" else []}
-    return {**make_idle("n1"), **running, "instances": instances, **changes}
+    return {**make_idle("n1"), **running, "is_enabled": True, "instances": instances, **changes}
 
 
 def test_a_dump_is_read() -> None:
@@ -176,3 +176,8 @@ def test_a_group_without_instances_is_not_called_ready() -> None:
 )
 def test_the_file_and_the_id_of_a_daemon_follow_from_its_arguments(arguments: list[str], path: str) -> None:
     assert state.parse_options([*arguments, "-i", "left"], PATH) == state.Options(path, "left")
+
+
+def test_a_daemon_that_does_not_start_at_boot_is_a_warning_also_if_none_does() -> None:
+    states = {"n1": make_state("master", is_enabled=False), "n2": make_state("backup", is_enabled=False)}
+    assert ["does not start at boot" in warning for warning in health.check_health(states).warnings] == [True, True]
