@@ -15,3 +15,4 @@ bugfixes:
   - heartbeat, keepalived, pacemaker - verify fails if the nodes lack a declared VIP, service or link.
   - all systems - verify warns of a daemon that does not start at boot.
   - pacemaker - the client of the quorum device also stays stopped if its stop has ended with an error.
+  - keepalived - a first IPv6 address in a running instance no longer stops the run half-way. The plan names the interruption.

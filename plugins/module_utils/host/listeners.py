@@ -49,6 +49,8 @@ class Offer(TypedDict):
     listeners: dict[str, list[Listener]]
     #: other TCP sockets at these addresses, if they may belong to a service under a name that is not known
     other_listeners: list[Listener]
+    #: the TCP ports of other sockets that are bound to other addresses
+    ports_elsewhere: list[int]
 
 
 def read_listeners(run: Run) -> list[Listener]:
@@ -108,6 +110,7 @@ def build_offer(name: str, addresses: Collection[str], services: Collection[str]
     names = {service.rpartition(":")[2].rpartition("/")[2].removesuffix(".service") for service in services}
     listeners: dict[str, list[Listener]] = {}
     others: list[Listener] = []
+    elsewhere: list[Listener] = []
     for listener in sockets:
         owners = [name for name in sorted(names) if {name, name[:_PROCESS_NAME_LENGTH]} & set(listener["owners"])]
         if not owners and listener["protocol"] == "tcp" and listener["address"] in addresses:
@@ -115,13 +118,15 @@ def build_offer(name: str, addresses: Collection[str], services: Collection[str]
         if owners and listener not in listeners.get(owners[0], ()):
             listeners.setdefault(owners[0], []).append(listener)
         elif not owners and listener["protocol"] == "tcp" and listener["port"] not in _NODE_PORTS:
-            others += [listener] if any(is_listening_at(listener, address) for address in addresses) else []
+            is_at_vip = any(is_listening_at(listener, address) for address in addresses)
+            (others if is_at_vip else elsewhere).append(listener)
     return {
         "name": name,
         "addresses": list(addresses),
         "has_services": bool(services),
         "listeners": listeners,
         "other_listeners": [] if names <= listeners.keys() else others,
+        "ports_elsewhere": sorted({listener["port"] for listener in elsewhere}),
     }
 
 

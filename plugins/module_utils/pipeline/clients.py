@@ -148,11 +148,15 @@ def _list_sockets_at_vips(offer: Offer) -> list[Listener]:
     return [entry for entry in sockets if any(is_listening_at(entry, vip) for vip in offer["addresses"])]
 
 
+def list_web_sockets(offer: Offer) -> list[Listener]:
+    """Return the web ports at the VIPs if no service has a socket there: a script is not called like its program."""
+    others = [] if _list_sockets_at_vips(offer) else offer["other_listeners"]
+    return [entry for entry in others if entry["port"] in _WEB_PORTS]
+
+
 def _choose_listeners(offer: Offer) -> Mapping[str, Sequence[Listener]]:
-    """A script or an agent is not called like its program. Then the web server at the VIP is taken for its service."""
-    if _list_sockets_at_vips(offer):
-        return offer["listeners"]
-    return {offer["name"]: [entry for entry in offer["other_listeners"] if entry["port"] in _WEB_PORTS]}
+    web_sockets = list_web_sockets(offer)
+    return {offer["name"]: web_sockets} if web_sockets else offer["listeners"]
 
 
 def _may_ask(listener: Listener) -> bool:
@@ -206,7 +210,8 @@ def _check_sockets(holder: str, offer: Offer) -> Findings:
     if not sockets:
         message = (
             f"{vips} has a service or a check, but on {holder} no port for clients was found at that address. If one "
-            f"should be open, look at the service. Otherwise name the ports in {VARIABLE}, or set it to []"
+            f"should be open, see where the service listens (ss -ltnp). Otherwise name the ports in {VARIABLE}, "
+            "or set it to []"
         )
         return Findings(warnings=[message], unverified=[message])
     places = ", ".join(f"{name} on {_format_endpoint(entry['address'], entry['port'])}" for name, entry in sockets)

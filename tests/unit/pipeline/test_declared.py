@@ -21,7 +21,8 @@ from pacemaker_simulator import Simulator
     [
         ({"links": [{"device": "eth0"}]}, []),
         ({"links": [{"device": "eth0"}, {"device": "eth1"}]}, ["the link on eth1"]),
-        ({"links": [{"network": "10.0.0.0/24"}, {"network": "10.1.0.0/24"}]}, ["links on 2 networks"]),
+        ({"links": [{"network": "10.0.0.0/24"}, {"network": "10.1.0.0/24"}]}, ["the link in 10.1.0.0/24"]),
+        ({"links": [{"network": "10.0.0.0/24"}, {"network": "fd00::/64"}]}, []),
         (
             {"vip_groups": [{"node": "n1", "addresses": [{"ip": "192.0.2.77"}], "services": ["nginx", "app::1"]}]},
             ["192.0.2.77", "nginx"],
@@ -31,6 +32,7 @@ from pacemaker_simulator import Simulator
 def test_heartbeat(variables: Any, missing: list[str]) -> None:
     pair = Pair(**variables)
     state: Any = {**pair.states["n1"], "link_devices": ["eth0"]}
+    state["interfaces"] = {"eth0": [{"address": "10.0.0.1"}, {"address": "fd00::1"}], "eth1": [{"address": "10.1.0.1"}]}
     state["status"]["groups"][0]["services"] = [{"name": "app"}]
     assert heartbeat.list_missing(pair.start_run().parse_params("n1"), state) == missing
 

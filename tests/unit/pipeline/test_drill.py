@@ -26,6 +26,7 @@ def make_offer(name: str = "web", address: str = VIP, *ports: int, bound_to: str
         "has_services": bool(ports),
         "listeners": {"service": listeners} if ports else {},
         "other_listeners": [],
+        "ports_elsewhere": [],
     }
 
 

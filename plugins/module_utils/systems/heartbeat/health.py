@@ -8,6 +8,7 @@ and while a drill has taken another node out. ``check_health`` has the rules for
 
 from __future__ import annotations
 
+import ipaddress
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
@@ -124,9 +125,17 @@ def list_missing(params: Params, state: State) -> list[str]:
     if "link_devices" in state:
         devices = [link.get("device") for link in params["links"]]
         missing += [f"the link on {device}" for device in devices if device and device not in state["link_devices"]]
-        networks = {link.get("network") for link in params["links"]} - {None, ""}
-        missing += [f"links on {len(networks)} networks"] if len(networks) > len(state["link_devices"]) else []
+        networks = [link["network"] for link in params["links"] if link.get("network") and not link.get("device")]
+        missing += [f"the link in {network}" for network in networks if not _has_link_in(state, network)]
     return missing
+
+
+def _has_link_in(state: State, network: str) -> bool:
+    addresses = [entry["address"] for device in state["link_devices"] for entry in state["interfaces"].get(device, ())]
+    try:
+        return any(ipaddress.ip_address(own) in ipaddress.ip_network(network, strict=False) for own in addresses)
+    except ValueError:
+        return False
 
 
 def list_pauses(states: Mapping[str, State]) -> list[str]:

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Optional
 
 from ...pipeline.types import Action
-from .checks import describe_checks
+from .checks import describe_checks, list_sections
 from .parser import Document, Statement, find_all, merge_blocks
 from .routers import Router, read_routers
 from .types import Change
@@ -38,6 +38,7 @@ def decide_change(running: Optional[Running], wanted: Document) -> Change:
             synchronized_changes=[],
             removed=[],
             newly_checked=[],
+            regrouped=[],
         )
     old_routers, unreadable = read_routers(running.document)
     new_routers = read_routers(wanted)[0]
@@ -55,11 +56,16 @@ def decide_change(running: Optional[Running], wanted: Document) -> Change:
     risks = _describe([(old, list_protocol_differences(old, new)) for old, new in pairs])
     if action != "none":
         risks += [f"the running configuration cannot be compared ({entry})" for entry in unreadable]
+    regrouped = _list_regrouped(wanted, {new["name"] for _old, new in pairs})
     return {
         "action": action,
+        "regrouped": regrouped,
         "reasons": restart_reasons or reload_reasons,
         "split_brain_risks": risks,
-        "synchronized_changes": _describe([(old, list_advert_differences(old, new)) for old, new in pairs]),
+        "synchronized_changes": [
+            *_describe([(old, list_advert_differences(old, new)) for old, new in pairs]),
+            *(f"the sync group of {name} gets a new instance" for name in regrouped),
+        ],
         "removed": sorted(_list_forwardings(running.document) - _list_forwardings(wanted)),
         "newly_checked": [
             old["name"]
@@ -67,6 +73,15 @@ def decide_change(running: Optional[Running], wanted: Document) -> Change:
             if describe_checks(wanted, new["name"]) - describe_checks(running.document, old["name"])
         ],
     }
+
+
+def _list_regrouped(wanted: Document, kept_names: set[str]) -> list[str]:
+    """A new instance follows its sync group. Loaded on a backup alone, it would never get a master."""
+    return [
+        name
+        for name in sorted(kept_names)
+        if any(entry.value not in kept_names for entry in find_all(list_sections(wanted, name), "vrrp_instance"))
+    ]
 
 
 def _list_forwardings(document: Document) -> set[str]:

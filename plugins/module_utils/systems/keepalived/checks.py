@@ -9,6 +9,8 @@ from .parser import Document, Statement, find_all, get_value, merge_blocks, walk
 
 #: the name of the ``track_file`` that drains a node
 _MAINTENANCE_SWITCH = "steadfast_maintenance"
+#: begins the name of the role's check for another master, which says nothing about a service
+ARP_CHECK = "arp_check_"
 #: the settings of a check that can make it fail on a healthy node
 _DECIDING = ("script", "user", "timeout", "process", "quorum", "quorum_max", "file", "neighbor_ip", "source_ip")
 #: the block that tracks something -> the block that defines it, and the keyword there that names the program
@@ -45,7 +47,7 @@ def find_unchecked_instances(document: Document) -> list[str]:
         "whose service is dead. If a service runs there, add a check: keepalived_scripts and track_scripts"
         for instance in instances
         if not any(
-            entry.keyword != _MAINTENANCE_SWITCH
+            entry.keyword != _MAINTENANCE_SWITCH and not entry.keyword.startswith(ARP_CHECK)
             for section in list_sections(document, instance.value)
             for keyword in TRACKED
             for entry in merge_blocks(section.block, keyword)
@@ -102,6 +104,7 @@ def list_checked_names(document: Document, instance: str) -> list[str]:
     for keyword, (definition, setting) in _WATCHERS.items():
         sections = list_sections(document, instance)
         tracked = {entry.keyword for section in sections for entry in merge_blocks(section.block, keyword)}
+        tracked = {name for name in tracked if not name.startswith(ARP_CHECK)}
         for check in find_all(document.statements, definition):
             lines = find_all(check.block, setting) if check.value in tracked else []
             for program, *arguments in (line.value.split() or [""] for line in lines):

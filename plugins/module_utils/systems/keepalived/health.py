@@ -6,10 +6,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from ...host.listeners import is_listening_at
+from ...host.listeners import Offer, is_listening_at
 from ...pipeline import vips
+from ...pipeline.clients import list_web_sockets
 from ...pipeline.manual_stops import check_manual_stops
 from ...pipeline.types import Health
+from .checks import ARP_CHECK
 from .header import OWN_TEMPLATE
 from .types import Params, State
 
@@ -44,7 +46,7 @@ def find_node_problems(state: State, holds: Iterable[str] = ()) -> list[str]:
 
 def _is_waiting(state: State) -> bool:
     """Return whether only ``arp_check`` keeps the node in the state fault. It does what it should then."""
-    return bool(state["failed_scripts"]) and all(name.startswith("arp_check_") for name in state["failed_scripts"])
+    return bool(state["failed_scripts"]) and all(name.startswith(ARP_CHECK) for name in state["failed_scripts"])
 
 
 def check_health(states: Mapping[str, State]) -> Health:
@@ -121,6 +123,7 @@ def _check_standby(node: str, states: Mapping[str, State]) -> Iterator[str]:
     """
     held = {offer["name"]: offer for state in states.values() for offer in state["offers"]}
     for offer in states[node]["standby_offers"] if not states[node]["is_in_maintenance"] else ():
+        yield from _check_web_ports(node, offer, held[offer["name"]]) if offer["name"] in held else ()
         for service, sockets in offer["listeners"].items():
             at_master = held[offer["name"]]["listeners"].get(service, []) if offer["name"] in held else []
             missing = [
@@ -134,6 +137,18 @@ def _check_standby(node: str, states: Mapping[str, State]) -> Iterator[str]:
                     f"{node} could not serve {offer['name']}: {service} does not listen at {', '.join(missing)} there. "
                     "Let it listen on all addresses, as on the master"
                 )
+
+
+def _check_web_ports(node: str, offer: Offer, at_master: Offer) -> Iterator[str]:
+    """The same for a script that does not name its service. A stopped web server may start with the VIP."""
+    ports = {entry["port"] for entry in list_web_sockets(at_master)}
+    sockets = [*offer["other_listeners"], *(entry for entries in offer["listeners"].values() for entry in entries)]
+    if ports.isdisjoint(entry["port"] for entry in sockets):
+        for port in sorted(ports.intersection(offer["ports_elsewhere"])):
+            yield (
+                f"{node} could not serve {offer['name']}: port {port} is not open at its addresses there. "
+                "Let the web server listen on all addresses, as on the master"
+            )
 
 
 def list_served(state: State) -> list[str]:

@@ -250,7 +250,8 @@ def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool
     addresses = [address for name in held if name not in ending for address in state["instances"][name]["addresses"]]
     lost = [*ending, *(address for address in addresses if address not in wanted), *validation["removed"] * bool(held)]
     effects = [f"{', '.join(lost)} ends"] if lost else []
-    moving = [name for name in held if name not in ending] if validation["action"] == "restart" else []
+    released = held if validation["action"] == "restart" else validation["regrouped"]
+    moving = [name for name in held if name in released and name not in ending]
     if moving:
         is_interrupted = is_all_at_once or len(cluster.members) == 1
         bounds = [

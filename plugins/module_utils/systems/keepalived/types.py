@@ -212,6 +212,8 @@ class Change(TypedDict):
     removed: list[str]
     #: the instances that get a check which has not run on this node yet
     newly_checked: list[str]
+    #: the instances whose sync group gets a new one. keepalived then elects their master again.
+    regrouped: list[str]
 
 
 class FileSummary(TypedDict):

@@ -34,6 +34,8 @@ from .state import Options, find_daemon, read_options
 from .types import Config, FileSummary, Validation
 from .weights import read_weighted_checks
 
+#: What they do depends on the name by which they are called. On Debian, pidof is a link to killall5.
+_MULTI_CALL_PROGRAMS = ("killall5", "busybox")
 _PROPERTIES = ("LoadState", "ActiveState", "MainPID", "UnitFileState", "NeedDaemonReload", "StateChangeTimestamp")
 #: errors of keepalived's test that may go away when the node has its interfaces and packages
 _IS_MISSING = re.compile(r"(?i)not found|n.t exist|non-existent|unable to access|cannot find|no such file")
@@ -156,6 +158,11 @@ def check_scripts(run: Run, document: Document, config: Config) -> list[str]:
                 "is not executable. Correct its mode" if os.path.exists(program) else "is not on the node. Install it"
             )
             warnings.append(f"{script.location}: keepalived would ignore this check, because {program} {advice}")
+        elif os.path.islink(path) and os.path.basename(os.path.realpath(path)) in _MULTI_CALL_PROGRAMS:
+            warnings.append(
+                f"{script.location}: keepalived follows the link {program}, and may run it under another name, so "
+                "that this check always fails. Call it from a script"
+            )
         elif not _may_execute(run, user, path):
             warnings.append(
                 f"{script.location}: the user {user} may not run {program}, so this check cannot work. Correct the "

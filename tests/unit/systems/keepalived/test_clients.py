@@ -7,9 +7,11 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from keepalived_group import VIP, WEB, Group
+from keepalived_group import VIP, WEB, Group, parse
+from module_utils.host.listeners import build_offer, parse_listeners
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.keepalived.checks import list_checked_names
+from module_utils.systems.keepalived.health import list_ready_nodes
 from module_utils.systems.keepalived.parser import parse_config
 
 SERVER = "virtual_server 192.0.2.100 80 {\nreal_server 192.0.2.50 80 {\n}\n}"
@@ -60,3 +62,26 @@ def test_the_service_of_an_instance_is_found_by_its_checks_and_those_of_its_sync
     document = parse_config(text, "keepalived.conf", "n2", lambda _pattern: [])
     for instance in ("web", "web_6"):
         assert {"nginx.service", "exim"}.intersection(list_checked_names(document, instance)) == {"nginx.service"}
+
+
+def test_the_arp_check_is_no_check_of_a_service() -> None:
+    group = Group(2, instances=[{**WEB, "arp_check": True}])
+    group.plan()
+    assert list_checked_names(parse(group.render()), "web") == []
+    assert "web tracks no script" in "".join(group.warnings)
+
+
+def test_a_new_member_of_a_sync_group_is_loaded_on_all_nodes_at_once() -> None:
+    group = Group(2).start()
+    group.set_variables(instances=[{**WEB, "addresses": [*WEB["addresses"], {"ip": "2001:db8::100"}]}])
+    assert group.plan().tasks == ["load_together"]
+    assert group.plan().steps[-1].clients == "web interrupted, up to 3.7 s"
+
+
+@pytest.mark.parametrize(("address", "is_ready"), [("0.0.0.0", True), (VIP, True), ("127.0.0.1", False)])
+def test_the_web_server_behind_a_script_has_to_listen_on_a_backup_too(address: str, is_ready: bool) -> None:
+    states: Any = Group(2).start().states
+    for node, key, bound in (("n1", "offers", "0.0.0.0"), ("n2", "standby_offers", address)):
+        sockets = parse_listeners(f'tcp LISTEN 0 5 {bound}:80 *:* users:(("nginx",pid=9,fd=3))', {})
+        states[node][key] = [build_offer("web", [VIP], ["/usr/local/bin/check"], sockets)]
+    assert ("n2" in list_ready_nodes(states)) == is_ready
