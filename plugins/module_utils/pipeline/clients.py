@@ -194,9 +194,16 @@ def _judge(endpoint: Endpoint, service: _Service, client: str, answers: Mapping[
 
 def _check_sockets(holder: str, offer: Offer) -> Findings:
     """Return what follows if no port of the services can be asked."""
-    if not offer["addresses"] or not offer["has_services"] or any(_list_services(holder, [offer], None)):
+    if not offer["addresses"] or not offer["has_services"]:
         return Findings()
     vips = ", ".join(offer["addresses"])
+    if any(_list_services(holder, [offer], None)):
+        ports = ", ".join(dict.fromkeys(str(entry["port"]) for entry in list_web_sockets(offer)))
+        message = (
+            f"the port of the service at {vips} is not known, so the web server on port {ports} was asked. Put the "
+            f"port that clients use into {VARIABLE}"
+        )
+        return Findings(warnings=[message] if ports else [])
     sockets = [(name, listener) for name, listeners in offer["listeners"].items() for listener in listeners]
     if at_vips := _list_sockets_at_vips(offer) or offer["other_listeners"]:
         ports = ", ".join(dict.fromkeys(f"{entry['port']}/{entry['protocol']}" for entry in at_vips))

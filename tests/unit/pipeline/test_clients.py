@@ -133,6 +133,13 @@ def test_a_port_that_may_belong_to_a_script_has_to_be_named(port: int, words: st
     assert [words in message for message in findings.unverified] == [True]
 
 
+def test_a_web_server_that_may_not_belong_to_the_script_gets_a_warning() -> None:
+    offers = {"n1": [build_offer("db", [VIP], ["start-db"], parse_listeners("tcp LISTEN 0 5 *:80 *:*", {}))]}
+    findings = check_clients(offers, None, answer_all(offers))
+    assert not findings.errors
+    assert ["the web server on port 80 was asked" in message for message in findings.warnings] == [True]
+
+
 @pytest.mark.parametrize(
     "value",
     [

@@ -10,6 +10,7 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
+from module_utils.host.certificates import check_expiry
 from module_utils.systems.redis_cluster import validate
 from redis_world import TLS, render_node
 
@@ -29,3 +30,8 @@ def test_a_certificate_that_expires_soon_gets_a_warning(tmp_path: Path, variable
     with mock.patch.multiple(validate, _validate_node_files=mock.DEFAULT, _validate_instances=mock.DEFAULT):
         warnings = validate.validate_node(run, config)["warnings"]
     assert [warning.startswith(f"{path} has expired, or expires") for warning in warnings] == [True] * count
+
+
+def test_a_certificate_that_cannot_be_read_is_not_taken_for_valid(tmp_path: Path) -> None:
+    (tmp_path / "cert.pem").write_text("no certificate")
+    assert "not checked when cert.pem expires" in check_expiry(run, ["cert.pem"], str(tmp_path))[0]
