@@ -364,7 +364,9 @@ argument_specs:
       tomcat_allow_data_loss:
         type: bool
         default: false
-        description: Whether a rolling change may stop an instance whose session writes its peers may lack, as after a cut. Set it for one run.
+        description:
+          - Whether a rolling change may stop an instance whose session writes its peers may lack, as after a cut.
+            Give it with C(-e); it does not count in the inventory.
       tomcat_firewall_check_enabled:
         type: bool
         default: '{{ node_manage_firewall | default(false) }}'

@@ -125,7 +125,7 @@ def check_change(
     for instance in instances:
         unsafe = [] if params["allow_unsafe_change"] else list(_find_unsafe(cluster, instance))
         by_instance[instance.name] = list(_find_impossible(params, instance, copies.get(instance.name, ""))) or [
-            f"{message}. To accept this, set redis_cluster_allow_unsafe_change=true" for message in unsafe
+            f"{message}. To accept this, run once with -e redis_cluster_allow_unsafe_change=true" for message in unsafe
         ]
     errors = [*group_by_message(by_instance), *_check_tls_ports(cluster), *starts.errors]
     is_loss_planned = "lose_data" in params["allowed_repairs"] and bool(starts.kept - starts.overwritten)

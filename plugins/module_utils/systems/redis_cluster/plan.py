@@ -133,6 +133,8 @@ def plan_change(cluster: RedisCluster) -> Plan:
     change.add("spread", _plan_spread(cluster, instances, details["new"]))
     if change.tasks and "lose_data" in params["allowed_repairs"]:
         change.tasks.insert(0, "check_consent")
+    if params["allow_unsafe_change"] and any(needs_snapshot(cluster, instance) for instance in instances):
+        change.tasks.insert(0, "check_restart_consent")
     return Plan(
         install_steps=install.steps,
         install_tasks=install.tasks,

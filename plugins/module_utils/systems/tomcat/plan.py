@@ -24,6 +24,8 @@ def plan_change(cluster: TomcatCluster) -> Plan:
     if any(entry["needs_second_test"] or "Tomcat" in entry["missing"] for entry in cluster.validations.values()):
         install_tasks.append("replan_both_roles")
     tasks = ["rolling"] if change.turns else []
+    if change.loses_writes:
+        tasks.insert(0, "check_consent")
     if not all(validation["is_recorded"] for validation in cluster.validations.values()):
         tasks.append("record")
     return Plan(

@@ -95,6 +95,7 @@ class RollingChange:
         }
         self._params = next((params for params in cluster.params.values() if params["tomcat"]), cluster.shared_params)
         self._is_unsafe = any(params["allow_unsafe_change"] for params in cluster.params.values())
+        self.loses_writes = False
         self._reasons = {
             f"{host}/{name}": reasons
             for host, validation in cluster.validations.items()
@@ -272,6 +273,7 @@ class RollingChange:
             )
         if not any(params["allow_data_loss"] for params in self._cluster.params.values()):
             raise_errors(f"{reason}. To go on, run once with -e tomcat_allow_data_loss=true" for reason in reasons)
+        self.loses_writes |= bool(reasons)
         return ["session writes that only it has are lost"] if reasons else []
 
     def _describe_sessions(self) -> str:

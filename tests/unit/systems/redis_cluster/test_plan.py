@@ -268,12 +268,13 @@ def test_a_restart_without_persistence_counts_and_copies_the_keys(action: str) -
     with pytest.raises(ValidationError, match="42 keys"):
         plan(each, replicas=0)
     result = plan(each, replicas=0, **UNSAFE)
+    assert result.tasks[0] == "check_restart_consent"
     assert [step.node for step in result.steps if "42 keys" in step.action] == [f"{host}:7000" for host in HOSTS]
     if action == "restart":
         assert result.turns[-1].tasks[:2] == ["keep_before_restart", "restart"]
         assert "keep_before_restart" not in plan(each).turns[-1].tasks
     else:
-        assert result.tasks[:2] == ["keep_data", "apply"]
+        assert result.tasks[1:3] == ["keep_data", "apply"]
 
 
 def test_the_source_of_lose_data_is_checked_before_any_change() -> None:

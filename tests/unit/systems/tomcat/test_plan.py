@@ -194,5 +194,6 @@ def test_no_tomcat_stops_without_consent_after_a_cut(after: Inventory, monkeypat
     monkeypatch.setattr(world, "read_states", lambda _hosts: states)
     with pytest.raises(ValidationError, match=r"app3/main may have session writes.*tomcat_allow_data_loss=true"):
         world.plan(after)
-    steps = world.plan({**after, "allow_data_loss": True}).steps
-    assert [step.node for step in steps if "writes" in step.clients] == ["app3/main"]
+    plan = world.plan({**after, "allow_data_loss": True})
+    assert [step.node for step in plan.steps if "writes" in step.clients] == ["app3/main"]
+    assert plan.tasks[0] == "check_consent"
