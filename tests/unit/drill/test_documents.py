@@ -7,6 +7,7 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator
 from typing import Any
+from unittest import mock
 
 import pytest
 from stand_in import Asked, Loop, serving
@@ -189,8 +190,15 @@ def test_the_index_is_made_by_a_node_that_has_a_master(index: Index) -> None:
 
 def test_a_cluster_that_is_gone_is_an_error_and_not_nothing_found() -> None:
     spec = parse_probe({"name": "docs", "kind": "elasticsearch", "target": "127.0.0.1", "port": 1})
-    with pytest.raises(ReadError, match="refused"):
+    with pytest.raises(ReadError, match=r"refused.*Delete the index steadfast-drill-run-docs"):
         read_documents(ReadRequest(spec, "run", patience_s=0.2))
+
+
+def test_an_index_that_cannot_be_read_is_removed(index: Index) -> None:
+    index.made = ["steadfast-drill-run7-docs"]
+    with mock.patch("drill.probe.documents._read_from", side_effect=ValueError("503")), pytest.raises(ReadError):
+        read_documents(ReadRequest(spec_of(index), "Run7", patience_s=0))
+    assert index.made == []
 
 
 def test_mistakes_are_named() -> None:

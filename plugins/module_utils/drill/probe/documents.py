@@ -205,16 +205,23 @@ def read_documents(request: ReadRequest) -> list[int]:
             counts = Counter(number // shards for number in _read_from(server, index))
         except (OSError, ValueError) as error:
             if time.monotonic() > deadline:
-                raise ReadError(f"{server.address.host}: {error}") from None
+                advice = "" if _remove_index(nodes, index) else f". Delete the index {index} when the cluster is back"
+                raise ReadError(f"{server.address.host}: {error}{advice}") from None
             time.sleep(0.5)
             continue
-        try:
-            ask(server, "DELETE", f"/{index}", timeout=READ_PATIENCE_SECONDS)
-        except (OSError, ValueError):
-            # What was found counts; an index that stays is only in the way.
-            pass
+        _remove_index([server, *nodes], index)
         return [seq for seq, count in counts.items() if count == shards]
     raise ReadError("there is no node to ask")
+
+
+def _remove_index(servers: list[Server], index: str) -> bool:
+    """Return whether a node has deleted it. That also works for an index that cannot be read."""
+    for server in servers:
+        with contextlib.suppress(OSError, ValueError):
+            ask(server, "GET", HAS_MASTER)
+            ask(server, "DELETE", f"/{index}", timeout=READ_PATIENCE_SECONDS)
+            return True
+    return False
 
 
 def _read_from(server: Server, index: str) -> list[int]:

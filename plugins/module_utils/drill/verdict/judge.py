@@ -110,8 +110,8 @@ def _outage(probe: str, evidence: Evidence, limit: Optional[int], budget: Budget
 def _row(probe: str, measure: Measure, limit: Optional[int], evidence: Evidence, budget: Budget) -> Row:
     value = evidence.measures.get(measure.name)
     if value is None:
-        said = f"{measure.label}: this probe does not measure that"
-        return Row(probe, measure.name, None, limit, Result.INCONCLUSIVE, said)
+        reason = f"{measure.label}: not measured. The probe does not count that, or could not read its writes back"
+        return Row(probe, measure.name, None, limit, Result.INCONCLUSIVE, reason)
     shown = measure.show(value)
     if limit is None:
         return Row(probe, measure.name, value, None, Result.MEASURED, f"{measure.label} {shown}, no budget set")
