@@ -13,7 +13,7 @@
   gather_facts: false
   pre_tasks:
     - name: Refuse an unknown direction
-      ansible.builtin.fail:
+      steadfast.ha.cluster_stop:
         msg: >-
           direction is '{{ direction }}'. Use -e direction=back to return to Linux-HA heartbeat, or leave it out to migrate.
           Nothing was changed.

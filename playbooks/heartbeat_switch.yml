@@ -9,17 +9,22 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Refuse without a target
-      ansible.builtin.assert:
-        that: node is defined and query('ansible.builtin.inventory_hostnames', node) | length > 0
-        fail_msg: Say where everything is to go, -e node=NAME. NAME has to be a host of the inventory.
-        quiet: true
+    - name: Validate the variable node
+      steadfast.ha.cluster_stop:
+        msg: Name the new holder with -e node=NAME. NAME has to be a host of the inventory.
+      when: node is not defined or query('ansible.builtin.inventory_hostnames', node) | length == 0
 
     - name: Ask for the move at the node that is to get it
       steadfast.ha.heartbeat_switch:
         node: "{{ hostvars[node].heartbeat_node_name | default(node) }}"
         group: "{{ group | default('all') }}"
       register: moved
+      failed_when: false  # The next task prints the reason once.
+
+    - name: Stop if the cluster has not done it
+      steadfast.ha.cluster_stop:
+        msg: "{{ moved.msg }}"
+      when: moved.after is not defined
 
     - name: Say who holds what
       ansible.builtin.debug:

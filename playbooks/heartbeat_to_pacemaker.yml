@@ -18,11 +18,9 @@
   gather_facts: false
   tasks:
     - name: Validate the variable step
-      ansible.builtin.assert:
-        that: (step | default('convert')) in ['convert', 'switch', 'back', 'finish']
-        fail_msg: "step={{ step | default('convert') }}: has to be convert, switch, back or finish."
-        quiet: true
-      run_once: true
+      steadfast.ha.cluster_stop:
+        msg: "step={{ step | default('convert') }}: has to be convert, switch, back or finish."
+      when: step | default('convert') not in ['convert', 'switch', 'back', 'finish']
 
 - name: Convert
   hosts: "{{ target | default('pacemaker') }}"

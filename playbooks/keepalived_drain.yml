@@ -18,13 +18,10 @@
     steadfast.ha.keepalived_info:
       service_name: "{{ keepalived_service_name | default('keepalived') }}"
   tasks:
-    - name: Refuse without a target
-      ansible.builtin.assert:
-        that:
-          - node is defined and query('ansible.builtin.inventory_hostnames', node) | length > 0
-          - ansible_play_hosts_all | length == 1
-        fail_msg: Say which one node is meant, -e node=NAME. NAME has to be a host of the inventory.
-        quiet: true
+    - name: Validate the variable node
+      steadfast.ha.cluster_stop:
+        msg: Name one node with -e node=NAME. NAME has to be a host of the inventory.
+      when: node is not defined or query('ansible.builtin.inventory_hostnames', node) | length == 0 or ansible_play_hosts_all | length != 1
 
     - name: Read the state of the node
       steadfast.ha.keepalived_info:
@@ -39,16 +36,15 @@
       when: is_drain
 
     - name: Stop if the node cannot be drained, or if no other node can take over
-      ansible.builtin.assert:
-        that:
-          - state_before.maintenance_file | length > 0
-          - not is_drain or states.results | steadfast.ha.keepalived_ready_nodes | reject('eq', inventory_hostname) | list | length > 0
-        fail_msg: >-
+      steadfast.ha.cluster_stop:
+        msg: >-
           Nothing was changed.
           {{ (state_before.maintenance_file | length == 0) | ternary(
             'keepalived on ' ~ inventory_hostname ~ ' watches no file that would drain it. Run the playbook steadfast.ha.keepalived first.',
             'All other nodes are unhealthy or drained, so clients would not be served. steadfast.ha.keepalived_verify says why.') }}
-        quiet: true
+      when: >-
+        state_before.maintenance_file | length == 0
+        or (is_drain and states.results | steadfast.ha.keepalived_ready_nodes | reject('eq', inventory_hostname) | list | length == 0)
 
     - name: Drain
       ansible.builtin.copy:
@@ -75,7 +71,7 @@
       when: not ansible_check_mode
 
     - name: Fail unless the node runs, and can take over again after a drain
-      ansible.builtin.fail:
+      steadfast.ha.cluster_stop:
         msg: >-
           The drain has {{ is_drain | ternary('begun', 'ended') }}, but: {{ state_after.problems | join('; ') }}.
           See 'journalctl -u keepalived' on {{ inventory_hostname }}.

@@ -20,3 +20,5 @@
         tasks_from: reconcile
       vars:
         redis_cluster_state: present
+        # The run that built the cluster has prepared the machines.
+        __redis_cluster_needs: {}

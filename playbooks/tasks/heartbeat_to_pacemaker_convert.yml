@@ -10,12 +10,10 @@
   register: from_heartbeat_read
   no_log: "{{ ha_no_log | default(true) }}"
 
-- name: Refuse nodes that are told different things
-  ansible.builtin.assert:
-    that: from_heartbeat_texts | unique | length == 1
-    fail_msg: "haresources differs between nodes, which heartbeat forbids; make it the same first: {{ ansible_play_hosts | join(', ') }}"
-    quiet: true
-  run_once: true
+- name: Stop if haresources differs between the nodes
+  steadfast.ha.cluster_stop:
+    msg: "haresources differs between nodes, which heartbeat forbids; make it the same first: {{ ansible_play_hosts | join(', ') }}"
+  when: from_heartbeat_texts | unique | length > 1
   vars:
     from_heartbeat_texts: "{{ ansible_play_hosts | map('extract', hostvars, ['from_heartbeat_read', 'results', 1, 'content']) | list }}"
 

@@ -5,12 +5,11 @@
 # Variable: operation, an action of the module pacemaker_node. It is also done in a cluster that is not healthy.
 
 - name: Validate the variable node
-  ansible.builtin.assert:
-    that:
-      - node is defined or operation not in ['move', 'standby', 'unstandby']
-      - node is not defined or query('ansible.builtin.inventory_hostnames', node) | length == 1
-    fail_msg: Name one node with -e node=NAME. NAME has to be a host of the inventory.
-    quiet: true
+  steadfast.ha.cluster_stop:
+    msg: Name one node with -e node=NAME. NAME has to be a host of the inventory.
+  when: >-
+    query('ansible.builtin.inventory_hostnames', node) | length != 1 if node is defined
+    else operation in ['move', 'standby', 'unstandby']
 
 - name: Read the state of the node
   steadfast.ha.pacemaker_info:
@@ -27,6 +26,16 @@
     operation_host: "{{ query('ansible.builtin.inventory_hostnames', node) | first }}"
   throttle: 1
   when: operation_before.running
+  register: operation_result
+  failed_when: false  # The next task prints the reason once.
+
+- name: Stop if the cluster has not done it
+  steadfast.ha.cluster_stop:
+    msg: "{{ operation_errors | unique | join(' ') }}"
+  vars:
+    operation_errors: >-
+      {{ ansible_play_hosts | map('extract', hostvars, 'operation_result') | selectattr('msg', 'defined') | map(attribute='msg') | list }}
+  when: operation_errors | length > 0
 
 - name: Warn about the nodes that are offline
   ansible.builtin.debug:

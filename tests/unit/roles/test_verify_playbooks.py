@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import importlib.util
+import re
 from pathlib import Path
 
 import pytest
@@ -42,4 +43,9 @@ def test_a_move_with_an_unknown_node_fails(name: str, tmp_path: Path) -> None:
     playbook = ROOT / "playbooks" / f"{name}.yml"
     done = conftest.ansible_playbook("--inventory", "web1,", playbook, "-e", "node=wbe1 resource=web", cwd=tmp_path)
     assert done.returncode != 0
-    assert "NAME has to be a host of the inventory" in done.stdout
+    assert (done.stdout + done.stderr).count("NAME has to be a host of the inventory") == 1
+
+
+def test_no_playbook_refuses_with_a_module_that_prints_twice() -> None:
+    paths = sorted(ROOT.glob("playbooks/**/*.yml"))
+    assert [path.name for path in paths if re.search(r"builtin\.(assert|fail):", path.read_text())] == []
