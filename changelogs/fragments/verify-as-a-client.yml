@@ -10,6 +10,7 @@ minor_changes:
   - heartbeat - the plan warns of services with one link and no fencing, of services that are not restarted, and of a VIP network that is not watched.
   - keepalived - the plan warns of an instance without a check.
   - elasticsearch - verify warns of indices with one copy, of a node without which no master can be elected, and of allocation that is off.
+  - heartbeat, pacemaker - verify runs the configuration test of nginx, HAProxy or Apache on the standby nodes.
   - A refusal is printed once, as the last message before the recap.
 bugfixes:
   - heartbeat - a daemon that starts does not start a service while the machine of a silent peer still has any VIP.

@@ -4,10 +4,15 @@
 
 from __future__ import annotations
 
-from ..plugin_utils.clients import ask_services
+from ..plugin_utils.clients import ask_services, run_config_tests
 from ..plugin_utils.step import StepAction, StepResult
 
 
 class ActionModule(StepAction):
     def run_step(self) -> StepResult:
-        return {"changed": False, "answers": ask_services(self, "__cluster_state")}
+        is_verifying = self.task_vars.get("__cluster_is_verifying")
+        return {
+            "changed": False,
+            "answers": ask_services(self, "__cluster_state"),
+            "config_tests": run_config_tests(self, "__cluster_state") if is_verifying else {},
+        }

@@ -25,6 +25,11 @@ options:
     type: list
     elements: dict
     default: []
+  units:
+    description: Set by the action. Services that test their configuration, if they are stopped on this node.
+    type: list
+    elements: str
+    default: []
 """
 
 EXAMPLES = r"""
@@ -39,17 +44,30 @@ answers:
   type: list
   elements: dict
   returned: success
+config_tests:
+  description: For each of O(units) that is installed, the error of its test, or an empty string.
+  type: dict
+  returned: success
 """
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.client import ask_services
+from ansible_collections.steadfast.ha.plugins.module_utils.host.service_config import run_config_tests
 
 
 def main() -> None:
     """Run the module."""
-    spec = {"system": {"type": "str"}, "endpoints": {"type": "list", "elements": "dict", "default": []}}
+    spec = {
+        "system": {"type": "str"},
+        "endpoints": {"type": "list", "elements": "dict", "default": []},
+        "units": {"type": "list", "elements": "str", "default": []},
+    }
     module = AnsibleModule(argument_spec=spec, supports_check_mode=True)
-    module.exit_json(changed=False, answers=ask_services(module.params["endpoints"]))
+    module.exit_json(
+        changed=False,
+        answers=ask_services(module.params["endpoints"]),
+        config_tests=run_config_tests(module.run_command, module.params["units"]),
+    )
 
 
 if __name__ == "__main__":

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from ansible.errors import AnsibleActionFail
 
 from ..module_utils.host.client import Answer
-from ..module_utils.pipeline import clients, node_ports
+from ..module_utils.pipeline import clients, node_ports, standby_config
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.types import CommonState, Findings
 from .results import read_results
@@ -37,6 +37,20 @@ def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
         raise AnsibleActionFail(f"cannot ask the services as a client: {result.get('msg')}")
     answers: list[Answer] = to_builtin(result["answers"])
     return answers
+
+
+def run_config_tests(action: StepAction, state_variable: str) -> dict[str, str]:
+    """Return unit -> the error of its configuration test or '', for the services that this host would take over."""
+    if not action.system.list_offers:
+        return {}
+    states = to_builtin(read_results(action, state_variable))
+    units = standby_config.list_units(action.host, _list_offers(action, states))
+    if not units:
+        return {}
+    result = action.run_module("steadfast.ha.cluster_client", {"units": units})
+    if result.get("failed"):
+        raise AnsibleActionFail(f"cannot test the configuration of {', '.join(units)}: {result.get('msg')}")
+    return dict(to_builtin(result["config_tests"]))
 
 
 def check_answers(action: StepAction, states: Mapping[str, CommonState], answers_variable: str) -> Findings:

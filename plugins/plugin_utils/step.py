@@ -46,6 +46,7 @@ class StepResult(TypedDict, total=False):
     missing_programs: list[str]
     #: what the node gets as a client of the services at the VIPs
     answers: object
+    config_tests: dict[str, str]
 
 
 #: The result of a step that cannot run, because an earlier one has errors or the tags leave it out.

@@ -119,6 +119,31 @@ def test_a_service_that_the_cluster_does_not_restart_is_started_by_the_drill(exa
         example.lab.execute(*manage, "true")
 
 
+@pytest.mark.parametrize("example", ["heartbeat", "pacemaker"], indirect=True)
+def test_verify_finds_that_no_standby_could_start_the_service(example: Example) -> None:
+    path = "/etc/nginx/conf.d/broken.conf"
+    try:
+        for node in example.nodes:
+            example.lab.execute(node, "sh", "-c", f"echo 'garbage;' >{path}")
+        code, output = example.run_playbook(f"steadfast.ha.{example.system}_verify")
+    finally:
+        for node in example.nodes:
+            example.lab.execute(node, "rm", path)
+    assert code
+    assert re.search(r"nginx would not start in a takeover.*garbage", output)
+
+
+@pytest.mark.parametrize("example", ["redis_cluster"], indirect=True)
+def test_verify_finds_an_aof_that_was_switched_off_and_its_advice_helps(example: Example) -> None:
+    client = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password) redis-cli -s /run/steadfast-redis/7000/socket"
+    example.lab.execute("db1", "sh", "-c", f"{client} config set appendonly no")
+    code, output = example.run_playbook("steadfast.ha.redis_cluster_verify")
+    assert code
+    assert "appendonly is off" in output
+    example.check_playbook("steadfast.ha.redis_cluster")
+    assert "yes" in example.lab.execute("db1", "sh", "-c", f"{client} config get appendonly")[1]
+
+
 def interrupt_drill(example: Example, variables: dict[str, object], words: str) -> None:
     """Press Ctrl-C when the drill has printed these words."""
     with example.start_playbook(*COMMAND, "-e", json.dumps(variables)) as process:

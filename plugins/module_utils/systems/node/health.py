@@ -25,9 +25,9 @@ def observe(state: State) -> dict[str, Observation]:
     if "network" in recorded:
         observations["network"] = networks.observe(recorded["network"], state)
     if "selinux" in recorded:
-        observations["selinux"] = Observation([f"SELinux settings: {len(recorded['selinux'])}"])
+        observations["selinux"] = Observation([f"managed SELinux settings: {len(recorded['selinux'])}"])
     if "sysctl" in recorded:
-        observations["sysctl"] = Observation([f"kernel settings: {len(recorded['sysctl'])}"])
+        observations["sysctl"] = Observation([f"managed kernel settings: {len(recorded['sysctl'])}"])
     if "time" in recorded:
         observations["time"] = clock.observe(recorded["time"], state)
     if "updates" in recorded:

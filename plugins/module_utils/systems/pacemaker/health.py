@@ -102,6 +102,8 @@ def _list_lost_redundancy(state: State) -> Iterator[str]:
         is_on_held_node = any(node["maintenance"] for host, node in state["nodes"].items() if host in resource["nodes"])
         if not resource["managed"] and not state["maintenance_mode"] and not is_on_held_node:
             yield f"{name} is unmanaged (is-managed or maintenance), so it is neither restarted nor moved"
+        if resource["target_role"] == "Stopped" and not resource["active"]:
+            yield f"{name} is stopped (target-role), and serves no clients. 'pcs resource enable' starts it"
     for name in state["cib"]["paused_monitors"]:
         yield f"a monitor of {name} is disabled, so a failure may go unnoticed"
 
@@ -362,7 +364,10 @@ def _check_fencing(status: Status, expected_nodes: Collection[str], wants_fencin
             yield describe_unclean_node(name)
     if not fencing["enabled"]:
         if wants_fencing:
-            yield "fencing is switched off (stonith-enabled): a node that fails is not fenced"
+            yield (
+                "fencing is switched off (stonith-enabled): a node that fails is not fenced. "
+                "Run 'pcs property set stonith-enabled=true'"
+            )
         return
     if not fencing["devices"]:
         yield "fencing is on, and there is no device for it"

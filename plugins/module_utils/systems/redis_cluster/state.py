@@ -121,7 +121,7 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
             if write_test and client.credentials.renamed.get("ACL") != "":
                 logins = check_logins(local.started.acl_text, client.call("ACL", "LIST"))
             if write_test and client.credentials.renamed.get("CONFIG") != "":
-                errors, warnings = _compare_with_files(client, local, timeout_ms)
+                errors, warnings = _compare_with_files(client, local)
             if write_test and local.written.unit_text and not local.is_enabled:
                 warnings.append(f"{local.unit} does not start at boot. See redis_cluster_enabled")
             if write_test and has_damaged_aof(client, local.started.config.get("dir")):
@@ -142,16 +142,23 @@ def _read_instance(run: Run, local: LocalInstance, *, write_test: bool = False) 
     )
 
 
-def _compare_with_files(client: Client, local: LocalInstance, timeout_ms: str) -> tuple[list[str], list[str]]:
-    """Return errors and warnings for the settings that matter only in a failover. A run sets them back."""
+def _compare_with_files(client: Client, local: LocalInstance) -> tuple[list[str], list[str]]:
+    """Return errors and warnings for the settings that matter in a failover or a restart. A run sets them back."""
     config, errors, warnings = local.written.config, [], []
     password = client.call("CONFIG", "GET", "masterauth")[-1]
     is_changed = password not in (config.get("masterauth"), local.started.config.get("masterauth"))
     if is_changed and not parse_acl(local.written.acl_text).accepts(config.get("masteruser", "default"), password):
         errors.append("masterauth was changed, so it cannot log in at a master again. Run the playbook redis_cluster")
-    declared_ms = config.get("cluster-node-timeout", timeout_ms)
-    if declared_ms != timeout_ms:
-        warnings.append(f"cluster-node-timeout is {timeout_ms}, but its file has {declared_ms}")
+    for name in ("appendonly", "appendfsync", "maxmemory-policy", "cluster-node-timeout"):
+        value = client.call("CONFIG", "GET", name)[-1]
+        declared = config.get(name, value).lower()
+        if (name, value, declared) == ("appendonly", "no", "yes"):
+            errors.append(
+                "appendonly is off, but its file has it on. After a restart it would load an old AOF, and a replica "
+                "would copy that. Do not restart it. Run the playbook redis_cluster"
+            )
+        elif value != declared:
+            warnings.append(f"{name} is {value}, but its file has {declared}")
     return errors, warnings
 
 

@@ -98,6 +98,7 @@ def test_what_is_declared_has_to_run(judge: Any) -> None:
     assert "but 192.0.2.7 is declared" in judge("db2", {}, expected_resources={"web-vip": "192.0.2.7"})["problems"][0]
     stopped = {"status": {"active": False, "nodes": [], "target_role": "Stopped"}}
     assert "an operator has stopped it" in judge("db2", stopped)["problems"][0]
+    assert "web-vip is stopped" in str(health.check_health({"db2": judge("db2", stopped)}).warnings)
     declared = Simulator(1, web_servers=[{**VARIABLES["web_servers"][0], "meta": {"target-role": "Stopped"}}])
     assert declared.check().params["db1"]["expected_resources"] == {}
 

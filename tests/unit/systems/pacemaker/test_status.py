@@ -154,7 +154,8 @@ def test_what_is_meant_for_a_clone_is_no_problem(clone: str, changes: dict[str, 
 def test_fencing_that_is_wanted_and_switched_off_is_a_problem(release: str) -> None:
     found = status(f"{release}-well")
     assert problems(found, wants_fencing=True) == [
-        "fencing is switched off (stonith-enabled): a node that fails is not fenced"
+        "fencing is switched off (stonith-enabled): a node that fails is not fenced. "
+        "Run 'pcs property set stonith-enabled=true'"
     ]
     found["fencing"].update(enabled=True, devices=["power"])
     found["resources"]["power"] = {**found["resources"]["vip"], "agent": "stonith:fence_apc"}
