@@ -49,6 +49,11 @@ class Holder:
         """The number of its keys."""
         return sum(keys.count for keys in self.keys_by_slot.values())
 
+    @property
+    def readable_part(self) -> Holder:
+        """The same instance, with the keys that can still be read from its damaged files."""
+        return replace(self, data={**self.data, "keys": self.data["readable_keys"]})
+
 
 @dataclass
 class Starts:
@@ -198,6 +203,8 @@ def _consider_takeover(
         problem += "" if is_master else " at the address of another master"
     problem += f": the replica {replica.name} would copy it, and lose {amount} of its {replica.keys} keys"
     problem += ", and its newer values" if is_outdated else ""
+    if readable := _count_unique(source.readable_part, [replica], slots):
+        problem += f". The damaged files have {readable} keys that {replica.name} lacks: add merge_keys to keep them"
     effect = f"makes {replica.name} the master first, and its values win"
     effect += "" if is_master else ". Make sure first that its own master is off"
     repairs = {"takeover": effect, "lose_data": "deletes these keys, and keeps a copy"}
@@ -208,9 +215,9 @@ def _consider_takeover(
         return holders
 
     starts.promoted.append(replica.name)
-    starts.steps.append(
-        Step(replica.name, "take over without a vote", f"it has {amount} keys that {source.name} lacks")
-    )
+    reason = f"it has {amount} keys that {source.name} {'cannot load' if source.data['error'] else 'lacks'}"
+    clients = f"older values, if it lacks the last writes of {source.name}"
+    starts.steps.append(Step(replica.name, "take over without a vote", reason, clients))
     starts.held |= {holder.name for holder in (source, _find_occupant(holders, replica)) if holder}
     starts.held |= set() if replica.is_stopped else {replica.name}
     starts.kept |= {source.name} if is_master and source.keys else set()
@@ -229,7 +236,7 @@ def _check_holder(starts: Starts, holders: Sequence[Holder], holder: Holder, all
         reason = f"{occupant.name} has it now, and must not be copied"
         starts.prepare(holder, "remove_master_address", "forget the address of its master", reason)
     if holder.data["is_damaged"]:
-        _check_damaged(starts, holder, source, allowed)
+        _check_damaged(starts, holders, holder, allowed)
     elif source is None:
         _check_shortened(starts, holders, holder, allowed)
     elif holder.data["master_id"] and _is_continued(holder, source):
@@ -286,7 +293,9 @@ def _check_shortened(starts: Starts, holders: Sequence[Holder], holder: Holder, 
         )
 
 
-def _check_damaged(starts: Starts, holder: Holder, source: Optional[Holder], allowed: Collection[str]) -> None:
+def _check_damaged(starts: Starts, holders: Sequence[Holder], holder: Holder, allowed: Collection[str]) -> None:
+    readable = holder.readable_part
+    source, unique = _compare(holders, readable)
     if source is None or source.data["error"]:
         problem = f"{holder.name} cannot load its data ({holder.data['error']}), and no instance in this run has a copy"
         problem += (
@@ -294,4 +303,12 @@ def _check_damaged(starts: Starts, holder: Holder, source: Optional[Holder], all
             "repair it with redis-check-aof, which deletes all writes behind the damage"
         )
         starts.errors += ask_consent(allowed, problem, {"lose_data": "sets its files aside, and starts it empty"})
+        if readable.keys:
+            starts.discard(holder, str(readable.keys), "they are in damaged files")
+    elif unique and not (holder.data["master_id"] and _is_continued(holder, source)):
+        _check_unique_keys(starts, holder, source, _format_amount(unique, readable, source), allowed)
+        if "merge_keys" in allowed:
+            repair: Preparation = "repair_aof" if holder.data["has_readable_base"] else "repair_aof_without_base"
+            starts.prepare(holder, repair, "drop the damaged part of its AOF, keep a copy", holder.data["error"])
+            return
     starts.prepare(holder, "remove_data", "set its data aside", f"it cannot be loaded: {holder.data['error']}")

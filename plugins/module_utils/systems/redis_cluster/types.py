@@ -16,7 +16,9 @@ Operation = Literal["", "present", "spread", "balanced", "failover", "backup", "
 
 
 #: What is done with the files of a stopped instance before its start.
-Preparation = Literal["remove_data", "remove_nodes_conf", "remove_master_address"]
+Preparation = Literal[
+    "remove_data", "remove_nodes_conf", "remove_master_address", "repair_aof", "repair_aof_without_base"
+]
 
 
 class Layout(TypedDict):
@@ -375,6 +377,9 @@ class InstanceData(TypedDict):
     #: The server cannot load its data, or its nodes.conf.
     is_damaged: bool
     has_damaged_nodes_conf: bool
+    #: with damaged data: the keys in its readable parts, and whether the AOF's base file is among them
+    readable_keys: str
+    has_readable_base: bool
     #: Its AOF is gone or shorter than the start guard has seen it.
     has_lost_writes: bool
 

@@ -5,10 +5,12 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import glob
 import os
 import re
 import shutil
+import tempfile
 import time
 from collections.abc import Collection, Sequence
 
@@ -23,6 +25,7 @@ from ..types import InstanceData, Preparation
 from .compare import STORAGE
 from .guard import has_lost_writes, remove_record
 from .local import read_saved_nodes
+from .salvage import write_readable_parts
 from .snapshot import LoadError, serve_files
 
 #: The directives that decide what a server loads.
@@ -70,7 +73,28 @@ def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
         # The server's own advice is left out: redis-check-aof --fix cuts the AOF off at the damage.
         damage = _DAMAGE.search(error.log) if isinstance(error, LoadError) else None
         data["is_damaged"], data["error"] = bool(damage), damage.group() if damage else str(error)
+    for has_base in (True, False) if data["is_damaged"] and config.get("appendonly") == "yes" else ():
+        write_aof = functools.partial(_write_repaired_aof, config, has_base=has_base)
+        with contextlib.suppress(TransferError, CommandError, OSError):
+            with serve_files(binary, user, write_aof, text) as client:
+                data["readable_keys"], data["has_readable_base"] = _read_keys(client), has_base
+            break
     return data
+
+
+def _write_repaired_aof(config: Config, directory: str, *, has_base: bool) -> None:
+    """Write a single file, as Redis 6 had it. The server moves it into the directory of the AOF."""
+    paths, owner = _list_data_files(config), os.stat(directory)
+    with tempfile.NamedTemporaryFile(dir=directory, prefix="temp-", delete=False) as file:
+        os.fchown(file.fileno(), owner.st_uid, owner.st_gid)
+        write_readable_parts(paths, file, has_base=has_base)
+        file.flush()
+        os.fsync(file.fileno())
+    os.replace(file.name, _get_single_aof(config, directory))
+
+
+def _get_single_aof(config: Config, directory: str) -> str:
+    return f"{directory}/{config.get('appendfilename', STORAGE['appendfilename'][0])}"
 
 
 def is_nodes_conf_damaged(text: str) -> bool:
@@ -96,6 +120,10 @@ def prepare_files(config: Config, preparations: Collection[Preparation]) -> None
     nodes_conf = f"{config.get('dir')}/nodes.conf"
     if "remove_data" in preparations:
         for path in _list_data_files(config):
+            os.unlink(path)
+    if "repair_aof" in preparations or "repair_aof_without_base" in preparations:
+        _write_repaired_aof(config, config.get("dir"), has_base="repair_aof" in preparations)
+        for path in set(_list_data_files(config)) - {_get_single_aof(config, config.get("dir"))}:
             os.unlink(path)
     if "remove_nodes_conf" in preparations:
         with contextlib.suppress(FileNotFoundError):
@@ -130,6 +158,8 @@ def describe_member(lines: Sequence[NodeLine]) -> InstanceData:
         error="",
         is_damaged=False,
         has_damaged_nodes_conf=False,
+        readable_keys="",
+        has_readable_base=False,
         has_lost_writes=False,
     )
 
