@@ -28,6 +28,8 @@ class Limit:
     other_group: str = ""
     #: a playbook in ``molecule/lab`` that brings what the operator would have to bring
     preparation: str = ""
+    #: false if the harm needs a race: the drill then waits its full time for a recovery
+    is_certain: bool = True
 
 
 _ROUTER = "{{ lab_networks.service.router }}"
@@ -100,6 +102,18 @@ LIMITS: Sequence[Limit] = (
         "fsync",
         "With `redis_cluster_append_fsync: always`, it ends instead, and its replica is elected.",
         {"redis_cluster_append_fsync": "always"},
+    ),
+    Limit(
+        "elasticsearch",
+        ("disk/serving", "disk/idle"),
+        "If the disk of a primary shard fills up during a write, Elasticsearch can take the healthy replica for stale "
+        "([elasticsearch#101180](https://github.com/elastic/elasticsearch/issues/101180)). That happens in some runs, "
+        "and no setting prevents it.",
+        "disk",
+        "Put `elasticsearch_data_dir` on a file system of its own, which logs and other programs cannot fill. "
+        "In the second run, /var/lib and /var/log are full, and that file system is not.",
+        {"elasticsearch_data_dir": "/srv/elasticsearch"},
+        is_certain=False,
     ),
     _HANG,
     replace(_HANG, system="pacemaker"),

@@ -125,7 +125,7 @@ def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
         "drill_power_off_command": _format_lab_command(example, "power off $NODE"),
         "drill_power_on_command": _format_lab_command(example, "power on $NODE"),
     }
-    if find_limit(cell) and not cell.remedy:
+    if (limit := find_limit(cell)) and limit.is_certain and not cell.remedy:
         variables["drill_timeout_seconds"] = _LIMITED_TIMEOUT_S
     return ["steadfast.ha.drill", "-e", json.dumps(variables), *arguments]
 
