@@ -6,5 +6,5 @@
 # Unlike vars/target.yml this also fails when the whole inventory is missing, as a check from cron must.
 - name: Check that the inventory has hosts
   steadfast.ha.cluster_stop:
-    msg: "The inventory has no hosts in '{{ hosts_to_check }}'. Name your group: -e target=GROUP"
+    msg: "The inventory has no hosts in '{{ hosts_to_check }}'. Name your group with -e target=GROUP"
   when: query('ansible.builtin.inventory_hostnames', hosts_to_check) | length == 0
