@@ -70,16 +70,23 @@ def read_stopped_data(binary: str, user: str, config: Config) -> InstanceData:
         with serve_files(binary, user, lambda directory: _copy_files(data_dir, paths, directory), text) as client:
             data["keys"] = _read_keys(client)
     except (TransferError, CommandError, OSError) as error:
-        # The server's own advice is left out: redis-check-aof --fix cuts the AOF off at the damage.
-        damage = _DAMAGE.search(error.log) if isinstance(error, LoadError) else None
-        data["is_damaged"], data["error"] = bool(damage), damage.group() if damage else str(error)
+        damage = _find_damage(error)
+        data["is_damaged"], data["error"] = bool(damage), damage or str(error)
     for has_base in (True, False) if data["is_damaged"] and config.get("appendonly") == "yes" else ():
         write_aof = functools.partial(_write_repaired_aof, config, has_base=has_base)
-        with contextlib.suppress(TransferError, CommandError, OSError):
+        try:
             with serve_files(binary, user, write_aof, text) as client:
-                data["readable_keys"], data["has_readable_base"] = _read_keys(client), has_base
-            break
+                return {**data, "readable_keys": _read_keys(client), "has_readable_base": has_base}
+        except (TransferError, CommandError, OSError) as error:
+            if not _find_damage(error):  # Its keys are unknown, so its files must not be set aside.
+                return {**data, "is_damaged": False, "error": f"{data['error']}; {error}"}
     return data
+
+
+def _find_damage(error: Exception) -> str:
+    """Return the damage that the server names, or ''. Its advice is left out: redis-check-aof cuts the AOF off."""
+    damage = _DAMAGE.search(error.log) if isinstance(error, LoadError) else None
+    return damage.group() if damage else ""
 
 
 def _write_repaired_aof(config: Config, directory: str, *, has_base: bool) -> None:
