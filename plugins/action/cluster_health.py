@@ -92,5 +92,8 @@ class ActionModule(StepAction):
         if tries < TRIES and not node_problems:
             time.sleep(PAUSE_S)
             return {"verdict": "again", "tries": tries, "msg": "; ".join(problems)}
+        # A warning may name the cause, such as a member that was stopped by hand.
+        for warning in health.warnings:
+            Display().warning(warning)
         message = format_list(f"The {self.system.name} cluster is not healthy.", problems)
         return {"verdict": "unhealthy", "msg": f"{message}\nSee {self.system.logs} on these nodes."}
