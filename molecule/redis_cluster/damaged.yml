@@ -54,8 +54,15 @@
           run_once: true
 
 - name: Let the replica take over
-  ansible.builtin.import_playbook: steadfast.ha.redis_cluster_fix
-  vars: {redis_cluster_allowed_repairs: [takeover]}
+  hosts: redis_cluster
+  gather_facts: false
+  tasks:
+    # A play's variables do not count as consent.
+    - name: Repair the cluster
+      ansible.builtin.include_role:
+        name: steadfast.ha.redis_cluster
+        tasks_from: reconcile
+      vars: {redis_cluster_state: present, redis_cluster_allowed_repairs: [takeover]}
 
 - name: Find it again
   ansible.builtin.import_playbook: keys.yml

@@ -53,8 +53,15 @@
       changed_when: true
 
 - name: Take over without a majority
-  ansible.builtin.import_playbook: steadfast.ha.redis_cluster_fix
-  vars: {target: "node1,node2", redis_cluster_absent_members: [node3], redis_cluster_allowed_repairs: [takeover]}
+  hosts: node1,node2
+  gather_facts: false
+  tasks:
+    # A play's variables do not count as consent.
+    - name: Repair the cluster
+      ansible.builtin.include_role:
+        name: steadfast.ha.redis_cluster
+        tasks_from: reconcile
+      vars: {redis_cluster_state: present, redis_cluster_absent_members: [node3], redis_cluster_allowed_repairs: [takeover]}
 
 - name: Find it again
   ansible.builtin.import_playbook: keys.yml

@@ -114,8 +114,8 @@ argument_specs:
             V(start_stopped) starts the instances that were stopped by hand, after it has compared their keys.
             V(remove) drains and removes members that are not in the inventory.
             V(lose_data) gives up the keys that the plan names, and keeps a copy of those that it can reach.
-            Give it with C(-e); it is refused in the inventory. V(takeover) promotes a replica
-            without a vote, when most masters are down or when it has more keys than its master.
+            V(takeover) promotes a replica without a vote, when most masters are down or when it has more keys than its master.
+            Give these two with C(-e); they are refused in the inventory.
             V(reset_copy) empties an instance that has a copy of the C(nodes.conf) of another one. V(merge_keys) copies keys into the
             cluster from an instance that has lost its C(nodes.conf), or that comes back with keys that the cluster lacks.
       redis_cluster_cluster_network_enabled:

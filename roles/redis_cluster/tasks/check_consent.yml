@@ -2,13 +2,13 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Stop if lose_data was not given for this run
+- name: Stop if the consent was not given for this run
   steadfast.ha.cluster_stop:
     msg: >-
-      No step that changes an instance was carried out. lose_data counts only on the command line, because in a file it would
-      also allow the losses of later runs. Remove it from redis_cluster_allowed_repairs in the inventory or the play.
+      No step that changes an instance was carried out. lose_data and takeover count only on the command line, because in a file
+      they would also allow the losses of later runs. Remove them from redis_cluster_allowed_repairs in the inventory or the play.
       To accept the losses that this plan shows, give redis_cluster_allowed_repairs with -e.
   vars:
     # A variable of a task hides those of the inventory and the play, but not an extra variable.
     redis_cluster_allowed_repairs: []
-  when: "'lose_data' not in redis_cluster_allowed_repairs"
+  when: redis_cluster_allowed_repairs | length == 0

@@ -31,6 +31,7 @@ from .instance.formats import get_server_format
 from .risks import find_standing_consent
 from .starts import Starts
 from .topology.slots import SLOTS
+from .topology.losses import COMMAND_LINE_REPAIRS
 from .types import NodeArgument, Preparation, Preview, RedisCluster, TlsSwitch, Values
 
 
@@ -131,7 +132,7 @@ def plan_change(cluster: RedisCluster) -> Plan:
         instance.name for instance in instances if instance.action == "start" and not instance.starts_with_data
     ]
     change.add("spread", _plan_spread(cluster, instances, details["new"]))
-    if change.tasks and "lose_data" in params["allowed_repairs"]:
+    if change.tasks and set(COMMAND_LINE_REPAIRS) & set(params["allowed_repairs"]):
         change.tasks.insert(0, "check_consent")
     if params["allow_unsafe_change"] and any(needs_snapshot(cluster, instance) for instance in instances):
         change.tasks.insert(0, "check_restart_consent")

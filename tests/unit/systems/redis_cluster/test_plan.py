@@ -186,7 +186,7 @@ def test_a_replica_with_better_data_takes_over_before_its_master_starts() -> Non
         plan(each, data=data)
     result = plan(each, data=data, allowed_repairs=["takeover"])
     details: Any = result.details
-    assert result.tasks[:4] == ["keep_data", "apply", "take_over", "change_topology"]
+    assert result.tasks[:5] == ["check_consent", "keep_data", "apply", "take_over", "change_topology"]
     assert (details["kept"]["n1"], details["promoted"]["n2"]) == ([7000], [7001])
     assert (details["actions"]["n1"], details["held_actions"]["n1"]) == ({"7001": "start"}, {"7000": "start"})
     assert details["preparations"]["n1"]["7000"] == ["remove_data"]
@@ -279,4 +279,5 @@ def test_a_restart_without_persistence_counts_and_copies_the_keys(action: str) -
 
 def test_the_source_of_lose_data_is_checked_before_any_change() -> None:
     assert plan(RESTART, allowed_repairs=["lose_data"]).tasks[0] == "check_consent"
+    assert plan(RESTART, allowed_repairs=["takeover"]).tasks[0] == "check_consent"
     assert plan(allowed_repairs=["lose_data"]).tasks == []

@@ -14,13 +14,16 @@ from .model import Member, Topology
 from .slots import describe_slots
 from .steps import Close, Flush, Keep, Replicate, Reset
 
+#: These repairs can lose acknowledged writes. In a file, they would also allow the losses of later runs.
+COMMAND_LINE_REPAIRS = ("lose_data", "takeover")
+
 
 def ask_consent(allowed: Collection[str], problem: str, repairs: Mapping[str, str]) -> list[str]:
     """Return an error that names the possible repairs, unless one is allowed. ``repairs``: keyword -> its effect."""
     if set(allowed) & set(repairs):
         return []
     offers = [f"redis_cluster_allowed_repairs: [{word}] {effect}" for word, effect in repairs.items()]
-    offers += ["Give lose_data with -e"] if "lose_data" in repairs else []
+    offers += ["Give your choice with -e"] if set(COMMAND_LINE_REPAIRS) & set(repairs) else []
     return [". ".join([problem, *offers])]
 
 
