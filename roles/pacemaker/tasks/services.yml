@@ -6,7 +6,7 @@
   ansible.builtin.blockinfile:
     path: "{{ __pacemaker_platform.environment_file }}"
     marker: "# {mark} steadfast.ha.pacemaker"
-    block: "{{ __pacemaker_render.config.environment.content }}"
+    block: "{{ __pacemaker_render.config.environment.text }}"
     create: true
     mode: "0644"
   # The plan has shown the diff.
