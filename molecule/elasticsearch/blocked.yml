@@ -57,5 +57,26 @@
     scenario_calls:
       - {method: PUT, path: _cluster/settings, body: {transient: {cluster.blocks.read_only: null}}}
 
+- name: Expect that it fails while only old connections between the nodes work
+  hosts: elasticsearch
+  tasks:
+    - name: Refuse new connections to the transport port
+      ansible.builtin.command: nft -f -
+      args:
+        stdin: |
+          add table inet scenario_new
+          add chain inet scenario_new input { type filter hook input priority 0; }
+          add rule inet scenario_new input tcp dport 9300 tcp flags syn / syn,ack drop
+      changed_when: true
+
+    - name: Expect the port
+      ansible.builtin.include_tasks: tasks/expect_refusal.yml
+      vars:
+        asked: {words: "cannot open a new connection to node1 .*:9300"}
+
+    - name: Open the port
+      ansible.builtin.command: nft delete table inet scenario_new
+      changed_when: true
+
 - name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch_verify

@@ -40,7 +40,7 @@ def state(host: str = "es1", hosts: list[str] = HOSTS, **given: Any) -> Data:
     devices["eth1"] = [f"198.51.100.{host[-1]}"]
     found = {
         **NO_VIEW, **dict.fromkeys(("members", "eligible", "voting"), hosts),
-        "running": True, "is_listening": True, "is_foreign": False, "boot_warnings": [],
+        "running": True, "is_listening": True, "is_foreign": False, "boot_warnings": [], "unreachable_members": {},
         "joined": "/joined", "version": "7.17.28",
         "name": host, "master": "es1", "cluster_name": "steadfast", "cluster_uuid": "u1", "status": "green",
         "settings": {"transport.port": "9300", "discovery.seed_hosts": [f"10.0.0.{item[-1]}:9300" for item in hosts]},

@@ -49,6 +49,20 @@ def ask_services(endpoints: Sequence[Endpoint], timeout_s: float = TIMEOUT_S) ->
         return list(pool.map(lambda endpoint: _ask_endpoint(endpoint, timeout_s), endpoints))
 
 
+def check_ports(endpoints: Sequence[Endpoint], timeout_s: float = TIMEOUT_S) -> list[str]:
+    """Return for each endpoint why it accepts no connection within ``timeout_s`` seconds, or ''. Nothing is sent."""
+
+    def connect(endpoint: Endpoint) -> str:
+        try:
+            socket.create_connection((endpoint["address"], endpoint["port"]), timeout_s).close()
+        except OSError as error:
+            return (error.strerror or str(error)).lower()
+        return ""
+
+    with ThreadPoolExecutor(_PARALLEL_CONNECTIONS) as pool:
+        return list(pool.map(connect, endpoints))
+
+
 def _ask_endpoint(endpoint: Endpoint, timeout_s: float) -> Answer:
     error = _ask_service(endpoint, timeout_s)
     if not error and "url" in endpoint:

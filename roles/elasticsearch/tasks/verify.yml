@@ -29,8 +29,8 @@
 - name: Stop if a node does not serve
   steadfast.ha.cluster_stop:
     msg: >-
-      Clients are not served: {{ __elasticsearch_failed | map(attribute='msg', default='a module has crashed') | join('; ') }}.
-      After a timeout, check that each node reaches every other one on the transport port. Otherwise, see GET _cluster/settings.
+      Clients are not served: {{ __elasticsearch_failed | map(attribute='msg', default='a module has crashed') | unique | join('; ') }}.
+      See GET _cluster/settings.
   vars:
     __elasticsearch_failed: >-
       {{ ansible_play_hosts | map('extract', hostvars, '__elasticsearch_write') | reject('skipped') | rejectattr('is_done', 'defined') | list }}

@@ -147,6 +147,7 @@ class DocumentProber(WriteProber):
                 return _find_routings(server, self._index, shards)
             except (OSError, ValueError) as error:
                 problem = str(error)
+        _remove_index(self._servers, self._index)
         raise OSError(f"no node made the index {self._index}: {problem}")
 
     def _recheck(self, server: Server) -> None:
@@ -188,6 +189,8 @@ def _find_routings(server: Server, index: str, shards: int) -> list[int]:
     routings: dict[int, int] = {}
     for routing in range(_ROUTINGS_PER_SHARD * shards):
         answer = ask(server, "GET", f"/{index}/_search_shards?routing={routing}")
+        if not answer["shards"][0]:
+            raise ValueError("its shards are on no node. See GET _cluster/allocation/explain")
         routings.setdefault(answer["shards"][0][0]["shard"], routing)
         if len(routings) == shards:
             return list(routings.values())

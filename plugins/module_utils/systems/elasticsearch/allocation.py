@@ -90,7 +90,12 @@ def clear_exclusions(client: Client, names: Sequence[str], voters: Sequence[str]
 
 
 def check_write(client: Client) -> bool:
-    """Write a document into an index of its own, read it from every copy, and delete the index. Raises ApiError."""
+    """Write a document into an index of its own, read it from every copy, and delete the index.
+
+    Raises ApiError, and ValidationError if no index can be created.
+    """
+    if read_settings(client).get(ALLOCATION, "").lower() == "none":
+        raise ValidationError(f"writes to new indices fail. Remove the cluster setting {ALLOCATION}: none")
     index = f"/steadfast-verify-{secrets.token_hex(4)}"
     try:
         client.call(

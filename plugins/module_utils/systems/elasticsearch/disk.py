@@ -98,7 +98,12 @@ def plan_moves(present: Sequence[str], wanted: Sequence[str]) -> tuple[dict[str,
 
 def check_moves(planned: Mapping[str, str], run: Callable[..., tuple[int, str, str]]) -> list[str]:
     """Return why the data cannot be moved like this."""
-    errors = []
+    errors = [
+        f"elasticsearch_data_dir: {target} is inside {entry}, which has to move. Choose another directory"
+        for source, target in planned.items()
+        for entry in _list_entries(source)
+        if Path(target).is_relative_to(entry)
+    ]
     for target in sorted(set(planned.values())):
         sources = [directory for directory in planned if planned[directory] == target]
         parent = next(path for path in (Path(target), *Path(target).parents) if path.exists())

@@ -8,6 +8,7 @@ from ...drill.probe.spec import Address, ProbeOptions
 from ...drill.profile import Bound, ClientFile, Effect, Profile
 from ...pipeline.drill import DrillQuery, format_timer
 from ...pipeline.errors import ValidationError
+from .allocation import ALLOCATION
 from .settings import HTTP_TLS, SECURITY, compute_full_disk_ms, get_http_port
 from .types import State
 
@@ -23,6 +24,9 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     if holder is None:
         raise ValidationError("The elected master is not among these nodes")
     state = query.states[holder]
+    limit = state["cluster_settings"].get(ALLOCATION, "all")
+    if limit.lower() != "all":
+        raise ValidationError(f"A node would not get its shards back. Remove the cluster setting {ALLOCATION}: {limit}")
     eligible = [node for node, own in query.states.items() if own["name"] in state["eligible"]]
     checks_ms = state["fault_detection_ms"]
     checks = format_timer("elasticsearch_fault_retries * (_fault_interval_ms + _fault_timeout_ms)", checks_ms)

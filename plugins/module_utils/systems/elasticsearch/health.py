@@ -13,9 +13,15 @@ from ...host.client import Endpoint
 from ...pipeline.errors import group_by_message
 from ...pipeline.plan import shorten_reasons
 from ...pipeline.types import Findings, Health
-from .allocation import ALLOCATION, LIMIT
+from .allocation import ALLOCATION, EXCLUDED, LIMIT
+from .schema import to_list
 from .shards import BLOCKED, MOVING, NO_PLACE, STUCK
 from .types import NodeView, State, UnassignedShard, View
+
+WAITS_FOR_NODES = (
+    "the cluster serves no index, because it waits for more nodes. Start them, or remove gateway.recover_after_* and "
+    "gateway.expected_* from elasticsearch_config"
+)
 
 
 def list_served(state: NodeView) -> list[str]:
@@ -91,6 +97,8 @@ def is_needed(state: View, name: str) -> bool:
 
 def check_node(state: NodeView, has_absent: bool = False) -> list[str]:
     """Return what is wrong with a node. While members are absent, replicas and votes may be missing."""
+    if state["is_waiting_for_nodes"]:
+        return [WAITS_FOR_NODES]
     if check_joined(state) or has_absent:
         return check_joined(state) or describe_unassigned(item for item in state["unassigned"] if not item["holders"])
     problems = check_no_worse(state, ())
@@ -134,7 +142,7 @@ def check_health(states: Mapping[str, State]) -> Health:
                 for name in state["members"]
                 if name not in names
             ]
-    problems = group_by_message(by_host)
+    problems = group_by_message(by_host) + check_connections(states)
     comparisons = {
         "are in different clusters": {host: state["cluster_uuid"] for host, state in joined.items()},
         "follow different masters": {host: state["master"] for host, state in joined.items()},
@@ -150,10 +158,26 @@ def check_health(states: Mapping[str, State]) -> Health:
     notes += group_by_message({host: state["boot_warnings"] for host, state in states.items()})
     for view in (view for view in list(joined.values())[:1] if view["closed_indices"]):
         notes.append(f"clients cannot use the closed index {shorten_reasons(view['closed_indices'])}")
+    for view in (view for view in list(joined.values())[:1] if view["unreadable_indices"]):
+        notes.append(f"clients cannot read {shorten_reasons(view['unreadable_indices'])}. See index.blocks.read")
     health = Health(problems, describe_cluster(states), notes)
     for view in list(joined.values())[:1]:
         health = health.add(Findings(check_write_blocks(view), list_lost_redundancy(view)))
     return health
+
+
+def check_connections(states: Mapping[str, State]) -> list[str]:
+    """Return the members that could not be reached again after a restart, or in an election."""
+    return group_by_message(
+        {
+            host: [
+                f"cannot open a new connection to {name} ({error}), so a restart or an election would fail. "
+                "If that node runs, open its transport port in the firewall"
+                for name, error in state["unreachable_members"].items()
+            ]
+            for host, state in states.items()
+        }
+    )
 
 
 def check_write_blocks(view: View) -> list[str]:
@@ -179,6 +203,8 @@ def list_lost_redundancy(view: View) -> list[str]:
         warnings.append(f"no master can be elected if {' or '.join(needed)} fails. Run three master-eligible nodes")
     if view["excluded_voters"]:
         warnings.append(f"{', '.join(view['excluded_voters'])} may not vote. See _cluster/voting_config_exclusions")
+    if drained := [name for name in to_list(view["cluster_settings"].get(EXCLUDED)) if name in view["members"]]:
+        warnings.append(f"{', '.join(drained)} cannot take over shards, because of the cluster setting {EXCLUDED}")
     limit = view["cluster_settings"].get(ALLOCATION, "all")
     if limit.lower() != "all":
         warnings.append(f"lost copies are not replaced, because the cluster setting {ALLOCATION} is {limit}")
@@ -191,8 +217,9 @@ def describe_cluster(states: Mapping[str, State]) -> str:
     if not joined:
         return "No node has a master."
     view, versions = joined[0], sorted({state["version"] for state in joined})
+    status = "red" if view["is_waiting_for_nodes"] else view["status"]
     return (
-        f"Cluster {view['cluster_name']} is {view['status']}. Master: {view['master']}. "
+        f"Cluster {view['cluster_name']} is {status}. Master: {view['master']}. "
         f"Nodes: {', '.join(view['members'])}. Votes: {', '.join(view['voting'] or view['eligible'])}. "
         f"Version: {', '.join(versions)}."
         + "".join(f"\n- {sentence}." for sentence in describe_unassigned(view["unassigned"]))

@@ -57,7 +57,11 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
 
     errors = _check_first_password(cluster, is_new) + _check_losses(cluster, view, names)
     if leaving:
-        errors += _check_enough_data_nodes(view, [members[host] for host in staying])
+        drained = to_list(view["cluster_settings"].get(EXCLUDED))
+        unusable = [host for host in staying if host in stopped or names[host] in drained]
+        errors += _check_enough_data_nodes(view, [members[host] for host in staying if host not in unusable], unusable)
+    if (rolled or leaving) and "firewall" not in cluster.pending_prerequisites:
+        errors += health.check_connections(states)
     if leaving and not params["allow_data_move"]:
         errors.append(
             f"elasticsearch_leaving: this run would move all shards off {', '.join(leaving)}, and stop the node. "
@@ -168,7 +172,8 @@ def _describe_effect(view: NodeView, name: str) -> str:
 
 def _check_unsafe(cluster: ElasticsearchCluster, view: NodeView, changing: Sequence[str]) -> list[str]:
     """Changes that may take something away, and that no gate can judge."""
-    errors = []
+    is_restarting = any(cluster.states[host]["master"] for host in changing)
+    errors = [health.WAITS_FOR_NODES] if view["is_waiting_for_nodes"] and is_restarting else []
     # without a master, nodes cannot read their users: then those that are down have to start first
     is_all_up = all(state["running"] for state in cluster.states.values())
     for host, state in cluster.states.items():
@@ -257,11 +262,12 @@ def _check_first_password(cluster: ElasticsearchCluster, is_new: bool) -> list[s
     ]
 
 
-def _check_enough_data_nodes(view: NodeView, staying: Sequence[Member]) -> list[str]:
+def _check_enough_data_nodes(view: NodeView, staying: Sequence[Member], unusable: Sequence[str]) -> list[str]:
     count = sum(has_data(member) for member in staying)
     indices = [f"{index} has {copies}" for index, copies in view["copies"].items() if copies > count]
     text = f"elasticsearch_leaving: {count} data nodes would stay, too few for all copies: {shorten_reasons(indices)}"
-    return [f"{text}. Lower number_of_replicas first"] if indices else []
+    advice = f"Start or undrain {', '.join(unusable)} first" if unusable else "Lower number_of_replicas first"
+    return [f"{text}. {advice}"] if indices else []
 
 
 def _list_overridden(cluster: ElasticsearchCluster, view: NodeView) -> list[str]:

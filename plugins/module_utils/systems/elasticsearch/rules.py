@@ -80,6 +80,7 @@ def check_configs(cluster: ElasticsearchCluster) -> Findings:
     errors, warnings = {}, {}
     for host, config in cluster.configs.items():
         params, discovery = cluster.params[host], check_discovery(config, members)
+        recovery = check_recovery(config, [member for member in members if member["host"] not in shared["leaving"]])
         errors[host] = [
             *check_node(config),
             *check_unit(config),
@@ -87,9 +88,10 @@ def check_configs(cluster: ElasticsearchCluster) -> Findings:
             *check_shared_settings(config, shared["host"], cluster.configs[shared["host"]]),
             *check_unique_member(config, host, members),
             *discovery.errors,
+            *recovery.errors,
             *check_running_node(config, params, cluster.states[host]),
         ]
-        warnings[host] = [*discovery.warnings, *list_not_checked(config)]
+        warnings[host] = [*discovery.warnings, *recovery.warnings, *list_not_checked(config)]
     version = parse_version(shared["version"])
     separates_hosts = all(config["settings"].get(_SAME_HOST) == "true" for config in cluster.configs.values())
     return Findings(
@@ -232,6 +234,25 @@ def check_discovery(config: Config, members: Sequence[Member]) -> Findings:
             errors, [f"{place}: not checked whether the seed hosts lead to {missing}: names are not resolved"]
         )
     return Findings([*errors, f"{place}: the seed hosts lack the master-eligible node {missing}. Add it"])
+
+
+def check_recovery(config: Config, members: Sequence[Member]) -> Findings:
+    """After all nodes were down, the cluster opens its indices only when it has so many. Source: "Local gateway"."""
+    counts = {
+        "gateway.recover_after_nodes": sum(has_data(member) or is_eligible(member) for member in members),
+        "gateway.recover_after_data_nodes": sum(map(has_data, members)),
+        "gateway.recover_after_master_nodes": sum(map(is_eligible, members)),
+    }
+    errors, warnings = [], []
+    for name, count in counts.items():
+        value = str(config["settings"].get(name, ""))
+        needed = int(value) if value.isdigit() else 0
+        start = f"{locate(config, name)}: {name} is {needed}, and the cluster has {count} such nodes. After a power cut"
+        if needed > count:
+            errors.append(f"{start}, it would never serve again. Lower it")
+        elif needed == count > 1:
+            warnings.append(f"{start}, it serves only when all are back")
+    return Findings(errors, warnings)
 
 
 def check_majority(members: Sequence[Member], leaving: Sequence[str], version: Version) -> list[str]:

@@ -40,7 +40,10 @@ def classify_unassigned(explained: Explanation, is_limited: bool = False) -> tup
     """Return kind and reason from an answer of _cluster/allocation/explain. ``is_limited``: by the role itself."""
     decision = explained.get("can_allocate")
     if decision == "no_valid_shard_copy":
-        return STUCK, "no node has its data. Start the node that had it, restore a snapshot, or delete the index"
+        return STUCK, (
+            "no node of the cluster has its newest data. Bring back the node that had it: start it, or make room on "
+            "its disk. Restore a snapshot only if that data is gone for good"
+        )
     denials = [
         {item["decider"]: item["explanation"] for item in node.get("deciders", []) if item["decision"] == "NO"}
         for node in explained.get("node_allocation_decisions", [])

@@ -8,8 +8,10 @@ import os
 import time
 from collections.abc import Callable
 from dataclasses import replace
+from urllib.parse import urlsplit
 
 from ...host import network, systemd
+from ...host.client import check_ports
 from ...host.files import read_text
 from ...host.listeners import list_own_addresses
 from ...host.memory import read_memory_limit
@@ -23,12 +25,13 @@ from .types import NodeView, Params, State, View
 from .yaml_reader import YamlError, read_entries
 
 _FILTER = (
-    "blocks,master_node,nodes.*.name,metadata.cluster_uuid,metadata.cluster_coordination,"
+    "blocks,master_node,nodes.*.name,nodes.*.transport_address,metadata.cluster_uuid,metadata.cluster_coordination,"
     "metadata.indices.*.settings.index.auto_expand_replicas,routing_table"
 )
 #: Elasticsearch's numbers for blocks: of the cluster, with the settings behind them; and of a full or closed index
 _READ_ONLY_BLOCKS = {"6": "cluster.blocks.read_only", "13": "cluster.blocks.read_only_allow_delete"}
-_FLOOD_BLOCK, _CLOSED_BLOCK = "12", "4"
+_FLOOD_BLOCK, _CLOSED_BLOCK, _READ_BLOCK = "12", "4", "7"
+_NOT_RECOVERED_BLOCK = "1"
 #: the variables that the module takes
 _OPTIONS = ("user", "password", "service_name", "work_dir")
 #: the view of a node that does not answer
@@ -51,6 +54,9 @@ NO_VIEW: View = {
     "read_only_settings": [],
     "flooded_indices": [],
     "closed_indices": [],
+    "unreadable_indices": [],
+    "is_waiting_for_nodes": False,
+    "transports": {},
 }
 
 
@@ -104,6 +110,7 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         "ca_file": node.ca_file,
         "is_foreign": bool(data and node.settings) and ROLE_MARK not in node.unit_text and not node.is_masked,
         "boot_warnings": _check_boot(node) if view["running"] else [],
+        "unreachable_members": find_unreachable_members(view),
         "data": data,
         "joined": service.joined_file if os.path.exists(service.joined_file) else joined_unit,
         "service_name": service.service_name,
@@ -112,6 +119,13 @@ def read_state(node: Node, check: Callable[[NodeView], list[str]], wait_s: float
         "default_interface": network.read_default_interface(node.run),
         "os_family": detect_os_family(),
     }
+
+
+def find_unreachable_members(view: View) -> dict[str, str]:
+    """Return member -> error. A firewall can keep old connections alive, and refuse those that an election needs."""
+    peers = {name: urlsplit(f"//{address}") for name, address in view["transports"].items() if name != view["name"]}
+    errors = check_ports([{"address": peer.hostname or "", "port": peer.port or 0} for peer in peers.values()])
+    return {name: f"{peer.netloc}: {error}" for (name, peer), error in zip(peers.items(), errors) if error}
 
 
 def _check_boot(node: Node) -> list[str]:
@@ -157,6 +171,13 @@ def read_view(client: Client) -> View:
         ],
         "flooded_indices": sorted(name for name, own in blocks.get("indices", {}).items() if _FLOOD_BLOCK in own),
         "closed_indices": sorted(name for name, own in blocks.get("indices", {}).items() if _CLOSED_BLOCK in own),
+        "unreadable_indices": sorted(name for name, own in blocks.get("indices", {}).items() if _READ_BLOCK in own),
+        "is_waiting_for_nodes": _NOT_RECOVERED_BLOCK in blocks.get("global", ()),
+        "transports": {
+            entry["name"]: entry["transport_address"]
+            for entry in cluster_state["nodes"].values()
+            if "transport_address" in entry
+        },
         **shards.summarize_shards(
             cluster_state, lambda shard: client.call("POST", "/_cluster/allocation/explain", shard), settings
         ),

@@ -143,6 +143,12 @@ class View(ShardSummary):
     #: the indices that refuse writes, because a disk is or was too full
     flooded_indices: list[str]
     closed_indices: list[str]
+    #: the indices with index.blocks.read
+    unreadable_indices: list[str]
+    #: whether the cluster has a master, but waits for more nodes before it opens its indices
+    is_waiting_for_nodes: bool
+    #: member -> "address:port" at which the other nodes connect to it
+    transports: dict[str, str]
 
 
 class NodeView(View):
@@ -178,6 +184,8 @@ class State(View, CommonState):
     is_foreign: bool
     #: why it would not come back after a reboot
     boot_warnings: list[str]
+    #: member -> why this node cannot open a new connection to it
+    unreachable_members: dict[str, str]
     data: dict[str, Identity]
     #: the file that shows that the node has been in a cluster, or ''
     joined: str

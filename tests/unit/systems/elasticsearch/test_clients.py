@@ -7,9 +7,10 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from elasticsearch_world import HOSTS, SECURED, TLS, World, state
+from elasticsearch_world import HOSTS, SECURED, STOPPED, TLS, World, state
+from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.elasticsearch import health
-from module_utils.systems.elasticsearch.allocation import ALLOCATION
+from module_utils.systems.elasticsearch.allocation import ALLOCATION, EXCLUDED
 from module_utils.systems.elasticsearch.clients import list_node_effects
 from module_utils.systems.elasticsearch.settings import FOR_CLIENTS, SHARED
 
@@ -45,6 +46,10 @@ def test_the_plan_names_what_clients_have_to_change(before: dict[str, Any], afte
         ({"flooded_indices": ["logs"]}, "writes to logs are refused, because a disk", ""),
         ({"read_only_settings": ["cluster.blocks.read_only"]}, "Remove the cluster setting cluster.blocks", ""),
         ({"closed_indices": ["orders"]}, "", "cannot use the closed index orders"),
+        ({"unreadable_indices": ["orders"]}, "", "cannot read orders"),
+        ({"is_waiting_for_nodes": True}, "gateway.recover_after_", ""),
+        ({"unreachable_members": {"es2": "timed out"}}, "cannot open a new connection to es2", ""),
+        ({"cluster_settings": {EXCLUDED: "es2"}}, "", "es2 cannot take over shards"),
         ({"boot_warnings": ["it does not start at boot"]}, "", "does not start at boot"),
         ({"only_copies": {"es2": ["logs"]}}, "", "the only copy of logs is on es2"),
         ({"eligible": ["es1", "es2"], "voting": ["es1"]}, "", "no master can be elected if es1 fails"),
@@ -55,6 +60,25 @@ def test_green_is_not_enough(view: dict[str, Any], problem: str, warning: str) -
     verdict = health.check_health({host: state(host, **view) for host in HOSTS})
     assert [problem in message for message in verdict.problems] == [True] * bool(problem)
     assert [warning in message for message in verdict.warnings] == [True] * bool(warning)
+
+
+@pytest.mark.parametrize("kind", ["nodes", "data_nodes", "master_nodes"])
+def test_a_cluster_must_not_wait_for_more_nodes_than_it_has(kind: str) -> None:
+    World(config={f"gateway.recover_after_{kind}": 3}).check()
+    with pytest.raises(ValidationError, match="would never serve again"):
+        World(config={f"gateway.recover_after_{kind}": 4}).check()
+
+
+def test_no_node_restarts_that_could_not_connect_again() -> None:
+    with pytest.raises(ValidationError, match="es2: cannot open a new connection to es1"):
+        World().seeing("es2", unreachable_members={"es1": "timed out"}).plan()
+
+
+def test_no_shards_are_sent_to_a_node_that_was_stopped_by_hand() -> None:
+    world = World(leaving=["es2"], allow_data_move=True).finding(action="none").seeing(copies={"orders": 2})
+    world.plan()
+    with pytest.raises(ValidationError, match="Start or undrain es3 first"):
+        world.seeing("es3", **STOPPED, manual_stop="stopped by hand").plan()
 
 
 def test_two_data_nodes_on_one_machine_share_no_shard_by_default() -> None:
