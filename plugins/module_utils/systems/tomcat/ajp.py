@@ -39,6 +39,8 @@ class Response:
     status: int
     cookies: tuple[str, ...]
     body: bytes = b""
+    #: the header Location; it is read for HTTP only
+    location: str = ""
 
 
 def build_packet(payload: bytes) -> bytes:

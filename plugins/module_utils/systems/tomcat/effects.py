@@ -79,6 +79,10 @@ def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
             page["access_rules"],
         ):
             yield f"other access rules on port {page['port']}: they may get 401 or 403"
+    rewrites = {(page["port"], page["path"], *page["names"]): page.get("rewrite_checksum") for page in pages}
+    for page in config["expected"]["balancer"]["pages"]:
+        if rewrites.get((page["port"], page["path"], *page["names"])) not in (None, page["rewrite_checksum"]):
+            yield f"other rewrite rules on port {page['port']}: they may be sent elsewhere"
     sticky = {(page["path"], page["cookie"]) for page in pages if page["sticky"]}
     for page in config["expected"]["balancer"]["pages"]:
         was_sticky = any(path == page["path"] for path, _cookie in sticky)

@@ -9,7 +9,8 @@ from collections import Counter
 from collections.abc import Iterator, Mapping
 
 from ...host.client import Endpoint
-from ...pipeline.types import Health
+from ...pipeline.errors import group_by_message
+from ...pipeline.types import Findings, Health
 from .ajp import round_packet_size
 from .catalina.types import InstanceState
 from .mod_jk.types import WorkerState
@@ -92,12 +93,43 @@ def check_health(states: Mapping[str, State]) -> Health:
         "Tomcats": list(instances),
         "Balancers": [host for host, balancer in balancers.items() if balancer["running"]],
     }
-    return Health(
+    health = Health(
         problems=problems,
         summary=" ".join(f"{title}: {', '.join(names) or 'none'}." for title, names in parts.items()),
         warnings=[f"{host}: {message}" for host, state in states.items() for message in state["not_checked"]]
-        + _check_redundancy(states),
+        + _check_redundancy(states)
+        + group_by_message({name: _list_missing_copies(instance) for name, instance in instances.items()}),
     )
+    return health.add(_check_requested_pages(states))
+
+
+def _list_missing_copies(instance: InstanceState) -> list[str]:
+    """Return what an instance of a cluster keeps for itself."""
+    if not instance["replication"]:
+        return []
+    return [
+        *(f"a failover ends the sessions of {name}: it has no <distributable/>" for name in instance["not_replicated"]),
+        *(f"a failover keeps only the attributes that match {setting}" for setting in instance["session_filters"]),
+    ]
+
+
+def _check_requested_pages(states: Mapping[str, State]) -> Findings:
+    """An application of which a balancer has requested no page may be out of the users' reach."""
+    served = sorted({f"{path}/" for instance in collect_instances(states).values() for path in instance["serves"]})
+    warnings, unverified = {}, {}
+    for host, state in states.items():
+        balancer = state["balancer"]
+        if not (balancer and balancer["running"]):
+            continue
+        requested = [f"{page['path']}/" for page in balancer["pages"] if page["members"]]
+        warnings[host] = [
+            f"no page of {path} was requested through Apache. Mount one of its pages in mod_jk_sites"
+            for path in served
+            if not any(page.startswith(path) for page in requested)
+        ]
+        if not requested and not balancer["has_unverified_sites"]:
+            unverified[host] = warnings[host]
+    return Findings([], group_by_message(warnings), group_by_message(unverified))
 
 
 def _check_service(states: Mapping[str, State]) -> list[str]:

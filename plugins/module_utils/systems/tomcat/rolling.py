@@ -248,7 +248,7 @@ class RollingChange:
             if self._is_unsafe:
                 action, clients = "stop", "its sessions may end"
             else:
-                action, clients = "drain, stop", join_effects([*self._check_writes(ids), self._describe_sessions()])
+                action, clients = "drain, stop", join_effects([*self._check_writes(ids), self._describe_sessions(ids)])
             self.steps.append(Step(", ".join(ids), action, "no longer in the inventory", clients))
         for name in leaving:
             self.rollout.instances.pop(name, None)
@@ -271,15 +271,32 @@ class RollingChange:
                 f"no list of members from {', '.join(unchecked)}, so the stop of {', '.join(ids)} may lose session "
                 "writes. Look for /.steadfast in the log. After an upgrade of the role, the list comes with a restart"
             )
+        reasons += [reason for name in ids for reason in self._list_ending_copies(name)]
         if not any(params["allow_data_loss"] for params in self._cluster.params.values()):
             raise_errors(f"{reason}. To go on, run once with -e tomcat_allow_data_loss=true" for reason in reasons)
         self.loses_writes |= bool(reasons)
         return ["session writes that only it has are lost"] if reasons else []
 
-    def _describe_sessions(self) -> str:
+    def _list_ending_copies(self, name: str) -> list[str]:
+        """Return the new filters with which an instance would drop attributes that it copies now."""
+        state, target = self.rollout.find_serving(name), self.rollout.targets.get(name)
+        if not (state and target and state["replication"]):
+            return []
+        return [
+            f"with {setting}, the present sessions lose each attribute that does not match"
+            for setting in target["session_filters"]
+            if setting not in state["session_filters"]
+        ]
+
+    def _describe_sessions(self, ids: Sequence[str]) -> str:
+        """What these instances run now counts as much as what they will run."""
         if not self.has_cluster:
             return "its sessions end"
-        return f"its sessions of {', '.join(self.not_replicated)} end" if self.not_replicated else "nothing"
+        states = [self.rollout.instances[name] for name in ids if name in self.rollout.instances]
+        ending = sorted({*self.not_replicated, *(name for state in states for name in state["not_replicated"])})
+        effects = [f"its sessions of {', '.join(ending)} end"] if ending else []
+        effects += ["sessions lose their filtered attributes" for state in states if state["session_filters"]]
+        return join_effects(effects)
 
     def _describe_restart(self, batch: Batch, peers: Sequence[str]) -> Restart:
         states = {name: state for name, state in self.rollout.instances.items() if name in batch.ids}
@@ -339,7 +356,7 @@ class RollingChange:
     def _restart(self, batch: Batch) -> None:
         rollout, name = self.rollout, ", ".join(batch.start)
         balancers = {host: parse_rendered(config["steps"][0]) for host, config in self._balancers.items()}
-        effects = [*list_restart_effects(rollout, batch, self._parsed, balancers), self._describe_sessions()]
+        effects = [*list_restart_effects(rollout, batch, self._parsed, balancers), self._describe_sessions(batch.ids)]
         step = self._add_step(batch, "drain, restart", join_effects(effects))
         safety.check_takeover(rollout, batch, step.reason)
         if losses := self._check_writes(batch.ids):

@@ -96,11 +96,17 @@ def _check_balancer(
                 errors += connection.errors
                 warnings += connection.warnings
     pages = [page for backend in backends for page in backend["pages"]]
-    warnings += [
+    paths = dict.fromkeys(path for backend in backends for path in backend["paths"])
+    unmounted = [
         f"users cannot reach the application at {path}/. Add {path}/* to the mounts in mod_jk_sites"
-        for path in dict.fromkeys(path for backend in backends for path in backend["paths"])
+        for path in paths
         if not mod_jk.is_mounted(parsed.sites, path, pages)
     ]
+    # Without any mount, the sites are in files of the user.
+    if len(unmounted) == len(paths) and any(site.mounts for site in parsed.sites):
+        errors += unmounted
+    else:
+        warnings += unmounted
     return Findings(list(dict.fromkeys(errors)), list(dict.fromkeys(warnings)))
 
 

@@ -75,10 +75,16 @@ def check_takeover(rollout: Rollout, batch: Batch, reason: str) -> None:
     """Instances may restart only if others can take their users."""
     if unserved := rollout.list_unserved(batch.ids):
         what = ", ".join(f"{path}/" for path in unserved if path != ANY_PATH) or "its users"
+        inactive = "".join(
+            f"On {host}, worker {name} is {use['activation']}. "
+            for host, workers in rollout.workers.items()
+            for name, use in workers.items()
+            if use["activation"] != "active"
+        )
         raise ValidationError(
             f"{', '.join(batch.ids)} has to restart ({reason}), but no other Tomcat can take {what}: the inventory has "
             "none that is healthy, active and reached by the balancers. The service and its sessions would end. "
-            f"Add one or bring one back first, {_ACCEPT}"
+            f"{inactive}Add one or bring one back first, {_ACCEPT}"
         )
 
 

@@ -77,6 +77,8 @@ def _predict_state(instance: TomcatInstance, backend: Backend) -> InstanceState:
         attribute_pattern="",
         peer_timeout_ms=0,
         replication=[],
+        session_filters=[],
+        not_replicated=[],
         receiver="",
         membership=None,
         applications=instance["applications"],

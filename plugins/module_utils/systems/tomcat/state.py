@@ -71,7 +71,7 @@ def read_state(run: Run, query: Query) -> State:
     ]
     expected_balancer = expected["balancer"] if expected else None
     if expected is None and format_mark("mod_jk") in read_text(layout["conf_file"]):
-        expected_balancer = ExpectedBalancer(layout=layout, workers={}, pages=[])
+        expected_balancer = ExpectedBalancer(layout=layout, workers={}, pages=[], has_unverified_sites=False)
     balancer = (
         read_balancer(run, expected_balancer, query.absent, ["127.0.0.1", *addresses]) if expected_balancer else None
     )

@@ -121,12 +121,14 @@ CHANGES: list[tuple[str, Any, str]] = [
     ("mod_jk_sites", [], r"no answer for \*:80/shop"),
     ("mod_jk_sites", [{**SITE, "port": 81}], r"no answer for \*:80/shop"),
     ("mod_jk_sites", [{**SITE, "address": "192.0.2.8"}], r"no answer for \*:80/shop"),
-    ("mod_jk_sites", [{**SITE, "mounts": ["/cart/*"]}], r"no answer for \*:80/shop"),
+    ("mod_jk_sites", [{**SITE, "mounts": ["/cart/*"]}], "refused: users cannot reach the application at /shop/"),
+    ("mod_jk_sites", [{**SITE, "extra": "Redirect /shop https://a.example/"}], "they may be sent elsewhere"),
+    ("tomcat_manager_options", {"sessionAttributeNameFilter": "user"}, "refused: lose each attribute.*allow_data_loss"),
     ("mod_jk_sites", [{**SITE, "server_name": "a.example", "verify": False}], NOTHING),
     ("mod_jk_sites", [{**SITE, "extra": "JkEnvVar eppn"}], NOTHING),
     ("mod_jk_sites", [{**SITE, "extra": "<Location />\nRequire local\n</Location>"}], "they may get 401 or 403"),
     ("mod_jk_sites", [{**SITE, "extra": "<Location />\nRequire all granted\n</Location>"}], NOTHING),
-    ("mod_jk_uri_map", ["!/shop/* *"], r"no answer for \*:80/shop"),
+    ("mod_jk_uri_map", ["!/shop/* *"], "refused: users cannot reach the application at /shop/"),
 ]
 #: Each has a test of its own below. A template has the effect of what it renders, like any other file.
 OTHERS = {"mod_jk_disabled_sites"}

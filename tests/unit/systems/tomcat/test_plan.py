@@ -197,3 +197,17 @@ def test_no_tomcat_stops_without_consent_after_a_cut(after: Inventory, monkeypat
     plan = world.plan({**after, "allow_data_loss": True})
     assert [step.node for step in plan.steps if "writes" in step.clients] == ["app3/main"]
     assert plan.tasks[0] == "check_consent"
+
+
+@pytest.mark.parametrize(
+    ("running", "effect"),
+    [({"not_replicated": ["shop"]}, "its sessions of shop end"), ({"session_filters": ["a=b"]}, "filtered attributes")],
+)
+def test_the_plan_names_what_the_running_tomcats_do_not_copy(
+    running: dict[str, list[str]], effect: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    world, after = World(inventory("12")), inventory("12", java_options="-Xmx1g")
+    states = world.read_states(list(after["hosts"]))
+    states["app2"]["instances"]["main"].update(running)
+    monkeypatch.setattr(world, "read_states", lambda _hosts: states)
+    assert [step.node for step in world.plan(after).steps if effect in step.clients] == ["app2/main"]

@@ -63,6 +63,16 @@ class Server:
     peer_timeout_ms: int
 
     @property
+    def session_filters(self) -> list[str]:
+        """Each setting that keeps attributes of a session from the peers, as ``name=value``."""
+        return [
+            f"{name}={manager.get(name)}"
+            for manager in self.document.root.iter("Manager")
+            for name in ("sessionAttributeNameFilter", "sessionAttributeValueClassNameFilter")
+            if manager.get(name, "") not in ("", ".*")
+        ]
+
+    @property
     def receiver(self) -> Optional[Listener]:
         """Where it receives sessions; None without a cluster."""
         return next((listener for listener, _line in self.listeners if listener.kind == "cluster"), None)

@@ -7,6 +7,7 @@ A setting that loses sessions in a planned restart is an error. One that loses t
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Sequence
 from xml.etree.ElementTree import Element
 
@@ -18,6 +19,8 @@ from .schema import SEND_FLAGS
 Instances = Sequence[ParsedInstance]
 
 _DEFAULT_GROUP = ("228.0.0.4", "45564")
+#: A filter of requests that names only the endings of files, such as ``.*\.css|.*\.png``.
+_FILE_ENDINGS = re.compile(r"(?:\.\*\\\.(?:\w+|\([\w|?]+\))\|?)*")
 
 
 def _find(parsed: ParsedInstance, class_name: str) -> list[Element]:
@@ -96,6 +99,28 @@ def check_valves(instances: Instances) -> Findings:
                 "failover. Add it"
             )
     return Findings(errors, warnings)
+
+
+def check_request_filter(instances: Instances) -> Findings:
+    """Tomcat sends no change of a session after a request that the filter of the ReplicationValve matches."""
+    errors, warnings = [], []
+    for parsed in instances:
+        pages = [f"{path}/{name}" for path in parsed.config["pages"] or [""] for name in ("", "index.jsp")]
+        for valve in _find(parsed, "ReplicationValve"):
+            pattern = valve.get("filter", "")
+            start = f"{_locate(parsed, valve)}: changes of a session are not sent after a request for"
+            if page := next((page for page in pages if _matches(pattern, page)), ""):
+                errors.append(f"{start} {page}. Let the filter (tomcat_replication_filter) match static files only")
+            elif not _FILE_ENDINGS.fullmatch(pattern):
+                warnings.append(f"{start} {pattern}. Not checked: whether such requests change a session")
+    return Findings(errors, warnings)
+
+
+def _matches(java_pattern: str, text: str) -> bool:
+    try:
+        return bool(re.fullmatch(java_pattern, text))
+    except re.error:
+        return False
 
 
 def check_receiver_address(instances: Instances) -> Findings:
@@ -181,6 +206,7 @@ RULES: Sequence[Callable[[Instances], Findings]] = (
     check_expiry_on_shutdown,
     check_state_transfer,
     check_valves,
+    check_request_filter,
     check_receiver_address,
     check_multicast_group,
     check_start_order,

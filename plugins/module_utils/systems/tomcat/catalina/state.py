@@ -17,7 +17,7 @@ from ..ports import format_endpoint, to_local
 from . import parser
 from .membership import read_membership
 from .types import CONTEXTS, RESTART_MARK, InstanceState
-from .war import to_context_path
+from .war import inspect, to_context_path
 
 #: context path -> pages that have to answer
 Pages = Mapping[str, Sequence[str]]
@@ -91,6 +91,8 @@ def describe_server(server: parser.Server, applications: Sequence[str]) -> Insta
         attribute_pattern=server.attribute_pattern,
         ports=[listener.port for listener, _line in server.listeners],
         replication=server.replication,
+        session_filters=server.session_filters,
+        not_replicated=[],
         peer_timeout_ms=server.peer_timeout_ms,
         receiver=format_endpoint(server.receiver.address, server.receiver.port) if server.receiver else "",
         membership=None,
@@ -118,6 +120,7 @@ def read_instance(unit: InstanceUnit, pages: Pages) -> InstanceState:
         problem = "it does not run"
     state["running"], state["answers"], state["failing"] = is_running, not problem, failing
     state["membership"] = read_membership(base, unit.pid)
+    state["not_replicated"] = [name for name in state["applications"] if _lacks_distributable(base, name)]
     state["is_stopped_by_hand"] = (unit.is_masked and not is_running) or (
         unit.is_stopped and not os.path.exists(f"{base}/{RESTART_MARK}")
     )
@@ -126,6 +129,15 @@ def read_instance(unit: InstanceUnit, pages: Pages) -> InstanceState:
     ]
     state["problems"] = [problem] if problem else [f"{page} answers with {status}" for page, status in failing.items()]
     return state
+
+
+def _lacks_distributable(base: str, application: str) -> bool:
+    try:
+        context = parser.parse_xml(read_text(f"{base}/{CONTEXTS}/{application}.xml"))
+    except parser.ParseError:
+        return False
+    content = inspect(context.root.get("docBase", ""), is_thorough=False)
+    return not content.errors and not content.is_distributable
 
 
 def _describe_unknown(applications: Sequence[str]) -> InstanceState:
@@ -141,6 +153,8 @@ def _describe_unknown(applications: Sequence[str]) -> InstanceState:
         attribute_pattern="",
         ports=[],
         replication=[],
+        session_filters=[],
+        not_replicated=[],
         peer_timeout_ms=0,
         receiver="",
         membership=None,

@@ -241,6 +241,10 @@ class InstanceState(TypedDict):
     ports: list[int]
     #: Instances share sessions only if this is equal. Empty without a cluster.
     replication: list[str]
+    #: see ``parser.Server.session_filters``
+    session_filters: list[str]
+    #: the applications that it runs from an archive without ``<distributable/>``
+    not_replicated: list[str]
     #: milliseconds that a request may wait for a peer that is silent; 0 without a cluster
     peer_timeout_ms: int
     #: ``ADDRESS:PORT`` at which it receives sessions, or ''

@@ -83,6 +83,12 @@ class VirtualHost:
         return [" ".join([directive.name, *directive.arguments]).lower() for directive in directives]
 
     @property
+    def rewrite_rules(self) -> list[str]:
+        """The directives that may send a request elsewhere, or keep it from mod_jk."""
+        lines = [" ".join([entry.name, *entry.arguments]) for entry in self.scope.directives]
+        return [line for line in lines if line.startswith(("rewrite", "redirect", "proxypass")) or "no-jk" in line]
+
+    @property
     def may_deny(self) -> bool:
         """Whether it may refuse the health check, and still serve other clients."""
         return any(rule not in _RULES_FOR_ALL for rule in self.access_rules)

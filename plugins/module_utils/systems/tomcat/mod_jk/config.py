@@ -175,7 +175,8 @@ def render_balancer(
     )
     unverified = [file["path"] for site, file in zip(sites, files[0]["sites"]) if not site["verify"]]
     pages = list_pages(parsed, instances, backends, params["verify_pages"], unverified)
-    return config, ExpectedBalancer(layout=layout, workers=list_used_workers(parsed, instances), pages=pages)
+    used = list_used_workers(parsed, instances)
+    return config, ExpectedBalancer(layout=layout, workers=used, pages=pages, has_unverified_sites=bool(unverified))
 
 
 def _cache_results(render: Render) -> Render:

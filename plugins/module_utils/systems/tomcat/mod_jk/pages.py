@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Collection, Mapping, Sequence
 from fnmatch import fnmatchcase
 
@@ -61,6 +62,7 @@ def _describe_page(parsed: ParsedBalancer, site: ParsedSite, path: str, by_worke
         excluded_addresses=[other.host.address for other in parsed.sites if other.host.port == host.port],
         may_deny=host.may_deny,
         access_rules=[rule for rule in host.access_rules if rule not in ("require all granted", "allow from all")],
+        rewrite_checksum=hashlib.sha256("\n".join(host.rewrite_rules).encode()).hexdigest()[:8],
         members=members,
         cookie=directives.get("session_cookie", "JSESSIONID"),
         sticky=directives.get("sticky_session") != "false",

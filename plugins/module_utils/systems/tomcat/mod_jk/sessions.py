@@ -112,7 +112,8 @@ def fetch(url: str, host: str = "", cookie: str = "") -> Response:
         try:
             connection.request("GET", path, headers=headers)
             with connection.getresponse() as response:
-                return Response(response.status, tuple(response.headers.get_all("Set-Cookie") or ()), response.read())
+                cookies = tuple(response.headers.get_all("Set-Cookie") or ())
+                return Response(response.status, cookies, response.read(), response.headers.get("Location", ""))
         except http.client.HTTPException as error:
             raise OSError(repr(error)) from None
 

@@ -10,7 +10,7 @@ from ....host.listeners import Listener, list_own_addresses, read_tcp_listeners
 from ....host.process import Run
 from .. import ajp, ports
 from ..catalina.instances import is_absent
-from . import drains, sessions, status
+from . import drains, redirects, sessions, status
 from .failover_rules import get_number
 from .parser import read_live
 from .types import BalancerState, ExpectedBalancer, Page, WorkerState
@@ -41,6 +41,7 @@ def read_balancer(
             switched={},
             is_stopped_by_hand=False,
             pages=[],
+            has_unverified_sites=False,
             endpoints=[],
             problems=[problem],
             warnings=[],
@@ -105,6 +106,8 @@ def read_balancer(
         switched=switched,
         is_stopped_by_hand=False,
         pages=expected["pages"],
+        # A record of an earlier version lacks it.
+        has_unverified_sites=expected.get("has_unverified_sites", False),
         endpoints=[{"address": address, "port": port} for address, port in sorted(endpoints)],
         problems=problems,
         warnings=warnings,
@@ -161,6 +164,8 @@ def _visit(page: Page, url: str, host: str, route: str) -> tuple[int, list[str]]
         return 0, [f"no answer: {error}"]
     if code >= 400:
         return code, [f"answers with {code}{_FORBIDDEN_CAUSES if code == ajp.FORBIDDEN else ''}"]
+    if code >= 300 and page["members"] and not route:
+        return code, redirects.check_redirects(url, host)
     if not route or not (page["sticky"] or page["replicated"]) or not (page["session"] or seen[0].name):
         return code, []
     if not page["session"]:

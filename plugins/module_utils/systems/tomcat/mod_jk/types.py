@@ -235,6 +235,8 @@ class Page(TypedDict):
     may_deny: bool
     #: the lines of its site that may refuse a client
     access_rules: list[str]
+    #: of the lines of its site that may send a request elsewhere. The lines themselves may have secrets.
+    rewrite_checksum: str
     #: the workers that get its requests
     members: list[str]
     cookie: str
@@ -253,6 +255,8 @@ class ExpectedBalancer(TypedDict):
     layout: Layout
     workers: dict[str, WorkerUse]
     pages: list[Page]
+    #: whether a site has ``verify: false``
+    has_unverified_sites: bool
 
 
 class WorkerState(TypedDict):
@@ -288,6 +292,8 @@ class BalancerState(TypedDict):
     is_stopped_by_hand: bool
     #: the pages that it has to serve now
     pages: list[Page]
+    #: whether a site has ``verify: false``
+    has_unverified_sites: bool
     #: where other hosts reach these pages
     endpoints: list[Endpoint]
     problems: list[str]
