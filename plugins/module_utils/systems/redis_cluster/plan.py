@@ -30,8 +30,8 @@ from .health import check_health, describe_stopped_by_hand
 from .instance.formats import get_server_format
 from .risks import find_standing_consent
 from .starts import Starts
-from .topology.slots import SLOTS
 from .topology.losses import COMMAND_LINE_REPAIRS
+from .topology.slots import SLOTS
 from .types import NodeArgument, Preparation, Preview, RedisCluster, TlsSwitch, Values
 
 

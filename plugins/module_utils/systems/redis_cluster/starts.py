@@ -216,7 +216,7 @@ def _consider_takeover(
 
     starts.promoted.append(replica.name)
     reason = f"it has {amount} keys that {source.name} {'cannot load' if source.data['error'] else 'lacks'}"
-    clients = f"older values, if it lacks the last writes of {source.name}"
+    clients = f"older values of up to {replica.keys} keys, if it lacks the last writes of {source.name}"
     starts.steps.append(Step(replica.name, "take over without a vote", reason, clients))
     starts.held |= {holder.name for holder in (source, _find_occupant(holders, replica)) if holder}
     starts.held |= set() if replica.is_stopped else {replica.name}

@@ -24,7 +24,7 @@ from .replies import NodeLine, parse_fields, parse_nodes
 from .resp import Client, CommandError, Credentials, Unreachable
 from .topology.desired import DesiredTopology, Instance
 from .topology.discovery import read_views
-from .topology.report import check_writes, describe_cluster, list_problems_of_reachable
+from .topology.report import check_bus_ports, check_writes, describe_cluster, list_problems_of_reachable
 from .topology.slots import format_ranges
 from .types import ClusterReport, InfoArguments, InstanceState, Layout, MemoryState, State
 from .users import check_logins
@@ -226,12 +226,15 @@ def _read_cluster(
     check_majority = arguments["check_majority"] and bool(arguments["nodes"])
     views = read_views(desired.instances, credentials, deep=True)
     report, topology = describe_cluster(desired, views, check_majority=check_majority)
-    refused_writes = check_writes(topology, credentials) if arguments["write_test"] else []
-    report["problems"] += refused_writes
+    failed_tests = check_writes(topology, credentials) if arguments["write_test"] else []
+    # A firewall may open the bus to members only.
+    if arguments["write_test"] and member and not report["problems"]:
+        failed_tests += check_bus_ports(topology)
+    report["problems"] += failed_tests
     if arguments["nodes"]:
         # The option says which instances are down.
         return report, report["problems"]
-    return report, list_problems_of_reachable(desired, views) + refused_writes
+    return report, list_problems_of_reachable(desired, views) + failed_tests
 
 
 def _infer_topology(member: LocalInstance, credentials: Credentials, *, allows_failed: bool) -> DesiredTopology:

@@ -22,14 +22,22 @@ def find_problems(desired: DesiredTopology, topology: Topology, views: Sequence[
     errors = [view.error for view in views if view.error and not (view.instance and view.instance.is_down)]
     errors += [describe_copy(topology, view) for view in topology.copies]
     errors += [
-        f"{master.name} is down, and no replica has taken over its {describe_slots(master.slots)}"
-        for master in topology.serving_masters()
-        if not master.is_alive
+        _describe_silent_master(topology, master) for master in topology.serving_masters() if not master.is_alive
     ]
     errors += _find_shared_addresses(topology) + find_bus_problems(topology) + find_unfinished_changes(topology)
     errors += [f"{member.name} is not in the cluster" for member in topology.not_joined()]
     errors += _check_members(desired, topology)
     return errors + find_disagreements(topology) + find_down_members(topology)
+
+
+def _describe_silent_master(topology: Topology, master: Member) -> str:
+    lines = [line for member in topology.running() for line in member.view.nodes if line.id == master.id]
+    if lines and all(line.is_connected and not line.is_failing for line in lines):
+        return (
+            f"{master.name} does not answer at {master.address}, but its peers reach it on the cluster bus. "
+            f"Check the firewall of {master.machine}, and the password"
+        )
+    return f"{master.name} is down, and no replica has taken over its {describe_slots(master.slots)}"
 
 
 def _find_shared_addresses(topology: Topology) -> list[str]:

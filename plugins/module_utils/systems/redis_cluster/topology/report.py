@@ -8,6 +8,7 @@ import secrets
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
+from ....host.client import Endpoint, check_ports
 from ..resp import CommandError, Credentials, Unreachable
 from ..types import ClusterReport, NodeReport
 from . import checks
@@ -72,6 +73,21 @@ def find_key_in(slots: Collection[int], prefix: str) -> str:
         if compute_slot(key) in slots:
             return key
     raise ValueError(f"found no key for {len(slots)} slots")
+
+
+def check_bus_ports(topology: Topology) -> list[str]:
+    """Connect to the bus of each running member. A firewall can keep old connections alive, and refuse new ones."""
+    members = topology.running()
+    endpoints = [
+        Endpoint(address=member.view.myself.host or member.address.rpartition(":")[0].strip("[]"), port=member.bus_port)
+        for member in members
+    ]
+    return [
+        f"no new connection reaches {member.name} on port {member.bus_port}, the cluster bus ({error}). So a member "
+        f"that restarts cannot join again. Check the firewall of {member.machine}"
+        for member, error in zip(members, check_ports(endpoints))
+        if error
+    ]
 
 
 def check_writes(topology: Topology, credentials: Credentials) -> list[str]:
