@@ -12,15 +12,22 @@
     layout: "{{ __pacemaker_params.params.layout | default(omit) }}"
   register: operation_state
 
-- name: Show where the resources run, or fail with the problems
+- name: Show where the resources run
   steadfast.ha.cluster_health:
     system: pacemaker
     state: "{{ operation_state }}"
   register: operation_health
-  failed_when: operation_health.verdict != 'healthy' and not ansible_check_mode
   vars:
     operation_running: "{{ ansible_play_hosts | map('extract', hostvars, 'operation_state') | selectattr('running') | list }}"
   when:
     # A node that was stopped by hand knows nothing of the others.
     - not (operation_state.manual_stop and operation_running | length > 0)
     - inventory_hostname == ansible_play_hosts[0] or operation_state.problems | length > 0
+
+- name: Stop if the cluster is not healthy
+  steadfast.ha.cluster_stop:
+    msg: "{{ operation_failures[0].msg }}"
+  vars:
+    operation_failures: >-
+      {{ ansible_play_hosts | map('extract', hostvars, 'operation_health') | reject('skipped') | rejectattr('verdict', 'eq', 'healthy') | list }}
+  when: operation_failures | length > 0 and not ansible_check_mode

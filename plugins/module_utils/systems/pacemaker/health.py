@@ -323,6 +323,9 @@ def _explain_stop(status: Status, *names: str) -> str:
     unclean = [name for name, node in status["nodes"].items() if node["unclean"]]
     if unclean:
         return f": the cluster waits until {' and '.join(unclean)} is fenced"
+    starts = [failure for failure in status["failures"] if failure["action"] == "start"]
+    if nodes := sorted({failure["node"] for failure in starts if failure["resource"] in names}):
+        return f": its start failed on {' and '.join(nodes)}. See the journal of the service there"
     bans = dict.fromkeys(ban["id"] for ban in status["bans"] if ban["resource"] in names)
     if bans:
         return f": see the constraints {', '.join(bans)}"

@@ -87,7 +87,8 @@ def _list_expected_resources(configuration: Configuration) -> dict[str, str]:
         *configuration["clones"],
         *servers,
     ]
-    stopped = {entry["name"] for entry in entries if (entry.get("meta") or {}).get("target-role") == "Stopped"}
+    roles = {entry["name"]: str((entry.get("meta") or {}).get("target-role")) for entry in entries}
+    stopped = {name for name, role in roles.items() if role.lower() == "stopped"}
     names = [entry["name"] for entry in (*configuration["resources"], *configuration["fence_devices"])]
     names += [f"{server['name']}-{part}" for server in servers for part in ("vip", "server")]
     addresses = {name: normalize_address(vip["address"]) for name, vip in list_vips(configuration)}

@@ -79,8 +79,8 @@ _UNIT_MS = {
 
 
 def normalize_role(role: str) -> str:
-    """Return the current name of a role: Promoted for Master, Unpromoted for Slave."""
-    return _LEGACY_ROLES.get(role, role)
+    """Return the current name of a role: Promoted for Master, Unpromoted for Slave. Pacemaker ignores the case."""
+    return _LEGACY_ROLES.get(role.capitalize(), role.capitalize())
 
 
 def parse_boolean(text: Optional[str]) -> Optional[bool]:
