@@ -4,15 +4,12 @@
 
 from __future__ import annotations
 
-from ..plugin_utils.clients import ask_services, run_config_tests
+from ..plugin_utils.clients import ask_services, inspect_standby
 from ..plugin_utils.step import StepAction, StepResult
 
 
 class ActionModule(StepAction):
     def run_step(self) -> StepResult:
         is_verifying = self.task_vars.get("__cluster_is_verifying")
-        return {
-            "changed": False,
-            "answers": ask_services(self, "__cluster_state"),
-            "config_tests": run_config_tests(self, "__cluster_state") if is_verifying else {},
-        }
+        standby: StepResult = inspect_standby(self, "__cluster_state") if is_verifying else {}
+        return {**standby, "changed": False, "answers": ask_services(self, "__cluster_state")}

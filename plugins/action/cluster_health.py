@@ -14,10 +14,9 @@ from typing import ClassVar, Literal, TypedDict
 from ansible.utils.display import Display
 
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message
-from ..module_utils.pipeline.standby_config import check_config_tests
 from ..module_utils.pipeline.types import CommonState, Findings
-from ..plugin_utils.clients import check_answers, is_check_waived
-from ..plugin_utils.results import AnyCluster, collect_cluster, read_results
+from ..plugin_utils.clients import check_answers, check_standbys, is_check_waived
+from ..plugin_utils.results import AnyCluster, collect_cluster
 from ..plugin_utils.step import StepAction
 from ..plugin_utils.variables import Option
 
@@ -47,8 +46,7 @@ class ActionModule(StepAction):
                 cluster = collect_cluster(self, "__cluster_state")
                 states, findings = cluster.states, check_answers(self, cluster.states, "__cluster_answers")
                 absent = [f"{host} is absent, and was not checked" for host in cluster.members if host not in states]
-                results = read_results(self, "__cluster_answers")
-                standby = check_config_tests({host: result["config_tests"] for host, result in results.items()})
+                standby = check_standbys(self, states, "__cluster_answers")
                 findings = Findings(
                     [*findings.errors, *standby.errors, *self._check_declared(cluster)],
                     [*findings.warnings, *standby.warnings, *absent],

@@ -13,7 +13,7 @@ from ..module_utils.pipeline import clients, node_ports, standby_config
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.types import CommonState, Findings
 from .results import read_results
-from .step import StepAction
+from .step import StepAction, StepResult
 from .variables import to_builtin
 
 
@@ -39,18 +39,27 @@ def ask_services(action: StepAction, state_variable: str) -> list[Answer]:
     return answers
 
 
-def run_config_tests(action: StepAction, state_variable: str) -> dict[str, str]:
-    """Return unit -> the error of its configuration test or '', for the services that this host would take over."""
-    if not action.system.list_offers:
+def inspect_standby(action: StepAction, state_variable: str) -> StepResult:
+    """Return ``config_tests`` and ``sockets`` of the module cluster_client, if this host would take over a service."""
+    offers = _list_offers(action, to_builtin(read_results(action, state_variable)))
+    units = standby_config.list_units(action.host, offers)
+    has_services = any(offer["listeners"] for host, held in offers.items() if host != action.host for offer in held)
+    reads_sockets = has_services and action.system.name in standby_config.STARTING_SYSTEMS
+    if not units and not reads_sockets:
         return {}
-    states = to_builtin(read_results(action, state_variable))
-    units = standby_config.list_units(action.host, _list_offers(action, states))
-    if not units:
-        return {}
-    result = action.run_module("steadfast.ha.cluster_client", {"units": units})
+    result = action.run_module("steadfast.ha.cluster_client", {"units": units, "read_sockets": reads_sockets})
     if result.get("failed"):
-        raise AnsibleActionFail(f"cannot test the configuration of {', '.join(units)}: {result.get('msg')}")
-    return dict(to_builtin(result["config_tests"]))
+        raise AnsibleActionFail(f"cannot check whether the services would start: {result.get('msg')}")
+    return {"config_tests": to_builtin(result["config_tests"]), "sockets": to_builtin(result["sockets"])}
+
+
+def check_standbys(action: StepAction, states: Mapping[str, CommonState], answers_variable: str) -> Findings:
+    """Judge what ``inspect_standby`` has returned on all hosts."""
+    results = to_builtin(read_results(action, answers_variable))
+    tests = standby_config.check_config_tests({host: own.get("config_tests", {}) for host, own in results.items()})
+    sockets = {host: own.get("sockets", []) for host, own in results.items()}
+    ports = standby_config.check_free_ports(_list_offers(action, states), sockets)
+    return Findings([*tests.errors, *ports.errors], [*tests.warnings, *ports.warnings])
 
 
 def check_answers(action: StepAction, states: Mapping[str, CommonState], answers_variable: str) -> Findings:

@@ -47,6 +47,7 @@ class StepResult(TypedDict, total=False):
     #: what the node gets as a client of the services at the VIPs
     answers: object
     config_tests: dict[str, str]
+    sockets: object
 
 
 #: The result of a step that cannot run, because an earlier one has errors or the tags leave it out.

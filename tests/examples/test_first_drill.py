@@ -133,6 +133,36 @@ def test_verify_finds_that_no_standby_could_start_the_service(example: Example) 
     assert re.search(r"nginx would not start in a takeover.*garbage", output)
 
 
+@pytest.mark.parametrize("example", ["heartbeat", "pacemaker"], indirect=True)
+def test_verify_finds_that_another_program_has_the_port_on_each_standby(example: Example) -> None:
+    standbys = [node for node in example.nodes if example.lab.execute(node, "systemctl", "is-active", "nginx")[0]]
+    try:
+        for node in standbys:
+            example.lab.execute(node, "systemd-run", "--unit=other", "systemd-socket-activate", "-al", "80", "true")
+        code, output = example.run_playbook(f"steadfast.ha.{example.system}_verify")
+    finally:
+        for node in standbys:
+            example.lab.execute(node, "systemctl", "stop", "other")
+    assert code
+    assert "because other listens on port 80" in output
+
+
+@pytest.mark.parametrize("example", ["redis_cluster"], indirect=True)
+@pytest.mark.parametrize(("port", "message"), [(17000, "no new connection reaches"), (7000, "its peers reach it")])
+def test_verify_finds_a_firewall_that_keeps_only_old_connections(example: Example, port: int, message: str) -> None:
+    rules = (
+        "add table inet new_only; add chain inet new_only early { type filter hook prerouting priority 0; }; "
+        f"add rule inet new_only early iifname != lo tcp dport {port}-{port + 1} tcp flags syn / syn,ack drop"
+    )
+    assert example.lab.execute("db1", "nft", rules)[0] == 0
+    try:
+        code, output = example.run_playbook("steadfast.ha.redis_cluster_verify", "-e", "cluster_wait=1")
+    finally:
+        example.lab.execute("db1", "nft", "delete table inet new_only")
+    assert code
+    assert re.search(f"{message}.*firewall of db1", output)
+
+
 @pytest.mark.parametrize("example", ["redis_cluster"], indirect=True)
 def test_verify_finds_an_aof_that_was_switched_off_and_its_advice_helps(example: Example) -> None:
     client = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password) redis-cli -s /run/steadfast-redis/7000/socket"

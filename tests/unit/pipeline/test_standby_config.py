@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import pytest
 from module_utils.host.listeners import build_offer, parse_listeners
-from module_utils.pipeline.standby_config import check_config_tests, list_units
+from module_utils.pipeline.standby_config import check_config_tests, check_free_ports, list_units
 
 BROKEN = 'unknown directive "garbage" in /etc/nginx/conf.d/x.conf:1'
 
@@ -32,4 +32,23 @@ def test_only_a_standby_tests_and_only_the_files_of_the_packaged_unit(unit: str,
 def test_it_is_an_error_if_no_standby_could_start(outcomes: list[str], errors: int, warnings: int) -> None:
     results = {f"n{number}": {"nginx": outcome} for number, outcome in enumerate(outcomes)}
     findings = check_config_tests({"holder": {}, **results})
+    assert (len(findings.errors), len(findings.warnings)) == (errors, warnings)
+
+
+@pytest.mark.parametrize(
+    ("standbys", "errors", "warnings"),
+    [
+        ([("0.0.0.0:80", "python3")], 1, 0),
+        ([("127.0.0.1:80", "python3"), ("0.0.0.0:81", "python3")], 0, 1),
+        ([("0.0.0.0:80", "nginx")], 0, 0),
+        ([("[::1]:80", "python3")], 0, 0),
+    ],
+)
+def test_another_program_must_not_have_the_port(standbys: list[tuple[str, str]], errors: int, warnings: int) -> None:
+    sockets = {
+        f"n{number}": parse_listeners(f'tcp LISTEN 0 5 {address} *:* users:(("{name}",pid=7,fd=5))', {})
+        for number, (address, name) in enumerate([("0.0.0.0:80", "nginx"), *standbys])
+    }
+    offers = {host: [] for host in sockets} | {"n0": [build_offer("web", ["192.0.2.10"], ["nginx"], sockets["n0"])]}
+    findings = check_free_ports(offers, sockets)
     assert (len(findings.errors), len(findings.warnings)) == (errors, warnings)
