@@ -117,6 +117,9 @@ def test_a_service_that_the_cluster_does_not_restart_is_started_by_the_drill(exa
         assert [example.lab.execute(node, "systemctl", "is-active", "nginx")[0] for node in example.nodes].count(0) == 1
     finally:
         example.lab.execute(*manage, "true")
+        # Pacemaker recovers the resource now. The next test must not break nginx in the middle of that.
+        example.lab.execute("web1", "crm_resource", "--wait")
+        example.check_playbook("steadfast.ha.pacemaker_cleanup")
 
 
 @pytest.mark.parametrize("example", ["heartbeat", "pacemaker"], indirect=True)
