@@ -36,7 +36,7 @@ ALLOWED = frozenset(
 )
 REQUIRED = frozenset(
     "CHANGELOG.md FILES.json LICENSE MANIFEST.json README.md docs meta/runtime.yml "
-    "plugins/module_utils/heartbeat/__init__.py".split()
+    "plugins/module_utils/daemon/__init__.py".split()
 )
 #: Never in an artefact, at any depth: caches, the tests that need the checkout around them, and all reports but one.
 FORBIDDEN = re.compile(

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filter that converts heartbeat's files: a thin wrapper around module_utils/heartbeat/migrate."""
+"""Filter that converts heartbeat's files: a thin wrapper around module_utils/daemon/migrate."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ class Conversion(TypedDict):
 
 def heartbeat_to_pacemaker(ha_cf: str, haresources: str, own_scripts: Sequence[str] = ()) -> Conversion:
     """Convert the texts of both files. ``own_scripts``: the names in resource.d. Raises AnsibleFilterError."""
-    from ..module_utils.heartbeat.cli import migrate
-    from ..module_utils.heartbeat.migrate import pacemaker
+    from ..module_utils.daemon.cli import migrate
+    from ..module_utils.daemon.migrate import pacemaker
 
     conversion = pacemaker.convert(ha_cf, haresources, own_scripts)
     if not conversion.variables:

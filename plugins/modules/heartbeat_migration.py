@@ -70,11 +70,8 @@ groups:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat.control.client import ask
-from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat.settings.load import (
-    load_directory,
-    local_node_name,
-)
+from ansible_collections.steadfast.ha.plugins.module_utils.daemon.config.load import load_directory, local_node_name
+from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import ask
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.migration.node import Node
 
 

@@ -78,7 +78,7 @@ after:
 import time
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat.control.client import ask
+from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import ask
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat import switching
 
 

@@ -44,7 +44,7 @@ validation:
 import os
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat.control.client import ask
+from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import ask
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.validate import validate_node
 

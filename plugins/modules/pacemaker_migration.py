@@ -49,7 +49,7 @@ report:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.heartbeat.migrate.pacemaker import convert
+from ansible_collections.steadfast.ha.plugins.module_utils.daemon.migrate.pacemaker import convert
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_text
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli

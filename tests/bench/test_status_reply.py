@@ -7,7 +7,7 @@ from __future__ import annotations
 import time
 from typing import TYPE_CHECKING
 
-from heartbeat.control.client import ask
+from daemon.control.client import ask
 
 if TYPE_CHECKING:
     from pathlib import Path

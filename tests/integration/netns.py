@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Any
 
 from probing import Probe
 
-from heartbeat.control.client import NotRunning, ask
+from daemon.control.client import NotRunning, ask
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
@@ -129,7 +129,7 @@ class Node(Namespace):
 
     def command(self, *arguments: str) -> list[str]:
         """The command line of the program with this node's directories."""
-        return [sys.executable, "-m", "heartbeat", *arguments]
+        return [sys.executable, "-m", "daemon", *arguments]
 
     def start(self, env: Mapping[str, str] | None = None, within: Sequence[str] = ()) -> None:
         """Start the daemon; its standard error goes to ``log_path``. ``within``: a program that starts it."""

@@ -10,13 +10,13 @@ from typing import Any
 
 import pytest
 
-from heartbeat.protocol.clock import MS
-from heartbeat.protocol.events import Command, Verb
-from heartbeat.settings.model import Configuration
-from heartbeat.simulator.faults import Fault
-from heartbeat.simulator.oracle import Oracle
-from heartbeat.simulator.samples import VIP, WEB, sample
-from heartbeat.simulator.world import World
+from daemon.config.model import Configuration
+from daemon.protocol.clock import MS
+from daemon.protocol.events import Command, Verb
+from daemon.simulator.faults import Fault
+from daemon.simulator.oracle import Oracle
+from daemon.simulator.samples import VIP, WEB, sample
+from daemon.simulator.world import World
 
 
 class Cluster:

@@ -13,19 +13,19 @@ from collections import deque
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from heartbeat.core.node import Node
-from heartbeat.host.addresses import Addresses
-from heartbeat.host.agents import Toolbox
-from heartbeat.host.announce import Announcer
-from heartbeat.host.groups import Groups
-from heartbeat.host.loop import Timer
-from heartbeat.host.orders import SLICE_NS, Orders
-from heartbeat.host.places import Place
-from heartbeat.host.rtnl import Device
-from heartbeat.host.services import Services
-from heartbeat.host.worker import Outcome, Task
-from heartbeat.protocol.clock import MS
-from heartbeat.protocol.effects import (
+from daemon.core.node import Node
+from daemon.host.loop import Timer
+from daemon.host.net.addresses import Addresses
+from daemon.host.net.announce import Announcer
+from daemon.host.net.placement import Place
+from daemon.host.net.rtnl import Device
+from daemon.host.process.worker import Outcome, Task
+from daemon.host.resources.agents import Toolbox
+from daemon.host.resources.groups import Groups
+from daemon.host.resources.services import Services
+from daemon.host.resources.work_queue import SLICE_NS, Orders
+from daemon.protocol.clock import MS
+from daemon.protocol.effects import (
     AbandonGroup,
     AllowStart,
     Announce,
@@ -36,21 +36,21 @@ from heartbeat.protocol.effects import (
     StopServices,
     TakeGroup,
 )
-from heartbeat.protocol.events import GroupReport, Stage
-from heartbeat.protocol.memory import Memory
-from heartbeat.simulator.world import World
+from daemon.protocol.events import GroupReport, Stage
+from daemon.protocol.memory import Memory
+from daemon.simulator.world import World
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "unit" / "host"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "unit" / "daemon" / "host"))
 
 from kernel import Kernel
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from heartbeat.protocol.effects import Effect
-    from heartbeat.protocol.events import Event
-    from heartbeat.settings.model import Configuration, Service
-    from heartbeat.simulator.machine import Machine
+    from daemon.config.model import Configuration, Service
+    from daemon.protocol.effects import Effect
+    from daemon.protocol.events import Event
+    from daemon.simulator.machine import Machine
 
 DEVICES = {"eth0": Device(2, "eth0", bytes(6), 1, True), "eth1": Device(3, "eth1", bytes(6), 1, True)}
 ORDERS = (TakeGroup, StopServices, ReleaseGroup, AbandonGroup, Announce, Silence)

@@ -17,11 +17,11 @@ from itertools import combinations
 
 from service_world import APP, DEADTIME_MS, FIRST, INTERVAL_MS, SECOND_VIP, Script, ServiceWorld
 
-from heartbeat.core.recovery import FAILURE_TIMEOUT_NS, LONGEST_RESTART_PAUSE_NS
-from heartbeat.host.services import STATUS_PATIENCE_NS
-from heartbeat.protocol.clock import MS, SECOND
-from heartbeat.simulator.oracle import Violation
-from heartbeat.simulator.world import Watcher
+from daemon.core.recovery import FAILURE_TIMEOUT_NS, LONGEST_RESTART_PAUSE_NS
+from daemon.host.resources.services import STATUS_PATIENCE_NS
+from daemon.protocol.clock import MS, SECOND
+from daemon.simulator.oracle import Violation
+from daemon.simulator.world import Watcher
 
 #: A monitor call and a heartbeat come on top of the interval. A call that hangs is noticed later.
 STATUS_BOUND_NS = (INTERVAL_MS + 700) * MS

@@ -11,11 +11,11 @@ import pytest
 from service_oracle import SERVED_BOUND_NS, ServiceOracle, can_serve, is_served, list_problems
 from service_world import Script, ServiceWorld, Wiring, build_configuration, list_devices
 
-from heartbeat.protocol.clock import MS, SECOND
-from heartbeat.protocol.events import Command, Verb
-from heartbeat.settings.model import Failback
-from heartbeat.simulator.campaign import timeline
-from heartbeat.simulator.oracle import Violation
+from daemon.config.model import Failback
+from daemon.protocol.clock import MS, SECOND
+from daemon.protocol.events import Command, Verb
+from daemon.simulator.campaign import timeline
+from daemon.simulator.oracle import Violation
 
 if TYPE_CHECKING:
     from collections.abc import Callable

@@ -13,20 +13,20 @@ from typing import TYPE_CHECKING, Any
 
 from hosted import Host, HostedWorld
 
-from heartbeat.host.worker import Outcome, Task
-from heartbeat.protocol.clock import MS, SECOND
-from heartbeat.protocol.effects import ProbeMachines, ResetMachine
-from heartbeat.protocol.events import AddressesSeen, CarrierChanged, HeartbeatsDropped, MachineAnswered
-from heartbeat.protocol.memory import Memory
-from heartbeat.settings.model import Address, Bcast, Configuration, Group, Service
-from heartbeat.simulator.samples import sample
+from daemon.config.model import Address, Bcast, Configuration, Group, Service
+from daemon.host.process.worker import Outcome, Task
+from daemon.protocol.clock import MS, SECOND
+from daemon.protocol.effects import ProbeMachines, ResetMachine
+from daemon.protocol.events import AddressesSeen, CarrierChanged, HeartbeatsDropped, MachineAnswered
+from daemon.protocol.memory import Memory
+from daemon.simulator.samples import sample
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from heartbeat.protocol.effects import Effect
-    from heartbeat.simulator.courier import Parcel
-    from heartbeat.simulator.machine import Machine
+    from daemon.protocol.effects import Effect
+    from daemon.simulator.machine import Machine
+    from daemon.simulator.transport import Parcel
 
 APP = Service("app", text="app")
 FIRST, SECOND_VIP, EXTRA, ON_CABLE = "10.0.0.9", "10.0.0.8", "10.0.0.7", "10.1.0.9"

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from heartbeat.cli.main import main
-from heartbeat.core import reconcile
+from daemon.cli.main import main
+from daemon.core.native import reconcile
 
 HA_CF = """\
 keepalive 200ms

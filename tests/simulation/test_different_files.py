@@ -11,8 +11,8 @@ from service_oracle import is_served, list_problems
 from service_schedule import Run
 from service_world import Script
 
-from heartbeat.protocol.events import Command, Verb
-from heartbeat.settings.model import Failback
+from daemon.config.model import Failback
+from daemon.protocol.events import Command, Verb
 
 
 def end_daemon(run: Run, name: str, how: str) -> None:

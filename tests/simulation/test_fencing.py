@@ -11,16 +11,16 @@ from typing import Any
 
 import pytest
 
-from heartbeat.core.fencing import LONGEST_PAUSE_NS
-from heartbeat.core.ownership import State
-from heartbeat.protocol.clock import MS
-from heartbeat.protocol.events import Verb
-from heartbeat.settings.model import DialectChoice, Failback
-from heartbeat.simulator.campaign import storm
-from heartbeat.simulator.faults import SWITCHES, calm
-from heartbeat.simulator.oracle import Oracle, Violation, liveness_bound_ns
-from heartbeat.simulator.samples import sample, sample_groups
-from heartbeat.simulator.world import World
+from daemon.config.model import DialectChoice, Failback
+from daemon.core.fencing import LONGEST_PAUSE_NS
+from daemon.core.ownership import State
+from daemon.protocol.clock import MS
+from daemon.protocol.events import Verb
+from daemon.simulator.campaign import storm
+from daemon.simulator.faults import SWITCHES, calm
+from daemon.simulator.oracle import Oracle, Violation, liveness_bound_ns
+from daemon.simulator.samples import sample, sample_groups
+from daemon.simulator.world import World
 
 Build = Callable[..., Any]
 DIALECTS = pytest.mark.parametrize("dialect", list(DialectChoice), ids=lambda choice: choice.value)

@@ -11,9 +11,9 @@ from typing import Any
 
 import pytest
 
-from heartbeat.protocol.clock import MS
-from heartbeat.protocol.events import Verb
-from heartbeat.settings.model import Failback
+from daemon.config.model import Failback
+from daemon.protocol.clock import MS
+from daemon.protocol.events import Verb
 
 Build = Callable[..., Any]
 ON, OFF = Failback.ON, Failback.OFF

@@ -11,23 +11,24 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from heartbeat.core import agenda, dialect_native
-from heartbeat.core.agenda import Agenda
-from heartbeat.core.desk import Desk
-from heartbeat.protocol.clock import MS
-from heartbeat.protocol.events import CarrierChanged
-from heartbeat.settings.haresources import parse_haresources
-from heartbeat.settings.model import Address, DialectChoice, Failback, Group
-from heartbeat.simulator.campaign import drill, play, storm
-from heartbeat.simulator.faults import Fault
-from heartbeat.simulator.samples import sample
-from heartbeat.simulator.world import Line, World, shut_down
+from daemon.config.haresources import parse_haresources
+from daemon.config.model import Address, DialectChoice, Failback, Group
+from daemon.core.context import Desk
+from daemon.core.native import dialect as dialect_native
+from daemon.core.native import pending_groups as agenda
+from daemon.core.native.pending_groups import Agenda
+from daemon.protocol.clock import MS
+from daemon.protocol.events import CarrierChanged
+from daemon.simulator.campaign import drill, play, storm
+from daemon.simulator.faults import Fault
+from daemon.simulator.samples import sample
+from daemon.simulator.world import Line, World, shut_down
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from heartbeat.protocol.effects import Effects
-    from heartbeat.simulator.machine import Machine
+    from daemon.protocol.effects import Effects
+    from daemon.simulator.machine import Machine
 
 
 def many(count: int) -> tuple[Group, ...]:

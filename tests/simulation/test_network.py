@@ -12,10 +12,10 @@ from typing import Any
 
 import pytest
 
-from heartbeat.protocol.clock import MS
-from heartbeat.protocol.events import CarrierChanged, GroupReport, Stage, Verb
-from heartbeat.settings.model import Failback
-from heartbeat.simulator.samples import sample_groups
+from daemon.config.model import Failback
+from daemon.protocol.clock import MS
+from daemon.protocol.events import CarrierChanged, GroupReport, Stage, Verb
+from daemon.simulator.samples import sample_groups
 
 Build = Callable[..., Any]
 ON, OFF = Failback.ON, Failback.OFF

@@ -13,12 +13,12 @@ import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
-from heartbeat.core.ownership import HOLDING
-from heartbeat.protocol.events import CarrierChanged, Verb
-from heartbeat.settings.haresources import parse_haresources
-from heartbeat.settings.model import Configuration, Failback, Group
-from heartbeat.simulator.samples import sample
-from heartbeat.simulator.world import World
+from daemon.config.haresources import parse_haresources
+from daemon.config.model import Configuration, Failback, Group
+from daemon.core.ownership import HOLDING
+from daemon.protocol.events import CarrierChanged, Verb
+from daemon.simulator.samples import sample
+from daemon.simulator.world import World
 
 Build = Callable[..., Any]
 NODES = ("n1", "n2")

@@ -12,10 +12,10 @@ from typing import Any
 
 import pytest
 
-from heartbeat.protocol.clock import MS, SECOND
-from heartbeat.protocol.events import Verb
-from heartbeat.settings.model import Address, Failback, Group, Service
-from heartbeat.simulator.samples import sample, sample_groups
+from daemon.config.model import Address, Failback, Group, Service
+from daemon.protocol.clock import MS, SECOND
+from daemon.protocol.events import Verb
+from daemon.simulator.samples import sample, sample_groups
 
 Build = Callable[..., Any]
 ON, OFF = Failback.ON, Failback.OFF

@@ -9,13 +9,14 @@ from typing import Any
 
 import pytest
 
-from heartbeat.core import dialect_native, reconcile
-from heartbeat.core.arbitration import Party
-from heartbeat.core.outlines import Outlines
-from heartbeat.core.reconcile import Act, Clues, Decision, decide
-from heartbeat.settings.model import Failback
-from heartbeat.simulator.campaign import Outcome, drill, play, shrink, storm
-from heartbeat.simulator.samples import sample
+from daemon.config.model import Failback
+from daemon.core.arbitration import Party
+from daemon.core.native import dialect as dialect_native
+from daemon.core.native import reconcile
+from daemon.core.native.peer_configs import Outlines
+from daemon.core.native.reconcile import Act, Clues, Decision, decide
+from daemon.simulator.campaign import Outcome, drill, play, shrink, storm
+from daemon.simulator.samples import sample
 
 Others = tuple[Party, ...]
 

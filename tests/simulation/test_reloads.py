@@ -16,14 +16,14 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from heartbeat.core.ownership import State
-from heartbeat.host import addresses
-from heartbeat.protocol.clock import MS
-from heartbeat.protocol.events import Command, Verb
-from heartbeat.settings.haresources import parse_haresources
-from heartbeat.settings.model import DialectChoice
-from heartbeat.simulator.samples import sample
-from heartbeat.simulator.world import shut_down
+from daemon.config.haresources import parse_haresources
+from daemon.config.model import DialectChoice
+from daemon.core.ownership import State
+from daemon.host.net import addresses
+from daemon.protocol.clock import MS
+from daemon.protocol.events import Command, Verb
+from daemon.simulator.samples import sample
+from daemon.simulator.world import shut_down
 
 sys.path.insert(0, str(Path(__file__).parent))
 
@@ -32,7 +32,7 @@ from hosted import HostedWorld
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from heartbeat.settings.model import Configuration
+    from daemon.config.model import Configuration
 
 #: The same addresses in other groups, under other names, with and without services.
 FILES = (

@@ -13,9 +13,9 @@ from service_oracle import Excuse, is_served, list_problems
 from service_schedule import Run, play_seed
 from service_world import APP, FIRST, Script, ServiceWorld, Wiring, build_configuration
 
-from heartbeat.protocol.clock import SECOND
-from heartbeat.protocol.events import Command, Verb
-from heartbeat.settings.model import Address, Failback, Group
+from daemon.config.model import Address, Failback, Group
+from daemon.protocol.clock import SECOND
+from daemon.protocol.events import Command, Verb
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -300,7 +300,7 @@ def test_a_dead_service_is_restarted_although_its_status_takes_longer_than_the_i
 def test_the_oracle_finds_a_daemon_that_lacks_a_rule(
     monkeypatch: pytest.MonkeyPatch, target: str, result: object, violation: str
 ) -> None:
-    monkeypatch.setattr(f"heartbeat.core.{target}", lambda *_arguments: result)
+    monkeypatch.setattr(f"daemon.core.{target}", lambda *_arguments: result)
     with pytest.raises(pytest.fail.Exception, match=violation):
         list(map(play_seed, range(48)))
 

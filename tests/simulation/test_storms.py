@@ -9,9 +9,9 @@ from random import Random
 
 import pytest
 
-from heartbeat.settings.model import DialectChoice, Failback
-from heartbeat.simulator.campaign import Outcome, drill, play, shrink, storm, timeline
-from heartbeat.simulator.samples import sample
+from daemon.config.model import DialectChoice, Failback
+from daemon.simulator.campaign import Outcome, drill, play, shrink, storm, timeline
+from daemon.simulator.samples import sample
 
 BOTH = (Failback.ON, Failback.OFF)
 

@@ -19,8 +19,8 @@ from service_judge import Instance, StatusWatch, Violated, check_overlap, is_ser
 from setup import FILES, SERVICE, Groups, Setup, addresses, haresources
 from wiring import DEVICES, Cut, Wiring
 
-from heartbeat.cli.status import judge
-from heartbeat.control.client import NotRunning, ask
+from daemon.cli.status import judge
+from daemon.control.client import NotRunning, ask
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

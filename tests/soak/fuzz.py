@@ -25,26 +25,26 @@ from cost import instructions
 from mutations import damaged, distorted
 from recorded import read
 
-from heartbeat.control.protocol import RequestError, parse_request
-from heartbeat.protocol.clock import SECOND
-from heartbeat.protocol.message import Message
-from heartbeat.settings.authkeys import parse_authkeys
-from heartbeat.settings.ha_cf import parse_ha_cf
-from heartbeat.settings.haresources import parse_haresources
-from heartbeat.settings.model import Configuration, DialectChoice, Failback
-from heartbeat.settings.text import decode as decode_text
-from heartbeat.simulator.campaign import storm
-from heartbeat.simulator.courier import Parcel, WireCourier
-from heartbeat.simulator.samples import sample
-from heartbeat.simulator.world import World
-from heartbeat.wire.codec import decode, encode, split
-from heartbeat.wire.digest import sign
-from heartbeat.wire.errors import WireError
+from daemon.config.authkeys import parse_authkeys
+from daemon.config.ha_cf import parse_ha_cf
+from daemon.config.haresources import parse_haresources
+from daemon.config.model import Configuration, DialectChoice, Failback
+from daemon.config.text import decode as decode_text
+from daemon.control.protocol import RequestError, parse_request
+from daemon.protocol.clock import SECOND
+from daemon.protocol.message import Message
+from daemon.simulator.campaign import storm
+from daemon.simulator.samples import sample
+from daemon.simulator.transport import Parcel, WireCourier
+from daemon.simulator.world import World
+from daemon.wire.codec import decode, encode, split
+from daemon.wire.digest import sign
+from daemon.wire.errors import WireError
 
 if TYPE_CHECKING:
-    from heartbeat.simulator.machine import Machine
+    from daemon.simulator.machine import Machine
 
-FIXTURES = Path(__file__).resolve().parents[1] / "unit" / "settings" / "fixtures"
+FIXTURES = Path(__file__).resolve().parents[1] / "unit" / "daemon" / "config" / "fixtures"
 PARSERS = {"ha.cf": parse_ha_cf, "authkeys": parse_authkeys, "haresources": lambda text: parse_haresources(text, ())}
 REQUESTS = (
     b'{"command":"status"}',

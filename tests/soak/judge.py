@@ -8,8 +8,8 @@ import enum
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from heartbeat.cli.main import CONFLICT, OK
-from heartbeat.cli.status import judge
+from daemon.cli.main import CONFLICT, OK
+from daemon.cli.status import judge
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

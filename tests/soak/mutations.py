@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from heartbeat.protocol.message import Field, Message
+from daemon.protocol.message import Field, Message
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -17,7 +17,7 @@ from service_judge import Violated
 from setup import FILES, addresses
 from wiring import DEVICES, Cut
 
-from heartbeat.control.client import NotRunning, ask
+from daemon.control.client import NotRunning, ask
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence

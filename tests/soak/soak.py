@@ -33,9 +33,9 @@ from service_judge import Violated
 from service_schedule import play_seed
 from setup import draw_setup
 
-from heartbeat.settings.model import Failback
-from heartbeat.simulator.campaign import play, shrink, storm
-from heartbeat.simulator.samples import sample
+from daemon.config.model import Failback
+from daemon.simulator.campaign import play, shrink, storm
+from daemon.simulator.samples import sample
 
 #: Operations on one live cluster, and simulated schedules after it, without and with a service.
 #: The next cluster has the next seed.

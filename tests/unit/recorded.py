@@ -9,10 +9,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from heartbeat.settings.authkeys import parse_authkeys
-from heartbeat.settings.ha_cf import parse_ha_cf
-from heartbeat.settings.haresources import parse_haresources
-from heartbeat.settings.model import Configuration, KeyRing
+from daemon.config.authkeys import parse_authkeys
+from daemon.config.ha_cf import parse_ha_cf
+from daemon.config.haresources import parse_haresources
+from daemon.config.model import Configuration, KeyRing
 
 VECTORS = Path(__file__).resolve().parents[1] / "vectors"
 

@@ -90,7 +90,7 @@ SYSTEMS: Mapping[str, System] = {
             "heartbeat",
             "heartbeat",
             [*_list_process_faults("daemon", "heartbeat"), *_SINGLE_NGINX, *_MACHINE],
-            ["roles/heartbeat", f"{_CODE}/systems/heartbeat", f"{_CODE}/heartbeat"],
+            ["roles/heartbeat", f"{_CODE}/systems/heartbeat", f"{_CODE}/daemon"],
             "nginx.service",
         ),
         System(

@@ -47,4 +47,5 @@ def last_version(tmp_path: Path) -> dict[str, str]:
     folder = tmp_path / "last-version"
     with tarfile.open(LAST_VERSION) as archive:
         archive.extractall(folder)
+    (folder / "heartbeat").rename(folder / "daemon")
     return {"PYTHONPATH": str(folder)}

@@ -15,7 +15,7 @@ from netns import MODULE_UTILS, VIP, VIP6, Cluster, Namespace, Node, wait_for
 CONFLICT, DEGRADED = 4, 1
 BOTH = pytest.mark.parametrize(("vip", "prefix"), [(VIP, 24), (VIP6, 64)], ids=["IPv4", "IPv6"])
 LEFTOVER = """
-from heartbeat.host import netlink, rtnl
+from daemon.host.net import netlink, rtnl
 kernel = netlink.Netlink()
 index = kernel.devices()["eth0"].index
 assert kernel.execute([rtnl.new_address(index, "{}", {})]) == [0]

@@ -170,7 +170,7 @@ def test_a_node_whose_own_address_is_late_takes_nothing(cluster: Cluster, media:
 #: Python loads this at its start: a machine that is busy for 3 s while the daemon opens its sockets.
 BUSY_START = """
 import time
-from heartbeat.control.server import ControlServer
+from daemon.control.server import ControlServer
 opened = ControlServer.open
 ControlServer.open = lambda *arguments: (opened(*arguments), time.sleep(3))
 """

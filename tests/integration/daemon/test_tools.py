@@ -16,8 +16,8 @@ from unittest import mock
 
 from netns import CLIENT_ADDRESS, VIP, Cluster, Node, wait_for
 
-from heartbeat.cli.main import main
-from heartbeat.control.client import public_view
+from daemon.cli.main import main
+from daemon.control.client import public_view
 
 RECORDED = Path(__file__).parents[2] / "vectors" / "tools" / "recorded.jsonl"
 NAMES = {"node1": "n1", "node2": "n2", "NODE2": "N2", "node.*": "n.*", "10.127.119.200": VIP}

@@ -16,7 +16,7 @@ import pytest
 from devices import Cable, Device
 from netns import Cluster, Node, wait_for
 
-FIXTURES = Path(__file__).parents[2] / "unit" / "settings" / "fixtures"
+FIXTURES = Path(__file__).parents[2] / "unit" / "daemon" / "config" / "fixtures"
 SERVICE = 'case $1 in start) touch "$0.runs";; stop) rm -f "$0.runs";; *) [ -e "$0.runs" ] && echo running;; esac'
 
 

@@ -21,7 +21,7 @@ from typing import Any
 
 import pytest
 
-from heartbeat.protocol.happenings import KINDS, Happening
+from daemon.protocol.public_events import KINDS, Happening
 
 HOOKS = Path(__file__).resolve().parents[3] / "examples" / "notify.d"
 

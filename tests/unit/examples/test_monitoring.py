@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 import yaml
 
-from heartbeat.control.metrics import render
+from daemon.control.metrics import render
 
 EXAMPLES = Path(__file__).resolve().parents[3] / "examples"
 #: What Prometheus and the scrape configuration add.
@@ -31,7 +31,7 @@ WORDS = set(
 @pytest.fixture(scope="module")
 def labels() -> dict[str, dict[str, set[str]]]:
     """Name of a series -> label -> values, from a real page; families without samples have no labels."""
-    path = Path(__file__).resolve().parents[1] / "control" / "conftest.py"
+    path = Path(__file__).resolve().parents[1] / "daemon" / "control" / "conftest.py"
     spec = importlib.util.spec_from_file_location("control_conftest", path)
     assert spec is not None
     assert spec.loader is not None

@@ -6,9 +6,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ...heartbeat.settings.model import Group
-from ...heartbeat.settings.resolve import find_boot_unit
-from ...heartbeat.settings.this_machine import ThisMachine
+from ...daemon.config.model import Group
+from ...daemon.config.resolve import find_boot_unit
+from ...daemon.config.this_machine import ThisMachine
 from ...host import systemd
 from ...host.process import Run
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from typing import Optional
 
-from ...heartbeat.settings.model import Configuration, Failback, Group, KeyRing, Mcast, Medium, Ucast
+from ...daemon.config.model import Configuration, Failback, Group, KeyRing, Mcast, Medium, Ucast
 from .status import Status, get_holders, list_active_peers, list_held_groups
 
 

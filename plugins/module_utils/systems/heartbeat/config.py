@@ -8,7 +8,7 @@ import os
 from collections.abc import Sequence
 from typing import TypedDict
 
-from ...heartbeat.settings.ha_cf import parse_ha_cf
+from ...daemon.config.ha_cf import parse_ha_cf
 from ...host.files import FileEntry
 from ...host.systemd import add_revision, parse_revision
 from ...pipeline.errors import ValidationError

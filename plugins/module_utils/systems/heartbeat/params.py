@@ -8,7 +8,7 @@ import base64
 import re
 from typing import Optional
 
-from ...heartbeat.settings.authkeys import parse_authkeys
+from ...daemon.config.authkeys import parse_authkeys
 from ...host.files import FileEntry
 from ...pipeline.errors import raise_errors
 from ...pipeline.members import check_members

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import TypedDict
 
-from ...heartbeat.settings.haresources import parse_haresources
+from ...daemon.config.haresources import parse_haresources
 from ...pipeline import vips
 from ...pipeline.errors import group_by_message, raise_errors
 from ...pipeline.manual_stops import list_manual_stops

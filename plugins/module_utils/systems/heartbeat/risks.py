@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ...heartbeat.settings.model import Configuration
+from ...daemon.config.model import Configuration
 
 
 def list_risks(configuration: Configuration) -> list[str]:

@@ -10,13 +10,13 @@ import itertools
 from collections.abc import Collection, Iterator, Mapping
 from typing import Optional
 
-from ...heartbeat.settings.authkeys import parse_authkeys
-from ...heartbeat.settings.diagnostics import Diagnostic, PlaceKey, Severity
-from ...heartbeat.settings.fingerprint import file_hashes
-from ...heartbeat.settings.ha_cf import parse_ha_cf
-from ...heartbeat.settings.haresources import parse_haresources
-from ...heartbeat.settings.model import Configuration, Mcast, Ucast
-from ...heartbeat.settings.text import lines as split_lines
+from ...daemon.config.authkeys import parse_authkeys
+from ...daemon.config.diagnostics import Diagnostic, PlaceKey, Severity
+from ...daemon.config.fingerprint import file_hashes
+from ...daemon.config.ha_cf import parse_ha_cf
+from ...daemon.config.haresources import parse_haresources
+from ...daemon.config.model import Configuration, Mcast, Ucast
+from ...daemon.config.text import lines as split_lines
 from ...pipeline.errors import group_by_message
 from ...pipeline.templates import RenderedFile, format_location
 from ...pipeline.types import Findings

@@ -7,9 +7,9 @@ The running daemon is asked, not its files: an operator may have edited them alr
 
 from __future__ import annotations
 
-from ...heartbeat.core.services import make_service_id
-from ...heartbeat.protocol.labels import strip_arguments
-from ...heartbeat.settings.model import Configuration, Group
+from ...daemon.config.model import Configuration, Group
+from ...daemon.core.services import make_service_id
+from ...daemon.protocol.labels import strip_arguments
 from .status import GroupStatus, ServiceStatus, Status, list_addresses, list_held_groups
 
 

@@ -10,8 +10,8 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple, Optional, TypedDict
 
-from ...heartbeat.settings.load import load_directory, local_node_name
-from ...heartbeat.settings.model import Group
+from ...daemon.config.load import load_directory, local_node_name
+from ...daemon.config.model import Group
 from ...host import network, systemd
 from ...host.files import read_text
 from ...host.listeners import build_offer, read_listeners

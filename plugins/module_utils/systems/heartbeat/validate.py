@@ -14,12 +14,12 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
 
-from ...heartbeat.cli.check import check
-from ...heartbeat.settings.diagnostics import Diagnostic
-from ...heartbeat.settings.fingerprint import configuration_hash
-from ...heartbeat.settings.load import LoadResult, load_directory, local_node_name
-from ...heartbeat.settings.model import Configuration
-from ...heartbeat.settings.this_machine import ThisMachine
+from ...daemon.cli.check import check
+from ...daemon.config.diagnostics import Diagnostic
+from ...daemon.config.fingerprint import configuration_hash
+from ...daemon.config.load import LoadResult, load_directory, local_node_name
+from ...daemon.config.model import Configuration
+from ...daemon.config.this_machine import ThisMachine
 from ...host import systemd
 from ...host.files import diff_entries, find_differing, hash_file, read_text, write_atomically
 from ...host.network import probe_addresses

@@ -18,6 +18,7 @@ from pathlib import Path
 #: the earliest time that a zip file can hold
 _EPOCH = (1980, 1, 1, 0, 0, 0)
 _SHEBANG = b"#!/usr/bin/env python3\n"
+#: The name of the package on a node. A running daemon starts helpers under this name, also after an upgrade.
 _PACKAGE = "heartbeat"
 #: does the same as ``python3 -m heartbeat``
 _MAIN = b'import runpy\n\nrunpy.run_module("heartbeat", run_name="__main__", alter_sys=True)\n'
@@ -41,7 +42,7 @@ class Zipapp:
 
 def find_sources(module_utils: Path = Path(__file__).parents[2]) -> Path:
     """Return the directory of the daemon's package. Raises FileNotFoundError."""
-    directory = module_utils / _PACKAGE
+    directory = module_utils / "daemon"
     if not (directory / "__main__.py").is_file():
         raise FileNotFoundError(
             f"{directory}: the sources of the heartbeat daemon are missing. Is the collection installed completely?"

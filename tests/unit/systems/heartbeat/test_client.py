@@ -14,9 +14,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.heartbeat import __version__
-from module_utils.heartbeat.settings.ha_cf import parse_ha_cf
-from module_utils.heartbeat.settings.model import Address, Configuration, Group, Key, KeyRing, Method
+from module_utils.daemon import __version__
+from module_utils.daemon.config.ha_cf import parse_ha_cf
+from module_utils.daemon.config.model import Address, Configuration, Group, Key, KeyRing, Method
 from module_utils.host.systemd import add_revision, parse_revision
 from module_utils.systems.heartbeat import changes, health, switching, validate, zipapp
 from module_utils.systems.heartbeat.health import Expected
@@ -320,7 +320,7 @@ def test_the_zipapp_depends_on_nothing_but_the_sources(tmp_path: Path) -> None:
 
 def test_two_daemons_have_two_versions_and_tell_them(tmp_path: Path, project: Path) -> None:
     package = tmp_path / "heartbeat"
-    shutil.copytree(project / "plugins" / "module_utils" / "heartbeat", package)
+    shutil.copytree(project / "plugins" / "module_utils" / "daemon", package)
     versions = []
     for number in range(2):
         content, version = astuple(zipapp.build_zipapp(package))

@@ -17,9 +17,9 @@ from typing import Any
 import pytest
 import yaml
 from heartbeat_pair import VIP, Pair
-from module_utils.heartbeat.core.services import make_service_id
-from module_utils.heartbeat.settings.fingerprint import configuration_hash
-from module_utils.heartbeat.settings.load import load_directory
+from module_utils.daemon.config.fingerprint import configuration_hash
+from module_utils.daemon.config.load import load_directory
+from module_utils.daemon.core.services import make_service_id
 from module_utils.host import systemd
 from module_utils.pipeline.errors import ValidationError, raise_errors
 from module_utils.pipeline.plan import Plan

@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 import yaml
 from jinja2.nativetypes import NativeEnvironment
-from module_utils.heartbeat.settings.fingerprint import configuration_hash
-from module_utils.heartbeat.settings.load import load_directory
-from module_utils.heartbeat.settings.model import Configuration
+from module_utils.daemon.config.fingerprint import configuration_hash
+from module_utils.daemon.config.load import load_directory
+from module_utils.daemon.config.model import Configuration
 from module_utils.pipeline.errors import ValidationError, raise_errors
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Cluster

@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 import yaml
 from heartbeat_pair import Pair
-from module_utils.heartbeat.settings.directives import OWN_DIRECTIVES
-from module_utils.heartbeat.settings.ha_cf import parse_ha_cf
-from module_utils.heartbeat.settings.load import LoadResult, load_directory
+from module_utils.daemon.config.directives import OWN_DIRECTIVES
+from module_utils.daemon.config.ha_cf import parse_ha_cf
+from module_utils.daemon.config.load import LoadResult, load_directory
 from module_utils.systems.heartbeat.system import HEARTBEAT
 from pipeline_run import ROOT, PipelineRun
 
@@ -142,7 +142,7 @@ def test_the_tutorial_with_multicast_and_full_names(tmp_path: Path) -> None:
 @pytest.mark.parametrize(("name", "host", "typed"), [("ucast", "master", "master"), ("mcast", "node1.hoo.com", "fqdn")])
 def test_an_inventory_has_every_setting_of_its_tutorial(tmp_path: Path, name: str, host: str, typed: str) -> None:
     write_tutorial(tmp_path, name)
-    tutorial = (ROOT / "tests/unit/settings/fixtures" / typed / "ha.cf").read_text()
+    tutorial = (ROOT / "tests/unit/daemon/config/fixtures" / typed / "ha.cf").read_text()
     expected = parse_ha_cf(f"{tutorial}\nmonitor_interval 2\nservice_restarts 2\n").settings
     assert expected is not None
     assert load(tmp_path, host).settings == expected

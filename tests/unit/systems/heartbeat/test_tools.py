@@ -20,8 +20,8 @@ from module_utils.systems.heartbeat.tool_files import (
 )
 from module_utils.systems.heartbeat.tools import Tools
 
-from heartbeat.cli.tool import _MODULES
-from heartbeat.tools.retired import INSTEAD
+from daemon.cli.tool import _MODULES
+from daemon.cli.tools.retired import INSTEAD
 
 
 def run(command: Sequence[str]) -> tuple[int, str, str]:

@@ -4,13 +4,13 @@
 
 from __future__ import annotations
 
-from ....heartbeat.settings.directives import DIRECTIVES, OWN_DIRECTIVES, Effect
-from ....heartbeat.settings.load import LoadResult
-from ....heartbeat.settings.machine import Machine
-from ....heartbeat.settings.model import Address, Configuration, Method, Resource, Service
-from ....heartbeat.settings.resolve import INIT_D, RESOURCE_D, Kind, find_boot_unit, resolve_service
-from ....heartbeat.settings.text import lines
-from ....heartbeat.settings.values import crm
+from ....daemon.config.directives import DIRECTIVES, OWN_DIRECTIVES, Effect
+from ....daemon.config.load import LoadResult
+from ....daemon.config.machine import Machine
+from ....daemon.config.model import Address, Configuration, Method, Resource, Service
+from ....daemon.config.resolve import INIT_D, RESOURCE_D, Kind, find_boot_unit, resolve_service
+from ....daemon.config.text import lines
+from ....daemon.config.values import crm
 from ..types import ConversionRow
 
 _SAME = "works as before"

@@ -9,8 +9,8 @@ import re
 from collections.abc import Container, Mapping, Sequence
 from typing import Optional
 
-from ....heartbeat.settings.model import Configuration, Failback, Group
-from ....heartbeat.settings.this_machine import ThisMachine
+from ....daemon.config.model import Configuration, Failback, Group
+from ....daemon.config.this_machine import ThisMachine
 from ....host.files import read_text
 from ....host.process import Run
 from ..config import MARK

@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Callable, Optional
 
-from ....heartbeat.settings.model import Configuration, Failback
+from ....daemon.config.model import Configuration, Failback
 from ....host.process import Run
 from ..state import find_linux_ha_pid
 from ..status import Ask, list_active_peers, read_status

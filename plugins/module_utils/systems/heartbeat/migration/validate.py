@@ -6,10 +6,10 @@ from __future__ import annotations
 
 import os
 
-from ....heartbeat.settings.fingerprint import configuration_hash, file_hashes
-from ....heartbeat.settings.load import load_directory
-from ....heartbeat.settings.model import Configuration, Failback
-from ....heartbeat.settings.this_machine import ThisMachine
+from ....daemon.config.fingerprint import configuration_hash, file_hashes
+from ....daemon.config.load import load_directory
+from ....daemon.config.model import Configuration, Failback
+from ....daemon.config.this_machine import ThisMachine
 from ....host.files import read_text
 from ....host.process import Run
 from ....host.systemd import Unit

@@ -1,0 +1,32 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a tool gets and what it returns."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from ... import __version__
+
+SHARE = "/usr/share/heartbeat"
+#: Scripts read the first word: the version whose protocol and commands these are.
+VERSION = f"3.0.6 (steadfast.ha {__version__})"
+
+
+class Call(NamedTuple):
+    """``is_relayed``: the command was given on another node, which has told all nodes."""
+
+    name: str
+    arguments: list[str]
+    config_directory: str
+    runtime_directory: str
+    state_directory: str
+    is_relayed: bool = False
+
+
+class Result(NamedTuple):
+    """Exit code, the lines of standard output, and a message for standard error."""
+
+    code: int
+    lines: tuple[str, ...] = ()
+    message: str = ""

@@ -1,0 +1,84 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""``heartbeat`` with the C daemon's options."""
+
+from __future__ import annotations
+
+import contextlib
+import getopt
+import os
+import select
+import signal
+import subprocess
+
+from ...config.directives import DIRECTIVES
+from ...config.load import local_node_name
+from ...control.client import RUNTIME_DIRECTORY, ask, daemon_pid
+from .call import VERSION, Call, Result
+
+_USAGE = (
+    "Usage: heartbeat [-s status | -k stop | -r reload | -V version | -D defaults]. Without an option it starts the "
+    "service. To run the daemon in the foreground, use 'hbctl run'. For -d and -l, set debug and realtime in ha.cf"
+)
+
+
+def run(call: Call) -> Result:
+    """Do what the first option says."""
+    try:
+        options, rest = getopt.gnu_getopt(call.arguments, "skrRVD")
+    except getopt.GetoptError:
+        return Result(2, message=_USAGE)
+    if rest:
+        return Result(2, message=_USAGE)
+    option = options[0][0] if options else ""
+    if option == "-V":
+        return Result(0, (VERSION,))
+    if option == "-D":
+        rows = (f"{name:24} {item.default}" for name, item in DIRECTIVES.items() if item.default)
+        return Result(0, (f"{'Directive':24} Default", "-" * 80, *rows))
+    action = {"": _start, "-s": _status, "-k": _stop, "-r": _reload, "-R": _reload}[option]
+    return action(call, daemon_pid(call.runtime_directory))
+
+
+def _status(call: Call, pid: int | None) -> Result:
+    if pid is None:
+        return Result(3, ("heartbeat is stopped. No process",))
+    names = f"{os.uname().nodename} [{local_node_name(call.config_directory)}]"
+    return Result(0, (f"heartbeat OK [pid {pid} et al] is running on {names}...",))
+
+
+def _start(call: Call, pid: int | None) -> Result:
+    if pid is not None:
+        return Result(0, message=f"heartbeat: already running [pid {pid}].")
+    if not _is_service(call):
+        return Result(1, message="heartbeat is not running, and it is no systemd service here. Use 'hbctl run'")
+    return Result(_systemctl("start"))
+
+
+def _stop(call: Call, pid: int | None) -> Result:
+    message = "INFO: Heartbeat already stopped." if pid is None else ""
+    if _is_service(call):  # after a signal, systemd would start it again
+        code = _systemctl("stop")
+        if code:
+            return Result(code)
+        pid = daemon_pid(call.runtime_directory)  # one that was started by hand
+    if pid is not None:
+        with contextlib.suppress(ProcessLookupError), open(os.pidfd_open(pid), "rb") as process:
+            signal.pidfd_send_signal(process.fileno(), signal.SIGTERM)
+            select.select([process], [], [])
+    return Result(0, message=message)
+
+
+def _reload(call: Call, pid: int | None) -> Result:
+    if pid is None:
+        return _start(call, pid)  # as the C daemon does
+    answer = ask({"command": "reload"}, call.runtime_directory, 30.0)
+    return Result(0 if answer["ok"] else 6, message="\n".join([*answer["diagnostics"], answer["text"]]))
+
+
+def _is_service(call: Call) -> bool:
+    return call.runtime_directory == RUNTIME_DIRECTORY and os.path.isdir("/run/systemd/system")
+
+
+def _systemctl(verb: str) -> int:
+    return subprocess.run(["systemctl", verb, "heartbeat.service"], check=False).returncode

@@ -1,0 +1,31 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tools that have no counterpart. Each says what to use instead."""
+
+from __future__ import annotations
+
+from ...config.api_clients import USE_FENCING, USE_HBCTL, USE_PACEMAKER
+from .call import Call, Result
+
+_NO_WEIGHTS = "Weights and sites have no effect with haresources. For a quorum, use the role steadfast.ha.pacemaker"
+INSTEAD = {
+    "hb_setweight": _NO_WEIGHTS,
+    "hb_setsite": _NO_WEIGHTS,
+    "mach_down": "The daemon takes the groups of a dead node itself. If fencing fails, use 'hbctl confirm-off NODE'",
+    "req_resource": "Use 'hbctl takeover GROUP'",
+    "ha_propagate": "Use the role steadfast.ha.heartbeat to bring the configuration to all nodes",
+    "hb_api.py": USE_HBCTL,
+    "ccm": USE_PACEMAKER,
+    "dopd": USE_FENCING,
+    "drbd-peer-outdater": USE_FENCING,
+    "apphbd": "Use WatchdogSec= in the program's systemd unit",
+    "cl_respawn": "Use a systemd unit with Restart=always, or 'respawn' in ha.cf",
+}
+#: 100: a respawn client is not started again. 5: DRBD reads "peer not reachable", as from the original without dopd.
+_CODES = {"ccm": 100, "dopd": 100, "drbd-peer-outdater": 5}
+
+
+def run(call: Call) -> Result:
+    """Do nothing, and say so."""
+    instead = INSTEAD.get(call.name, "See 'hbctl --help'")
+    return Result(_CODES.get(call.name, 1), message=f"{call.name} is not available with this heartbeat. {instead}.")

@@ -1,0 +1,100 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The socket for ``cl_status``, which every user may call: monitoring does not run as root.
+
+It reads nothing. A client gets one line of JSON, then the connection is closed. After each client the socket rests,
+so that no user can keep the daemon busy.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import socket
+from typing import TYPE_CHECKING, Any, Callable
+
+from ..config.directives import DIRECTIVES
+from ..config.model import Mcast, Medium, Settings, Ucast
+from ..protocol.clock import MS
+from .protocol import encode
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping
+
+    from ..host.loop import Loop
+
+_LEAST_REST_NS, _MOST_REST_NS = 5 * MS, 1000 * MS
+#: The rest is so many times as long as the answer took.
+_REST_FACTOR = 20
+
+
+def view(snapshot: Mapping[str, Any], settings: Settings, own: Collection[str]) -> dict[str, Any]:
+    """Nodes and links in the order of ha.cf. ``own``: this machine's addresses, and its host names in ha.cf.
+
+    Of the parameters only those with one value are told: ``env`` and ``respawn`` may hold passwords."""
+    devices = [medium.device for medium in settings.media] + [line.device for line in settings.serials]
+    state = snapshot["state"].replace("leaving", "active")
+    states = {snapshot["node"]: state}
+    up = {snapshot["node"]: {medium.device for medium in settings.media if _comes_back(medium, own)}}
+    for peer in snapshot["peers"]:
+        states[peer["name"]] = peer["state"]
+        up[peer["name"]] = {link["name"] for link in peer["links"] if link["state"] == "up"}
+    nodes = [
+        _node(name, "normal", states[name], {device: device in up[name] for device in devices})
+        for name in settings.nodes
+    ]
+    pings = [
+        _node(ping["name"], "ping", ping["state"], {ping["name"]: ping["state"] == "ping"})
+        for ping in snapshot["pings"]
+    ]
+    first = next((name for name in settings.parameters if name == "node" or name.startswith("ping")), "node")
+    return {
+        "is_started": state == "active",
+        "nodes": nodes + pings if first == "node" else pings + nodes,
+        "rscstatus": snapshot["rscstatus"],
+        "ipfail": settings.ipfail,
+        "parameters": {name: text for name, text in settings.parameters.items() if not DIRECTIVES[name].many},
+    }
+
+
+def _node(name: str, kind: str, status: str, is_up: Mapping[str, bool]) -> dict[str, Any]:
+    links = {link: "up" if found else "dead" for link, found in is_up.items()}
+    return {"name": name, "type": kind, "status": status, "links": links}
+
+
+def _comes_back(medium: Medium, own: Collection[str]) -> bool:
+    """The C daemon calls a link to itself up if it hears its own heartbeats there."""
+    if isinstance(medium, Ucast):
+        return medium.address in own
+    return medium.loop if isinstance(medium, Mcast) else True
+
+
+class PublicSocket:
+    """Listens from its creation on. Raises OSError."""
+
+    def __init__(self, loop: Loop, path: str, answer: Callable[[], dict[str, Any]]) -> None:
+        self._loop, self._path, self._answer = loop, path, answer
+        with contextlib.suppress(FileNotFoundError):
+            os.unlink(path)
+        self._listener = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM | socket.SOCK_NONBLOCK)
+        self._listener.bind(path)
+        os.chmod(path, 0o666)
+        self._listener.listen(128)
+        self._watch()
+
+    def close(self) -> None:
+        """After the loop has ended."""
+        self._listener.close()
+        with contextlib.suppress(OSError):
+            os.unlink(self._path)
+
+    def _watch(self) -> None:
+        self._loop.add_reader(self._listener, self._serve)
+
+    def _serve(self) -> None:
+        begin = self._loop.now()
+        with contextlib.suppress(OSError), self._listener.accept()[0] as client:
+            client.send(encode(self._answer()), socket.MSG_DONTWAIT)
+        now = self._loop.now()
+        self._loop.remove(self._listener)
+        self._loop.call_at(now + min(max(_LEAST_REST_NS, _REST_FACTOR * (now - begin)), _MOST_REST_NS), self._watch)

@@ -1,0 +1,65 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Announces addresses for the machine that has them: a C daemon does not announce what it has never released.
+
+Each announcement follows a fresh answer of that machine, so clients are never sent to a place without the address.
+"""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from ...protocol.clock import MS, SECOND
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+    from typing import Callable
+
+    from ..loop import Loop
+    from .announce import Announcer
+    from .duplicates import Target
+
+#: When the question is repeated. The last ones are for a switch port that is still coming up.
+REPEATS_NS = (10 * MS, 100 * MS, SECOND, 3 * SECOND)
+#: So many questions go out in a millisecond: their answers must fit into the socket's buffer.
+BURST = 32
+
+
+class Redirects:
+    """``ask(address, interface)`` asks the network who has an address."""
+
+    def __init__(self, loop: Loop, announcer: Announcer, ask: Callable[[str, str], None]) -> None:
+        self._loop, self._announcer, self._ask = loop, announcer, ask
+        self._waiting: dict[Target, str] = {}  # -> group
+        self._asked: dict[Target, tuple[str, int]] = {}  # -> group, and until when an answer counts
+        self._slots = BURST
+
+    def begin(self, key: str, targets: Sequence[Target]) -> None:
+        """Send the clients of these addresses to the other machine that has them."""
+        self._add(key, targets)
+        for delay in REPEATS_NS:
+            self._loop.call_at(self._loop.now() + delay, partial(self._add, key, targets))
+
+    def answered(self, ip: str, mac: str, device: str) -> None:
+        """Another machine has this address."""
+        key, until = self._asked.pop((ip, device), ("", 0))
+        if self._loop.now() < until:
+            self._announcer.announce_for(key, ip, device, bytes.fromhex(mac.replace(":", "")))
+
+    def _add(self, key: str, targets: Sequence[Target]) -> None:
+        self._waiting.update(dict.fromkeys(targets, key))
+        self._send()
+
+    def _send(self) -> None:
+        while self._waiting and self._slots:
+            if self._slots == BURST:
+                self._loop.call_at(self._loop.now() + MS, self._refill)
+            self._slots -= 1
+            target = next(iter(self._waiting))
+            self._asked[target] = self._waiting.pop(target), self._loop.now() + SECOND
+            self._ask(*target)
+
+    def _refill(self) -> None:
+        self._slots = BURST
+        self._send()

@@ -1,0 +1,351 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The configuration against a machine made of data."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from daemon.cli.check import check
+from daemon.config.diagnostics import Diagnostic, Severity
+from daemon.config.live import check_live
+from daemon.config.load import LoadResult, load_directory
+from daemon.config.machine import LocalAddress, LocalNetwork, Machine, NetworkFile
+from daemon.config.model import Service
+from daemon.config.resolve import Kind, find_boot_unit, resolve_service
+from daemon.config.staticnet import scan
+
+Write = Callable[..., str]
+BASE = "node node1 node2\nbcast eth0\nauto_failback on\n"
+
+
+def live(path: str, machine: Any) -> LoadResult:
+    (Path(path) / "nodeinfo").write_text("node1\n")
+    return check(path, None, live=True, machine=machine)
+
+
+def only(result: LoadResult) -> Diagnostic:
+    assert len(result.diagnostics) == 1, [str(item) for item in result.diagnostics]
+    return result.diagnostics[0]
+
+
+def test_fits(directory: Write, machine: Any) -> None:
+    result = live(directory(), machine)
+    assert result.diagnostics == ()
+    assert result.configuration is not None
+
+
+def test_interface_that_does_not_exist(directory: Write, machine: Any) -> None:
+    result = live(directory("node node1 node2\nbcast eht0\nauto_failback on\n"), machine)
+    found = only(result)
+    assert (Path(found.file).name, found.line, found.column) == ("ha.cf", 2, 7)
+    assert (found.word, found.nearest, result.configuration) == ("eht0", "eth0", None)
+
+
+def test_an_interface_may_be_given_by_another_of_its_names(directory: Write, machine: Any) -> None:
+    machine.other_names = {"enp0s3": "eth0"}
+    ha_cf = "node node1 node2\nbcast enp0s3\nauto_failback on\n"
+    assert live(directory(ha_cf, haresources="node1 10.0.0.9/24/enp0s3\n"), machine).diagnostics == ()
+
+
+def test_a_watchdog_device_that_is_missing(directory: Write, machine: Any) -> None:
+    ha_cf = BASE + "watchdog /dev/watchdog\n"
+    found = only(live(directory(ha_cf), machine))
+    assert (found.line, found.column, found.word) == (4, 10, "/dev/watchdog")
+    assert "modprobe softdog" in found.message
+    machine.paths = ("/dev/watchdog",)
+    assert live(directory(ha_cf), machine).diagnostics == ()
+
+
+def test_an_interface_before_the_address_is_no_service(directory: Write, machine: Any) -> None:
+    found = only(live(directory(haresources="node1 eth0 10.0.0.9\n"), machine))
+    assert "'eth0' is an interface: it belongs behind the address, as 10.0.0.9/24/eth0" in found.message
+
+
+def test_interface_is_only_a_warning_elsewhere(directory: Write, machine: Any) -> None:
+    path = directory("node node1 node2\nbcast eht0\nauto_failback on\n", haresources="node1 10.0.0.9/24/eht1\n")
+    (Path(path) / "nodeinfo").write_text("laptop\n")
+    result = check(path, None, live=False, machine=machine)
+    assert result.configuration is not None
+    assert [Path(item.file).name for item in result.warnings()] == ["ha.cf", "ha.cf", "haresources"]
+    assert result.errors() == ()
+
+
+def test_node_name_asked_for_must_be_there(directory: Write, machine: Any) -> None:
+    assert check(directory(), "laptop", live=False, machine=machine).configuration is None
+    assert check(directory(), "node2", live=False, machine=machine).configuration is not None
+
+
+def test_interface_and_syntax_errors_come_together(directory: Write, machine: Any) -> None:
+    result = live(directory("node node1 node2\nbcast eht0\nauto_failback on\nkeepalive 1s\n"), machine)
+    assert [(item.line, item.column) for item in result.errors()] == [(2, 7), (4, 11)]
+
+
+def test_findings_in_one_line_are_in_order(directory: Write, machine: Any) -> None:
+    result = live(directory("node node1 node2\nbcast eht0 a/b eht1\nauto_failback on\n"), machine)
+    assert [item.column for item in result.errors()] == [7, 12, 16]
+
+
+@pytest.mark.parametrize(
+    ("have", "kind", "target"),
+    [
+        ({"executables": ("/cfg/resource.d/httpd", "/etc/init.d/httpd"), "units": ("httpd.service",)},
+         Kind.RESOURCE_D, "/cfg/resource.d/httpd"),
+        ({"executables": ("/etc/init.d/httpd",), "units": ("httpd.service",)}, Kind.SYSTEMD, "httpd.service"),
+        ({"executables": ("/etc/init.d/httpd",), "units": ("httpd.service",), "systemd": False},
+         Kind.INIT_D, "/etc/init.d/httpd"),
+        ({"units": ("httpd.service",)}, Kind.SYSTEMD, "httpd.service"),
+    ],
+)  # fmt: skip
+def test_order_of_resolution(machine: Any, have: dict[str, Any], kind: Kind, target: str) -> None:
+    found = resolve_service("httpd", replace(machine, **have), "/cfg")
+    assert found is not None
+    assert (found.kind, found.target) == (kind, target)
+
+
+@pytest.mark.parametrize(
+    ("name", "have", "target"),
+    [
+        ("ocf:heartbeat:apache", {"executables": ("/usr/lib/ocf/resource.d/heartbeat/apache",)},
+         "/usr/lib/ocf/resource.d/heartbeat/apache"),
+        ("systemd:nginx", {"executables": ("/etc/init.d/nginx",), "units": ("nginx.service",)}, "nginx.service"),
+        ("lsb:nginx", {"executables": ("/etc/init.d/nginx",)}, "/etc/init.d/nginx"),
+        ("nginx.service", {"units": ("nginx.service",)}, "nginx.service"),
+    ],
+)  # fmt: skip
+def test_spelled_out_resolution(machine: Any, name: str, have: dict[str, Any], target: str) -> None:
+    found = resolve_service(name, replace(machine, **have))
+    assert found is not None
+    assert found.target == target
+    assert resolve_service(name, machine) is None
+
+
+@pytest.mark.parametrize("units", [("apache2.service",), ()])
+def test_httpd_on_debian_names_apache2(directory: Write, machine: Any, units: tuple[str, ...]) -> None:
+    path = directory(haresources="node1 10.0.0.9/24/eth0 httpd\n")
+    found = only(live(path, replace(machine, units=units)))
+    assert (found.line, found.column, found.word, found.nearest) == (1, 24, "httpd", "apache2")
+    for text in (f"{path}/resource.d/httpd", "/etc/init.d/httpd", "httpd.service"):
+        assert text in found.message
+    assert found.severity.value == "error"
+    assert "'apache2'" in found.message
+
+
+@pytest.mark.parametrize(
+    ("name", "have", "nearest"),
+    [
+        ("mysqld", {"units": ("mariadb.service",)}, "mariadb"),
+        ("apache2", {"units": ("httpd.service",)}, "httpd"),
+        ("exportfs", {"executables": ("/usr/lib/ocf/resource.d/heartbeat/exportfs",)}, "ocf:heartbeat:exportfs"),
+        ("ngnix", {"names": ("nginx", "ssh")}, "nginx"),
+        ("qqqq", {"names": ("nginx", "ssh")}, None),
+        ("ocf:heartbeat:nope", {}, None),
+    ],
+)
+def test_nearest_service(directory: Write, machine: Any, name: str, have: dict[str, Any], nearest: str | None) -> None:
+    found = only(live(directory(haresources=f"node1 10.0.0.9/24/eth0 {name}\n"), replace(machine, **have)))
+    assert found.nearest == nearest
+
+
+def test_services_are_not_looked_for_elsewhere(directory: Write, machine: Any) -> None:
+    result = check(directory(haresources="node1 httpd\n"), "node1", live=False, machine=machine)
+    assert result.configuration is not None
+    assert machine.asked == []
+
+
+def test_vip_outside_any_local_network(directory: Write, machine: Any) -> None:
+    result = live(directory(haresources="node1 172.16.249.188\n"), machine)
+    found = only(result)
+    assert (found.line, found.column, result.configuration) == (1, 7, None)
+    assert "no local network contains 172.16.249.188" in found.message
+
+
+@pytest.mark.parametrize("word", ["172.16.249.188/24", "172.16.249.188//eth0", "IPaddr::192.168.249.188/24/eth0"])
+def test_vip_outside_with_mask_or_interface_is_a_warning(directory: Write, machine: Any, word: str) -> None:
+    result = live(directory(haresources=f"node1 {word}\n"), machine)
+    assert only(result).severity.value == "warning"
+    assert result.configuration is not None
+
+
+@pytest.mark.parametrize("word", ["10.0.0.9", "10.0.0.9/32", "10.0.0.9//eth0", "fd00::9"])
+def test_vip_inside_a_local_network(directory: Write, machine: Any, word: str) -> None:
+    assert live(directory(haresources=f"node1 {word}\n"), machine).diagnostics == ()
+
+
+@pytest.mark.parametrize(("word", "what"), [("10.0.0.0", "the network's own address"), ("10.0.0.255", "the broadcast")])
+def test_a_vip_that_no_host_can_have_in_the_network_it_falls_into(
+    directory: Write, machine: Any, word: str, what: str
+) -> None:
+    assert what in only(live(directory(haresources=f"node1 {word}\n"), machine)).message
+
+
+def test_vip_in_another_interface_s_network(directory: Write, machine: Any) -> None:
+    machine.devices = ("eth0", "eth1")
+    found = only(live(directory(haresources="node1 10.0.0.9/24/eth1\n"), machine))
+    assert "no local network of eth1" in found.message
+
+
+STATIC = [
+    ("/etc/sysconfig/network-scripts/ifcfg-eth0:1", "#x\nDEVICE=eth0:1\nIPADDR=10.0.0.9\nNETMASK=255.0.0.0\n",
+     3, "eth0:1"),
+    ("/etc/sysconfig/network-scripts/ifcfg-eth0:1", 'IPADDR="10.0.0.9"\r\n', 1, "eth0:1"),
+    ("/etc/sysconfig/network-scripts/ifcfg-eth0", "IPADDR=10.0.0.1\nIPADDR1=10.0.0.9\n", 2, "eth0"),
+    ("/etc/network/interfaces", "auto eth0:1\niface eth0:1 inet static\n  address 10.0.0.9/24\n", 3, "eth0:1"),
+    ("/etc/network/interfaces.d/x", "iface eth0 inet static\n up ip addr add 10.0.0.9/24 dev $IFACE\n", 2, "eth0"),
+    ("/etc/network/interfaces", "iface eth0 inet manual\n up ifconfig eth0:1 10.0.0.9 up\n", 2, "eth0:1"),
+    ("/etc/netplan/50.yaml", "network:\n  ethernets:\n    eth0:\n      addresses:\n        - 10.0.0.9/24\n", 5, "eth0"),
+    ("/etc/netplan/50.yaml", "    eth0:\n      addresses: [10.0.0.1/24, '10.0.0.9/24']\n", 2, "eth0"),
+    ("/etc/NetworkManager/system-connections/a.nmconnection",
+     "[connection]\ninterface-name=eth0\n[ipv4]\naddress1=10.0.0.1/24,10.0.0.254\naddress2=10.0.0.9/24\n", 5, "eth0"),
+    ("/etc/systemd/network/10.network", "[Match]\nName=eth0\n[Network]\nAddress=10.0.0.9/24\n", 4, "eth0"),
+    ("/etc/rc.local", "#!/bin/sh\n/sbin/ifconfig eth0:1 10.0.0.9 netmask 255.255.255.0\n", 2, "eth0:1"),
+]  # fmt: skip
+
+
+@pytest.mark.parametrize(("path", "text", "line", "interface"), STATIC)
+def test_vip_that_is_also_configured_statically(  # noqa: PLR0917 - fixtures and columns
+    directory: Write, machine: Any, path: str, text: str, line: int, interface: str
+) -> None:
+    machine.files = (NetworkFile(path, text),)
+    result = live(directory(), machine)
+    found = only(result)
+    assert result.configuration is None
+    assert f"the VIP 10.0.0.9 is also configured statically as {interface} by the operating system" in found.message
+    assert f"({path}:{line})" in found.message
+
+
+@pytest.mark.parametrize(
+    ("path", "text"),
+    [
+        ("/etc/sysconfig/network-scripts/ifcfg-eth0", "#IPADDR=10.0.0.9\nGATEWAY=10.0.0.9\n"),
+        ("/etc/sysconfig/network-scripts/ifcfg-eth0:1", "IPADDR=10.0.0.9\nONBOOT=no\n"),
+        ("/etc/network/interfaces", "iface eth0 inet static\n  address 10.0.0.1/24\n  gateway 10.0.0.9\n"),
+        ("/etc/network/interfaces", "iface eth0 inet static\n  address 10.0.0.1/24 # once 10.0.0.9\n"),
+        ("/etc/network/interfaces", "iface eth0 inet static\n  address 10.0.0.99/24\n"),
+        (
+            "/etc/netplan/50.yaml",
+            "    eth0:\n      gateway4: 10.0.0.9\n      nameservers:\n        addresses: [10.0.0.9]\n",
+        ),
+        ("/etc/NetworkManager/system-connections/a", "[ipv4]\naddress1=10.0.0.1/24,10.0.0.9\ndns=10.0.0.9;\n"),
+        ("/etc/systemd/network/10.network", "[Network]\nAddress=10.0.0.1/24\nGateway=10.0.0.9\nDNS=10.0.0.9\n"),
+    ],
+)
+def test_other_mentions_of_the_vip(directory: Write, machine: Any, path: str, text: str) -> None:
+    machine.files = (NetworkFile(path, text),)
+    assert live(directory(), machine).diagnostics == ()
+
+
+def test_ipv6_static() -> None:
+    found = scan("/etc/network/interfaces", "iface eth0 inet6 static\n address fd00:0::9/64\n")
+    assert [item.ip for item in found] == ["fd00::9"]
+
+
+def test_vip_present_without_a_daemon(directory: Write, machine: Any) -> None:
+    machine.local += (LocalAddress("10.0.0.9", "eth0:1"),)
+    found = only(live(directory(), machine))
+    assert found.severity.value == "warning"
+    assert "already configured as eth0:1 although no heartbeat daemon runs here" in found.message
+    machine.daemon = True
+    assert live(directory(), machine).diagnostics == ()
+
+
+def test_the_own_address_is_no_vip(directory: Write, machine: Any) -> None:
+    haresources = "node1 10.0.0.1/24/eth0 10.0.0.9/24/eth0\n"
+    machine.daemon = True
+    found = only(live(directory(haresources=haresources), machine))
+    assert found.severity.value == "error"
+    assert "the VIP 10.0.0.1 is this machine's own address, the only one on eth0" in found.message
+    machine.local += (LocalAddress("10.0.0.9", "eth0:0"),)
+    assert only(live(directory(haresources=haresources), machine)) == found
+    elsewhere = only(check(directory(haresources=haresources), None, live=False, machine=machine))
+    assert (elsewhere.severity.value, elsewhere.message) == ("warning", found.message)
+    machine.local += (LocalAddress("10.0.0.3", "eth0"),)  # 10.0.0.1 may be a VIP that came before the own address
+    assert live(directory(haresources=haresources), machine).diagnostics == ()
+
+
+def test_a_vip_that_the_machine_has_for_itself_does_not_keep_the_daemon_from_starting(
+    directory: Write, machine: Any
+) -> None:
+    path = directory(haresources="node1 10.0.0.1/24/eth0\nnode1 10.0.0.9/24/eth0\n")
+    machine.files = (NetworkFile("/etc/network/interfaces", "iface eth0 inet static\n address 10.0.0.9/24\n"),)
+    result = check_live(load_directory(path, "node1"), machine, path, Severity.WARNING)
+    assert result.configuration is not None
+    assert len(result.warnings()) == 2
+
+
+def test_ucast_to_oneself_only(directory: Write, machine: Any) -> None:
+    found = only(live(directory("node node1 node2\nucast eth0 10.0.0.1\nauto_failback on\n"), machine))
+    assert "this machine's own address" in found.message
+    both = "node node1 node2\nucast eth0 10.0.0.1\nucast eth0 10.0.0.2\nauto_failback on\n"
+    assert live(directory(both), machine).diagnostics == ()
+
+
+def test_respawn_client(directory: Write, machine: Any) -> None:
+    path = directory(BASE + "respawn nobody9 /opt/tool -v\n")
+    found = live(path, machine).errors()
+    assert [item.word for item in found] == ["nobody9", "/opt/tool"]
+    fits = replace(machine, users=("nobody9",), executables=("/opt/tool",))
+    assert live(path, fits).diagnostics == ()
+
+
+@pytest.mark.parametrize(
+    ("changes", "unit_text", "arguments", "expected"),
+    [
+        ({}, b"ExecStart=/usr/sbin/web\n", (), (Kind.SYSTEMD, False, "web.service")),
+        ({}, b"ExecStart=/bin/true\n", (), (Kind.INIT_D, False, "web.service")),
+        ({}, b"", ("instance",), (Kind.INIT_D, False, None)),
+        ({"started_scripts": ("/etc/init.d/web",)}, b"", (), (Kind.INIT_D, False, "web.service")),
+        ({"unit_directory": "/run/systemd/generator.late"}, b"", (), (Kind.INIT_D, True, "web.service")),
+        ({"units": ()}, b"", (), (Kind.INIT_D, False, None)),
+        ({"executables": ("/cfg/resource.d/web",)}, b"", (), (Kind.RESOURCE_D, False, None)),
+    ],
+)
+def test_init_script_or_unit(
+    machine: Machine, changes: dict[str, object], unit_text: bytes, arguments: tuple[str, ...], expected: object
+) -> None:
+    vars(machine).update(executables=("/etc/init.d/web",), units=("web.service",), head=lambda _path: unit_text)
+    vars(machine).update(changes)
+    resolution = resolve_service("web", machine, "/cfg", arguments)
+    assert resolution is not None
+    boot_unit = find_boot_unit(Service("web", arguments), machine, "/cfg")
+    assert (resolution.kind, bool(resolution.launcher), boot_unit) == expected
+
+
+@pytest.mark.parametrize(
+    ("label", "path", "text"),
+    [
+        ("lo:0", "/etc/network/interfaces", "auto lo:0\niface lo:0 inet static\n  address 10.0.0.9/32\n"),
+        ("lo", "/etc/network/interfaces", "iface eth0 inet dhcp\n  post-up ip addr add 10.0.0.9/32 dev lo\n"),
+        ("lo", "/etc/netplan/a.yaml", "network:\n  ethernets:\n    lo:\n      addresses:\n        - 10.0.0.9/32\n"),
+        ("lo:0", "/etc/sysconfig/network-scripts/ifcfg-lo:0", "IPADDR=10.0.0.9\n"),
+        ("dummy0", "/etc/systemd/network/a.network", "[Match]\nName=dummy0\n[Network]\nAddress=10.0.0.9/32\n"),
+        ("tunl0", "/etc/rc.local", "ifconfig tunl0 10.0.0.9 netmask 255.255.255.255\n"),
+    ],
+)
+def test_a_vip_on_a_hidden_interface_is_no_second_holder(
+    directory: Write, machine: Machine, label: str, path: str, text: str
+) -> None:
+    """The directors of LVS with direct routing that also serve."""
+    local = (*machine.addresses(), LocalAddress("10.0.0.9", label))
+    vars(machine).update(files=(NetworkFile(path, text),), local=local, devices=("lo", "eth0", "dummy0", "tunl0"))
+    config_dir = directory(haresources="node1 IPaddr2::10.0.0.9/24/eth0\n")
+    assert live(config_dir, machine).diagnostics == ()
+    vars(machine).update(arp_ignore=False)
+    assert "arp_ignore=1" in only(live(config_dir, machine)).message
+    assert live(config_dir, machine).errors() == ()
+    # But not if the daemon has to move it from that very interface.
+    assert live(directory(haresources=f"node1 IPaddr2::10.0.0.9/32/{label}\n"), machine).errors()
+
+
+def test_a_link_local_vip_belongs_to_its_link(directory: Write, machine: Machine) -> None:
+    vars(machine).update(devices=("eth0", "eth1", "eth2"), local=(LocalAddress("fe80::1", "eth2"),))
+    vars(machine).update(routes=tuple(LocalNetwork("fe80::/64", name) for name in machine.interfaces()))
+    first = "node1 IPaddr::fe80::1/64/eth0"
+    assert live(directory(haresources=f"{first} IPaddr::fe80::1/64/eth1\n"), machine).diagnostics == ()
+    for second in ("fe80::1/64/eth0", "fe80::1/64"):
+        assert "one VIP, one group" in live(directory(haresources=f"{first} {second}\n"), machine).errors()[0].message
