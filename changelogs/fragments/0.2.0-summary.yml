@@ -1,0 +1,34 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+release_summary: >-
+  Six systems from Jinja templates, and a drill in one command for each of them.
+major_changes:
+  - New roles ``keepalived``, ``pacemaker``, ``redis_cluster``, ``elasticsearch``, ``tomcat`` and ``mod_jk``.
+  - Each configuration file comes from a template that you can replace.
+  - Each run tests the new files on all nodes, and prints a plan with the effect on clients, before it changes a node.
+  - A step that can lose data or give two holders is refused without consent. What was stopped or drained by hand stays so.
+  - Each run and each verify playbook asks the service as a client would.
+  - role drill - the playbook ``steadfast.ha.drill`` finds the cluster, and derives its budgets from the cluster's timers.
+  - role node - sets up networks, bonds, firewall, time, shared disks and SELinux.
+  - heartbeat daemon - monitors services, fences, and supports IPv6, serial lines, hooks, metrics and the tools of Linux-HA.
+  - The playbook ``heartbeat_migrate`` replaces a running Linux-HA pair. ``heartbeat_to_pacemaker`` moves a pair to Pacemaker.
+breaking_changes:
+  - role heartbeat - refuses files that it did not write. Set ``heartbeat_keep_config`` or ``heartbeat_replace_config``.
+  - role heartbeat - refuses the strategy ``free``. The module ``heartbeat_plan`` is now ``heartbeat_validate``.
+  - role heartbeat - verify fails if a service at a VIP cannot be asked, or has an HTTP status of 500 or more. See ``ha_client_ports``.
+  - role node - ``node_manage_hostname`` is off by default.
+  - role node - turning off ``node_manage_ssh_trust`` or ``node_manage_hosts`` removes what the role has written.
+  - role node - turning off ``node_manage_firewall`` under a running cluster needs ``node_allow_unsafe_change``.
+  - After the upgrade, run your playbook once. Until then, verify fails for prerequisites of which a node has no record.
+  - The modules ``failover_*`` are now ``drill_*``. The arguments of a fault are in ``options``.
+  - The variables ``gameday_drills``, ``gameday_seed`` and ``gameday_dir`` are now ``drill_gameday``, ``drill_seed`` and ``drill_report_dir``.
+  - The variable ``drill_lead_ms`` is now ``drill_baseline_ms``. ``drill_max_downtime`` replaces ``drill_fault_seconds`` and ``drill_away_seconds``.
+removed_features:
+  - The command line of the drill, the probe ``stream``, the comparison with an earlier report, and the module ``failover_clock``.
+  - The filters ``node_hosts``, ``node_openings``, ``node_authorized_keys`` and ``node_known_hosts``.
+security_fixes:
+  - heartbeat daemon - a flood of unsigned datagrams no longer ends the daemon.
+  - heartbeat daemon - replayed datagrams of a dead node no longer keep a starting node from taking the VIP.
+  - Diffs and plans also hide a secret that a change replaces or removes.
