@@ -15,7 +15,7 @@ from daemon.protocol.clock import MS
 from daemon.protocol.events import Command, Verb
 from daemon.simulator.faults import Fault
 from daemon.simulator.oracle import Oracle
-from daemon.simulator.samples import VIP, WEB, sample
+from daemon.simulator.samples import VIP, WEB, build_sample
 from daemon.simulator.world import World
 
 
@@ -26,9 +26,9 @@ class Cluster:
         self.oracle = Oracle(configuration.settings)
         self.world = World(configuration, Random(seed), wire=wire, watcher=self.oracle)
 
-    def do(self, kind: str, *nodes: str, value: int = 0, word: str = "") -> Cluster:
+    def do(self, kind: str, *nodes: str, value: int = 0, argument: str = "") -> Cluster:
         """Let a fault, or an operator's command, happen now."""
-        Fault(kind, nodes, value, word).strike(self.world)
+        Fault(kind, nodes, value, argument).inject(self.world)
         return self
 
     def run(self, ms: int) -> Cluster:
@@ -44,7 +44,7 @@ class Cluster:
 
     def ask(self, node: str, verb: Verb, scope: str = "all", key: str | None = None) -> Any:
         """A command; returns the record to which its answers are added."""
-        self.world.ask(node, Command(verb, scope, key))
+        self.world.send_command(node, Command(verb, scope, key))
         return self.world.asked[-1]
 
     def holders(self, key: str = VIP) -> tuple[str, ...]:
@@ -57,17 +57,17 @@ class Cluster:
         assert node is not None
         return node.snapshot(self.world.now)
 
-    def watch_for_holes(self) -> Cluster:
+    def watch_outages(self) -> Cluster:
         """From now on every instant without an address counts."""
         self.oracle.lossless_from = self.world.now
-        self.oracle.holes.clear()
+        self.oracle.outages.clear()
         return self
 
-    def holes(self, key: str = VIP) -> int:
+    def longest_outage(self, key: str = VIP) -> int:
         """The longest time without any address since then (ns)."""
         self.run(1)
         since = self.oracle._gone_since.get(key)
-        return max(self.oracle.holes.get(key, 0), 0 if since is None else self.world.now - since)
+        return max(self.oracle.outages.get(key, 0), 0 if since is None else self.world.now - since)
 
     def moves(self, key: str = VIP) -> list[str]:
         """Who announced the group, in order."""
@@ -79,7 +79,7 @@ def _cluster() -> Callable[..., Cluster]:
     """``cluster(nodes=2, failback=…, …)`` builds one."""
 
     def build(nodes: int = 2, *, wire: bool = True, seed: int = 1, **options: Any) -> Cluster:
-        return Cluster(sample(nodes, **options), wire=wire, seed=seed)
+        return Cluster(build_sample(nodes, **options), wire=wire, seed=seed)
 
     return build
 

@@ -17,30 +17,30 @@ from daemon.core.node import Node
 from daemon.host.loop import Timer
 from daemon.host.net.addresses import Addresses
 from daemon.host.net.announce import Announcer
-from daemon.host.net.placement import Place
+from daemon.host.net.placement import Placement
 from daemon.host.net.rtnl import Device
 from daemon.host.process.worker import Outcome, Task
-from daemon.host.resources.agents import Toolbox
+from daemon.host.resources.agents import AgentPaths
 from daemon.host.resources.groups import Groups
 from daemon.host.resources.services import Services
-from daemon.host.resources.work_queue import SLICE_NS, Orders
+from daemon.host.resources.work_queue import SLICE_NS, WorkQueue
 from daemon.protocol.clock import MS
 from daemon.protocol.effects import (
     AbandonGroup,
     AllowStart,
     Announce,
-    Avoid,
+    ExcludeAddresses,
     ReleaseGroup,
-    Silence,
+    StopAnnouncing,
     StopService,
     StopServices,
     TakeGroup,
 )
 from daemon.protocol.events import GroupReport, Stage
-from daemon.protocol.memory import Memory
+from daemon.protocol.persistent_state import PersistentState
 from daemon.simulator.world import World
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "unit" / "daemon" / "host"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "unit" / "daemon" / "host" / "net"))
 
 from kernel import Kernel
 
@@ -53,7 +53,7 @@ if TYPE_CHECKING:
     from daemon.simulator.machine import Machine
 
 DEVICES = {"eth0": Device(2, "eth0", bytes(6), 1, True), "eth1": Device(3, "eth1", bytes(6), 1, True)}
-ORDERS = (TakeGroup, StopServices, ReleaseGroup, AbandonGroup, Announce, Silence)
+ORDERS = (TakeGroup, StopServices, ReleaseGroup, AbandonGroup, Announce, StopAnnouncing)
 
 
 class NoSocket:
@@ -78,7 +78,7 @@ class Host:
         self.groups = Groups(
             loop, loop, self.addresses, self.announcer, self.services, report=self._report, log=lambda *_: None
         )
-        self.orders = Orders(loop, self.groups, self.announcer)
+        self.orders = WorkQueue(loop, self.groups, self.announcer)
 
     def _report(self, report: Event) -> None:
         self.world.deliver(self.machine, report)
@@ -91,39 +91,39 @@ class Host:
 
     def configure(self, configuration: Configuration) -> None:
         places = {
-            group.key: tuple(Place(address.ip, 24, address.device or "eth0", None) for address in group.addresses())
+            group.key: tuple(Placement(address.ip, 24, address.device or "eth0", None) for address in group.addresses())
             for group in configuration.groups
         }
         self.addresses.prepare(places, DEVICES)
         self.announcer.prepare({key: [(p.ip, p.device) for p in found] for key, found in places.items()}, DEVICES)
         machine: Any = AnyMachine()
         services = [service for group in configuration.groups for service in group.services()]
-        self.services.configure(services, Toolbox(machine), configuration.settings)
-        self.groups.configure(configuration.groups, self.orders.waiting())
+        self.services.configure(services, AgentPaths(machine), configuration.settings)
+        self.groups.configure(configuration.groups, self.orders.list_queued_groups())
 
     # --- its loop, and what runs its scripts --------------------------------------------------------------
 
     @property
-    def turns(self) -> int:
+    def iterations(self) -> int:
         return self.world.events
 
     def now(self) -> int:
         """Passes while a turn lasts, by one order's share of it with each look."""
-        self._looks = (self.turns, self._looks[1] + 1 if self._looks[0] == self.turns else 0)
+        self._looks = (self.iterations, self._looks[1] + 1 if self._looks[0] == self.iterations else 0)
         return self.world.now + self._looks[1] * SLICE_NS
 
     def call_at(self, due_ns: int, call: Callable[[], None]) -> Timer:
         timer = Timer(due_ns, call)
 
         def fire() -> None:
-            if timer.call is None or self.machine.run != self.run_number:
+            if timer.callback is None or self.machine.run != self.run_number:
                 return
             if self.machine.frozen_since is None:
-                timer.call()
+                timer.callback()
             else:
-                self.world.at(self.world.now + 100 * MS, fire)
+                self.world.call_at(self.world.now + 100 * MS, fire)
 
-        self.world.at(max(due_ns, self.world.now + self.world.rng.randrange(2 * MS)), fire)
+        self.world.call_at(max(due_ns, self.world.now + self.world.rng.randrange(2 * MS)), fire)
         return timer
 
     def run(self, task: Task, done: Callable[[Outcome], None]) -> int:
@@ -170,13 +170,17 @@ class HostedWorld(World):
     def _create_node(self, machine: Machine, found: frozenset[str]) -> Node:
         services = self.hosts[machine.name].services.list_states()
         memory = self.load_memory(machine.name)
-        return Node(machine.name, machine.configuration, found=found, memory=memory, services=services, now=self.now)
+        return Node(
+            machine.name, machine.configuration, leftover_keys=found, memory=memory, services=services, now=self.now
+        )
 
-    def load_memory(self, _name: str) -> Memory:
-        return Memory()
+    def load_memory(self, _name: str) -> PersistentState:
+        return PersistentState()
 
-    def _leftovers(self, machine: Machine) -> frozenset[str]:
-        return self.hosts[machine.name].groups.inherit(machine.configuration.groups, self.saved.get(machine.name, ()))
+    def _find_leftovers(self, machine: Machine) -> frozenset[str]:
+        return self.hosts[machine.name].groups.adopt_leftovers(
+            machine.configuration.groups, self.saved.get(machine.name, ())
+        )
 
     def power_off(self, name: str) -> None:
         super().power_off(name)
@@ -185,11 +189,11 @@ class HostedWorld(World):
         self.saved.pop(name, None)
 
     def reload(self, name: str, configuration: Configuration) -> None:
-        if self.machines[name].running():
+        if self.machines[name].is_running():
             self.hosts[name].configure(configuration)
         super().reload(name, configuration)
-        if self.machines[name].running():
-            self.hosts[name].addresses.look()
+        if self.machines[name].is_running():
+            self.hosts[name].addresses.audit()
             self.hosts[name].services.publish()
 
     def holding(self, ip: str) -> list[str]:
@@ -214,14 +218,14 @@ class HostedWorld(World):
         assert self._ticked[1] < 1000, f"{machine.name} has a deadline that stays due: it would use a whole processor"
         super()._tick(machine, ticket)
 
-    def _carry_out(self, machine: Machine, effect: Effect) -> None:
+    def _execute_effect(self, machine: Machine, effect: Effect) -> None:
         if isinstance(effect, ORDERS):
             self.hosts[machine.name].orders.add(effect)
         elif isinstance(effect, AllowStart):
             self.hosts[machine.name].services.allow_start(effect.service)
         elif isinstance(effect, StopService):
             self.hosts[machine.name].groups.stop_unwanted(effect.service)
-        elif isinstance(effect, Avoid):
-            self.hosts[machine.name].addresses.avoid(effect.addresses)
+        elif isinstance(effect, ExcludeAddresses):
+            self.hosts[machine.name].addresses.exclude_addresses(effect.addresses)
         else:
-            super()._carry_out(machine, effect)
+            super()._execute_effect(machine, effect)

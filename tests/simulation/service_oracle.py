@@ -17,8 +17,8 @@ from itertools import combinations
 
 from service_world import APP, DEADTIME_MS, FIRST, INTERVAL_MS, SECOND_VIP, Script, ServiceWorld
 
-from daemon.core.recovery import FAILURE_TIMEOUT_NS, LONGEST_RESTART_PAUSE_NS
-from daemon.host.resources.services import STATUS_PATIENCE_NS
+from daemon.core.services.recovery import FAILURE_TIMEOUT_NS, LONGEST_RESTART_PAUSE_NS
+from daemon.host.resources.services import SLOW_STATUS_NS
 from daemon.protocol.clock import MS, SECOND
 from daemon.simulator.oracle import Violation
 from daemon.simulator.world import Watcher
@@ -55,7 +55,7 @@ class ServiceOracle(Watcher):
         self._next_status_check = self._slow_status_until = 0
         self._not_running: dict[str, int] = {}  # node -> when its daemon was last seen down or frozen
 
-    def after(self, world: ServiceWorld) -> None:  # type: ignore[override]
+    def on_step(self, world: ServiceWorld) -> None:  # type: ignore[override]
         for left, right in combinations(world.machines, 2):
             pair = frozenset((left, right))
             is_unhealed = pair <= world.firewalls and self._apart.get(pair) == self._last_step
@@ -90,13 +90,15 @@ class ServiceOracle(Watcher):
             self.excused[Excuse.PARTITION] += 1
             return True
         # What an operator starts by hand is known only after a status call, and only if heartbeats can tell it.
-        is_told = world.machines[other].running() and name not in world.firewalls
+        is_told = world.machines[other].is_running() and name not in world.firewalls
         is_checked = world.now > since + STATUS_BOUND_NS + 10 * SECOND and world.scripts[other] not in _STATUS_FAULTS
         return other in world.strays and not (is_told and is_checked)
 
     def _list_attended(self, world: ServiceWorld) -> list[bool]:
         return [
-            world.machines[name].running() and name not in world.firewalls and world.scripts[name] not in _STATUS_FAULTS
+            world.machines[name].is_running()
+            and name not in world.firewalls
+            and world.scripts[name] not in _STATUS_FAULTS
             for name in world.runners
         ]
 
@@ -114,7 +116,9 @@ class ServiceOracle(Watcher):
         if world.paused or any(at == world.now for at in self._apart.values()):
             return Excuse.PARTITION
         holders = {name for ip in (FIRST, SECOND_VIP) for name in world.holding(ip)}
-        witnesses = [name for name, machine in world.machines.items() if machine.running() and world.is_reachable(name)]
+        witnesses = [
+            name for name, machine in world.machines.items() if machine.is_running() and world.is_reachable(name)
+        ]
         is_cut = any((name, "eth0") in world.blocked for name in holders) and len(witnesses) < 2
         # A firewall on a holder may drop the heartbeats only, or the clients too: no node can tell.
         return Excuse.UNLOCATED_CUT if is_cut or holders & world.firewalls else None
@@ -130,14 +134,16 @@ class ServiceOracle(Watcher):
     def _check_status(self, world: ServiceWorld) -> None:
         if any(script in _STATUS_FAULTS for script in world.scripts.values()):
             self._slow_status_until = world.now + 20 * SECOND  # a call may have just begun
-        self._not_running.update({name: world.now for name, machine in world.machines.items() if not machine.running()})
+        self._not_running.update(
+            {name: world.now for name, machine in world.machines.items() if not machine.is_running()}
+        )
         if is_served(world) and len(world.runners) < 2:
             self._wrong_since = None
             return
         self._wrong_since = world.now if self._wrong_since is None else self._wrong_since
         hangs = world.now < self._slow_status_until
         bound = max(
-            STATUS_BOUND_NS + hangs * (STATUS_PATIENCE_NS + INTERVAL_MS * MS),
+            STATUS_BOUND_NS + hangs * (SLOW_STATUS_NS + INTERVAL_MS * MS),
             (2 * DEADTIME_MS + 700) * MS * bool(world.firewalls),
         )
         if world.now > max(self._wrong_since + bound, self._next_status_check):
@@ -162,7 +168,7 @@ def is_served(world: ServiceWorld) -> bool:
 def can_serve(world: ServiceWorld) -> bool:
     """Is there a node with a daemon, a way to the clients, and a service that works?"""
     return any(
-        machine.running()
+        machine.is_running()
         and world.is_reachable(name)
         and world.scripts[name] in (Script.WORKS, Script.SLOW, Script.STATUS_SLOW)
         for name, machine in world.machines.items()
@@ -171,7 +177,7 @@ def can_serve(world: ServiceWorld) -> bool:
 
 def list_problems(world: ServiceWorld) -> dict[str, list[str]]:
     """Node -> the codes of the problems in its status, for each daemon that runs."""
-    nodes = {name: machine.node for name, machine in world.machines.items() if machine.running()}
+    nodes = {name: machine.node for name, machine in world.machines.items() if machine.is_running()}
     return {
         name: [problem["code"] for problem in node.snapshot(world.now)["problems"]]  # type: ignore[attr-defined]
         for name, node in nodes.items()

@@ -14,7 +14,7 @@ from service_world import Script, ServiceWorld, Wiring, build_configuration, lis
 from daemon.config.model import Failback
 from daemon.protocol.clock import MS, SECOND
 from daemon.protocol.events import Command, Verb
-from daemon.simulator.campaign import timeline
+from daemon.simulator.campaign import format_timeline
 from daemon.simulator.oracle import Violation
 
 if TYPE_CHECKING:
@@ -48,22 +48,22 @@ class Run:
                 raise Violation(f"never: {what}; problems: {list_problems(self.world)}")
             self.wait(1000)
 
-    def strike(self, fault: str, name: str) -> None:
+    def inject(self, fault: str, name: str) -> None:
         world, rng = self.world, self.rng
         device, delay = rng.choice(list_devices(world.wiring)), rng.choice([100, 1500, 6000, 20_000]) * MS
         script, layout = rng.choice(list(Script)), rng.randrange(3)
-        world.note("*", f"{fault} {name} ({device}, {delay // MS} ms, {script.value}, layout {layout})")
+        world.log("*", f"{fault} {name} ({device}, {delay // MS} ms, {script.value}, layout {layout})")
         self.oracle.note_fault()
         actions: dict[str, Callable[[], object]] = {
             "script": lambda: world.scripts.update({name: script}),
             "die": lambda: world.stop_service(name),
             "stray": lambda: world.start_service(name, by_daemon=False),
             "crash": lambda: world.kill(name),
-            "restart": lambda: world.ask(name, Command(Verb.SHUTDOWN)),
+            "restart": lambda: world.send_command(name, Command(Verb.SHUTDOWN)),
             "reboot": lambda: world.power_off(name),
             "reload": lambda: self._reload(layout),
-            "standby": lambda: world.ask(name, Command(Verb.STANDBY)),
-            "takeover": lambda: world.ask(name, Command(Verb.TAKEOVER)),
+            "standby": lambda: world.send_command(name, Command(Verb.STANDBY)),
+            "takeover": lambda: world.send_command(name, Command(Verb.TAKEOVER)),
             "hang": lambda: self._freeze(name, delay, whole_machine=False),
             "pause": lambda: self._freeze(name, delay, whole_machine=True),
             "unplug": lambda: world.unplugged.add((name, device)),
@@ -75,7 +75,7 @@ class Run:
             actions[fault]()
         world.tell_carriers()
         if fault == "reboot":
-            world.at(world.now + delay // 2, lambda: world.power_on(name))
+            world.call_at(world.now + delay // 2, lambda: world.power_on(name))
         if fault in ("crash", "restart", "reboot"):
             self._boot_later(name, world.machines[name].run if fault == "restart" else -1, delay)
 
@@ -93,30 +93,32 @@ class Run:
             else:
                 self.world.boot(name)
 
-        self.world.at(self.world.now + delay, boot)
+        self.world.call_at(self.world.now + delay, boot)
 
     def _reload(self, layout: int) -> None:
         self.layout = layout
         for name in self.world.machines:
             delay = self.rng.choice([0, 100, 3000]) * MS
-            self.world.at(self.world.now + delay, lambda name=name: self.world.reload(name, self.build(self.layout)))
+            self.world.call_at(
+                self.world.now + delay, lambda name=name: self.world.reload(name, self.build(self.layout))
+            )
 
     def _freeze(self, name: str, delay: int, *, whole_machine: bool) -> None:
         def thaw() -> None:
             self.world.paused.discard(name)
             self.world.thaw(name)
 
-        if self.world.machines[name].running():
+        if self.world.machines[name].is_running():
             self.world.freeze(name)
             self.world.paused.update([name] * whole_machine)
-            self.world.at(self.world.now + delay, thaw)
+            self.world.call_at(self.world.now + delay, thaw)
 
     def play(self) -> None:
         """Bursts of faults. After each, the service has to come back in spite of them. Then all is healed."""
         world = self.world
         for _burst in range(3):
             for _fault in range(self.rng.randint(1, 4)):
-                self.strike(self.rng.choice(FAULTS), self.rng.choice(list(world.machines)))
+                self.inject(self.rng.choice(FAULTS), self.rng.choice(list(world.machines)))
                 self.wait(self.rng.choice([1, 100, 1000, 5000]))
             self.wait(25_000)
             self.wait_until(self._is_served_or_excused, "served")
@@ -134,9 +136,9 @@ class Run:
     def _is_clean(self) -> bool:
         problems = list_problems(self.world)
         for name in (name for name, codes in problems.items() if "group-failed" in codes):
-            self.world.ask(name, Command(Verb.CLEANUP))
+            self.world.send_command(name, Command(Verb.CLEANUP))
         is_served_once = is_served(self.world) and len(self.world.runners) == 1
-        return is_served_once and self.world.calm() and not any(problems.values())
+        return is_served_once and self.world.is_ready() and not any(problems.values())
 
 
 def play_seed(seed: int) -> Run:
@@ -144,5 +146,5 @@ def play_seed(seed: int) -> Run:
     try:
         run.play()
     except Violation as error:
-        pytest.fail(f"seed {seed}: {error}\n{timeline(run.world.lines[-80:])}")
+        pytest.fail(f"seed {seed}: {error}\n{format_timeline(run.world.lines[-80:])}")
     return run

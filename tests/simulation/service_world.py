@@ -17,16 +17,16 @@ from daemon.config.model import Address, Bcast, Configuration, Group, Service
 from daemon.host.process.worker import Outcome, Task
 from daemon.protocol.clock import MS, SECOND
 from daemon.protocol.effects import ProbeMachines, ResetMachine
-from daemon.protocol.events import AddressesSeen, CarrierChanged, HeartbeatsDropped, MachineAnswered
-from daemon.protocol.memory import Memory
-from daemon.simulator.samples import sample
+from daemon.protocol.events import AddressReport, CarrierChanged, HeartbeatsDropped, MachineAnswered
+from daemon.protocol.persistent_state import PersistentState
+from daemon.simulator.samples import build_sample
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
     from daemon.protocol.effects import Effect
     from daemon.simulator.machine import Machine
-    from daemon.simulator.transport import Parcel
+    from daemon.simulator.transport import Packet
 
 APP = Service("app", text="app")
 FIRST, SECOND_VIP, EXTRA, ON_CABLE = "10.0.0.9", "10.0.0.8", "10.0.0.7", "10.1.0.9"
@@ -67,7 +67,7 @@ def build_configuration(nodes: int, wiring: Wiring, layout: int = 0, **settings:
         Group(first[0].ip, "n1", (*first,) if layout == 2 else (*first, APP)),
         Group(SECOND_VIP, "n2", (second, APP) if layout == 2 else (second,)),
     )
-    base = sample(nodes, keepalive_ms=500, deadtime_ms=DEADTIME_MS, initdead_ms=4000, groups=groups)
+    base = build_sample(nodes, keepalive_ms=500, deadtime_ms=DEADTIME_MS, initdead_ms=4000, groups=groups)
     media = tuple(Bcast(device, 694) for device in list_devices(wiring))
     settings = {"monitor_interval_ms": INTERVAL_MS, "service_restarts": 2, "media": media, **settings}
     return replace(base, settings=replace(base.settings, **settings))
@@ -113,8 +113,8 @@ class ScriptHost(Host):
             self.call_at(world.now, lambda: done(outcome))
 
         if action == "start":
-            world.at(begin, start)
-        world.at(begin + duration, end)
+            world.call_at(begin, start)
+        world.call_at(begin + duration, end)
         return 0
 
 
@@ -134,7 +134,7 @@ class ServiceWorld(HostedWorld):
         self.start_ended = 0  # when a start script has last reported success
         self.strays: set[str] = set()
         self.cuts: set[frozenset[str]] = set()  # two nodes that get nothing from each other
-        self.memories: dict[str, tuple[Memory, int]] = {}  # and when it was saved
+        self.memories: dict[str, tuple[PersistentState, int]] = {}  # and when it was saved
         self.starts: list[tuple[str, int]] = []
         self.unplugged: set[tuple[str, str]] = set()  # (node, interface)
         self.blocked: set[tuple[str, str]] = set()  # the carrier stays, and the switch forwards nothing
@@ -146,19 +146,21 @@ class ServiceWorld(HostedWorld):
     def start_service(self, name: str, *, by_daemon: bool) -> None:
         if name in self.runners or not self.machines[name].powered:
             return
-        self.note(name, "app runs")
+        self.log(name, "app runs")
         self.runners[name] = since = self.now
         if by_daemon:
             self.starts.append((name, since))
         else:
             self.strays.add(name)
         if self.scripts[name] is Script.CRASHES:
-            self.at(since + 3 * SECOND, lambda: self.stop_service(name) if self.runners.get(name) == since else None)
+            self.call_at(
+                since + 3 * SECOND, lambda: self.stop_service(name) if self.runners.get(name) == since else None
+            )
 
     def stop_service(self, name: str) -> None:
         self.strays.discard(name)
         if self.runners.pop(name, None) is not None:
-            self.note(name, "app has ended")
+            self.log(name, "app has ended")
 
     def power_off(self, name: str) -> None:
         super().power_off(name)
@@ -188,11 +190,11 @@ class ServiceWorld(HostedWorld):
 
     def tell_carriers(self) -> None:
         for machine in self.machines.values():
-            self._tell_network(machine)
+            self._report_network_state(machine)
 
     def boot(self, name: str) -> None:
         super().boot(name)
-        self.deliver(self.machines[name], AddressesSeen(macs=frozenset({name})))
+        self.deliver(self.machines[name], AddressReport(macs=frozenset({name})))
         self.tell_carriers()
 
     def power_on(self, name: str) -> None:
@@ -200,43 +202,43 @@ class ServiceWorld(HostedWorld):
         self.machines[name].powered = True
         self.tell_carriers()
 
-    def load_memory(self, name: str) -> Memory:
+    def load_memory(self, name: str) -> PersistentState:
         macs = {other: frozenset({other}) for other in self.machines if other != name}
-        memory, saved_at = self.memories.get(name, (Memory(), 0))
+        memory, saved_at = self.memories.get(name, (PersistentState(), 0))
         is_recent = self.now - saved_at < self.machines[name].configuration.settings.initdead_ms * MS
         return replace(memory, macs=macs, doubted=memory.doubted if is_recent else memory.stopped)
 
-    def _tell_network(self, machine: Machine) -> None:
+    def _report_network_state(self, machine: Machine) -> None:
         for device in list_devices(self.wiring):
             self.deliver(machine, CarrierChanged(device, self.has_carrier(machine.name, device)))
 
-    def _transmit(self, machine: Machine, parcels: tuple[Parcel, ...]) -> None:
+    def _transmit(self, machine: Machine, packets: tuple[Packet, ...]) -> None:
         if machine.node is not None:
-            self.memories[machine.name] = machine.node.get_memory(), self.now
+            self.memories[machine.name] = machine.node.get_persistent_state(), self.now
         for other in self.machines.values():
             if other is not machine and other.name not in self.firewalls:
                 for device in self.list_paths(machine.name, other.name):
-                    for parcel in parcels:
-                        self._send(other, parcel, device)
+                    for packet in packets:
+                        self._send(other, packet, device)
 
-    def _send(self, receiver: Machine, parcel: Parcel, device: str) -> None:
+    def _send(self, receiver: Machine, packet: Packet, device: str) -> None:
         sent = self.now
 
         def arrive() -> None:
             if receiver.frozen_since is not None:
-                receiver.backlog.append((parcel, device, sent))
+                receiver.backlog.append((packet, device, sent))
             else:
-                self._receive(receiver, parcel, device, sent)
+                self._receive(receiver, packet, device, sent)
 
-        self.at(sent + self.rng.randint(100_000, 400_000), arrive)
+        self.call_at(sent + self.rng.randint(100_000, 400_000), arrive)
 
-    def _carry_out(self, machine: Machine, effect: Effect) -> None:
+    def _execute_effect(self, machine: Machine, effect: Effect) -> None:
         if isinstance(effect, ProbeMachines):
-            self.at(self.now + MS, lambda: self._answer_probe(machine, effect.peers))
+            self.call_at(self.now + MS, lambda: self._answer_probe(machine, effect.peers))
         elif isinstance(effect, ResetMachine):
-            self.at(self.now + SECOND, lambda: self.power_off(machine.name))
+            self.call_at(self.now + SECOND, lambda: self.power_off(machine.name))
         else:
-            super()._carry_out(machine, effect)
+            super()._execute_effect(machine, effect)
 
     def _answer_probe(self, machine: Machine, peers: tuple[str, ...]) -> None:
         for peer in peers:
@@ -246,5 +248,5 @@ class ServiceWorld(HostedWorld):
             for device in paths:
                 for ip in (f"own address of {peer}", *(self.kernels[peer].ips() if device == "eth0" else ())):
                     self.deliver(machine, MachineAnswered(peer, ip, device))
-            if machine.name in self.firewalls and self.machines[peer].running():
+            if machine.name in self.firewalls and self.machines[peer].is_running():
                 self.deliver(machine, HeartbeatsDropped(peer))

@@ -74,6 +74,6 @@ def test_mistakes(files: Path, capsys: pytest.CaptureFixture[str]) -> None:
 
 
 @pytest.mark.parametrize("wrong", [["--at", "soon"], ["--loss", "120%"], ["--kill", "alpha", "--stop", "alpha"]])
-def test_wrong_words_are_usage_errors(files: Path, wrong: list[str]) -> None:
+def test_invalid_arguments_are_usage_errors(files: Path, wrong: list[str]) -> None:
     with pytest.raises(SystemExit, match="2"):
         main(["simulate", "--config-dir", str(files), *wrong])

@@ -17,7 +17,7 @@ from daemon.protocol.events import Command, Verb
 
 def end_daemon(run: Run, name: str, how: str) -> None:
     if how == "stop":
-        run.world.ask(name, Command(Verb.SHUTDOWN))
+        run.world.send_command(name, Command(Verb.SHUTDOWN))
         run.wait(3000)
     run.world.power_off(name) if how == "power" else run.world.kill(name)
 
@@ -32,7 +32,7 @@ def test_a_service_runs_once_whatever_group_each_node_has_it_in(returning: str, 
     for how, is_reloaded, is_on_one_node in product(["crash", "power", "stop"], [True, False], [True, False]):
         run = Run(1, auto_failback=Failback.OFF)
         if is_on_one_node:
-            run.world.ask(edited, Command(Verb.TAKEOVER))
+            run.world.send_command(edited, Command(Verb.TAKEOVER))
             run.wait(2000)
         if is_reloaded:
             run.world.reload(edited, run.build(2))
@@ -47,7 +47,7 @@ def test_a_service_runs_once_whatever_group_each_node_has_it_in(returning: str, 
 
 def test_the_status_tells_when_a_reload_meets_a_script_that_hangs() -> None:
     run = Run(1, auto_failback=Failback.OFF)
-    run.world.ask("n1", Command(Verb.TAKEOVER))
+    run.world.send_command("n1", Command(Verb.TAKEOVER))
     run.wait(2000)
     run.world.scripts["n1"] = Script.STATUS_HANGS
     run.world.stop_service("n1")
@@ -59,7 +59,7 @@ def test_the_status_tells_when_a_reload_meets_a_script_that_hangs() -> None:
 
 def test_a_machine_without_any_vip_does_not_hold_up_a_service_that_has_died() -> None:
     run = Run(1, auto_failback=Failback.OFF)
-    run.world.ask("n2", Command(Verb.SHUTDOWN))
+    run.world.send_command("n2", Command(Verb.SHUTDOWN))
     run.wait(3000)
     run.world.kill("n1")
     run.world.stop_service("n1")

@@ -13,16 +13,16 @@ import pytest
 
 from daemon.config.haresources import parse_haresources
 from daemon.config.model import Address, DialectChoice, Failback, Group
-from daemon.core.context import Desk
-from daemon.core.native import dialect as dialect_native
-from daemon.core.native import pending_groups as agenda
-from daemon.core.native.pending_groups import Agenda
+from daemon.core.context import Context
+from daemon.core.native import dialect as native_dialect
+from daemon.core.native import pending_groups
+from daemon.core.native.pending_groups import PendingGroups
 from daemon.protocol.clock import MS
 from daemon.protocol.events import CarrierChanged
-from daemon.simulator.campaign import drill, play, storm
+from daemon.simulator.campaign import plan_random_faults, plan_random_moves, run_plan
 from daemon.simulator.faults import Fault
-from daemon.simulator.samples import sample
-from daemon.simulator.world import Line, World, shut_down
+from daemon.simulator.samples import build_sample
+from daemon.simulator.world import TimelineEntry, World, shut_down
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from daemon.simulator.machine import Machine
 
 
-def many(count: int) -> tuple[Group, ...]:
+def build_groups(count: int) -> tuple[Group, ...]:
     """Groups of one address each, half of them preferred by each node."""
     ips = [f"10.1.{number // 250}.{number % 250 + 1}" for number in range(count)]
     return tuple(Group(ip, f"n{number % 2 + 1}", (Address(ip, 16, "eth0", text=ip),)) for number, ip in enumerate(ips))
@@ -42,13 +42,13 @@ class Count:
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
         self.decisions = 0
-        decide = dialect_native.decide
+        decide = native_dialect.decide
 
         def counted(*arguments: Any) -> Any:
             self.decisions += 1
             return decide(*arguments)
 
-        monkeypatch.setattr(dialect_native, "decide", counted)
+        monkeypatch.setattr(native_dialect, "decide", counted)
 
     def during(self, action: Callable[[], Any]) -> int:
         before = self.decisions
@@ -57,7 +57,7 @@ class Count:
 
 
 def test_nothing_is_decided_when_only_keepalives_are_due(cluster: Any, monkeypatch: pytest.MonkeyPatch) -> None:
-    settled = cluster(groups=many(20)).up()
+    settled = cluster(groups=build_groups(20)).up()
     settled.run(60_000)  # whatever was only a matter of time
     assert Count(monkeypatch).during(lambda: settled.run(20_000)) == 0
 
@@ -65,11 +65,11 @@ def test_nothing_is_decided_when_only_keepalives_are_due(cluster: Any, monkeypat
 def test_beside_a_c_daemon_keepalives_make_no_work_for_groups_either(
     cluster: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    settled = cluster(groups=many(20), dialect=DialectChoice.CLASSIC).up()
+    settled = cluster(groups=build_groups(20), dialect=DialectChoice.CLASSIC).up()
     settled.run(60_000)
     looked_at: list[str] = []
-    hold = Desk.hold
-    monkeypatch.setattr(Desk, "hold", lambda self, key: looked_at.append(key) or hold(self, key))
+    hold = Context.get_group
+    monkeypatch.setattr(Context, "get_group", lambda self, key: looked_at.append(key) or hold(self, key))
     settled.run(20_000)
     assert looked_at == []
 
@@ -82,8 +82,10 @@ def test_work_grows_with_the_number_of_groups_and_not_faster(
 
     def life(groups: int) -> int:
         """A start, a planned stop, a return and a power loss."""
-        one = cluster(nodes, wire=False, groups=many(groups))
-        return count.during(lambda: one.up().do("stop", "n1").run(5_000).up().do("power-off", "n2").run(5_000).up())
+        simulation = cluster(nodes, wire=False, groups=build_groups(groups))
+        return count.during(
+            lambda: simulation.up().do("stop", "n1").run(5_000).up().do("power-off", "n2").run(5_000).up()
+        )
 
     small = life(25)
     assert small > 0
@@ -92,31 +94,31 @@ def test_work_grows_with_the_number_of_groups_and_not_faster(
 
 def decide_everything(monkeypatch: pytest.MonkeyPatch) -> None:
     """From now on all groups are decided after each event."""
-    due = Agenda.due
+    due = PendingGroups.pop_batch
 
-    def everything(self: Agenda, now: int) -> tuple[str, ...]:
-        self.touch_all()
+    def everything(self: PendingGroups, now: int) -> tuple[str, ...]:
+        self.add_all()
         return due(self, now)
 
-    monkeypatch.setattr(Agenda, "due", everything)
+    monkeypatch.setattr(PendingGroups, "pop_batch", everything)
 
 
 @pytest.mark.parametrize("failback", [Failback.ON, Failback.OFF], ids=lambda choice: choice.value)
-@pytest.mark.parametrize("schedule", [storm, drill])
+@pytest.mark.parametrize("schedule", [plan_random_faults, plan_random_moves])
 def test_groups_that_an_event_does_not_concern_would_be_decided_as_before(
     monkeypatch: pytest.MonkeyPatch, schedule: Any, failback: Failback
 ) -> None:
-    """The same run twice: with only the groups on the agenda, and with all groups after each event."""
+    """The same run twice: with only the groups that are pending, and with all groups after each event."""
     plans = [
-        schedule(sample(nodes, failback=failback, pings=("gateway",) * (seed % 2)), seed)
+        schedule(build_sample(nodes, failback=failback, pings=("gateway",) * (seed % 2)), seed)
         for seed in range(8)
         for nodes in (2, 3)
     ]
-    few = [play(plan) for plan in plans]
+    few = [run_plan(plan) for plan in plans]
     decide_everything(monkeypatch)
     for plan, outcome in zip(plans, few):
         assert outcome.violation is None
-        assert play(plan).lines == outcome.lines, f"seed {plan.seed}"
+        assert run_plan(plan).lines == outcome.lines, f"seed {plan.seed}"
 
 
 #: The same addresses in other groups, under other names, for other nodes.
@@ -128,12 +130,12 @@ FILES = (
 )
 
 
-def rough_life(seed: int) -> tuple[Line, ...]:
+def run_with_faults(seed: int) -> tuple[TimelineEntry, ...]:
     """Nodes whose files differ and change, whose cables come and go, and that do not always hear each other."""
     chance = Random(seed)
     nodes = 2 + seed % 2
     files = [parse_haresources(text, [f"n{number + 1}" for number in range(nodes)]).groups for text in FILES]
-    configuration = sample(
+    configuration = build_sample(
         nodes, failback=chance.choice([Failback.ON, Failback.OFF]), pings=("gateway",) * (seed // 2 % 2)
     )
     world = World(replace(configuration, groups=files[0]), Random(seed))
@@ -152,17 +154,17 @@ def rough_life(seed: int) -> tuple[Line, ...]:
         elif what == "boot":
             world.boot(name)
         else:
-            Fault(what, {"cut": (name, peer), "heal": ()}.get(what, (name,))).strike(world)
+            Fault(what, {"cut": (name, peer), "heal": ()}.get(what, (name,))).inject(world)
         world.run_until(world.now + chance.choice([1, 50, 700, 3000, 20_000]) * MS)
     return tuple(world.lines)
 
 
-def test_what_peers_tell_of_other_groups_concerns_ours(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_pending_groups_suffice_when_files_differ(monkeypatch: pytest.MonkeyPatch) -> None:
     """The same again with files that differ, and with all that tells a node whom it can hear."""
-    few = [rough_life(seed) for seed in range(24)]
+    few = [run_with_faults(seed) for seed in range(24)]
     decide_everything(monkeypatch)
     for seed, lines in enumerate(few):
-        assert rough_life(seed) == lines, f"seed {seed}"
+        assert run_with_faults(seed) == lines, f"seed {seed}"
 
 
 class SlowWorld(World):
@@ -174,31 +176,31 @@ class SlowWorld(World):
         self._free: dict[str, int] = {}
         self.bare: list[str] = []  # groups that were without an address anywhere
 
-    def _apply(self, machine: Machine, effects: Effects) -> None:
+    def _execute_effects(self, machine: Machine, effects: Effects) -> None:
         busy_ns = len(effects) * self.effect_ns.get(machine.name, 0)
         self._free[machine.name] = max(self.now, self._free.get(machine.name, 0)) + busy_ns
-        super()._apply(machine, effects)
+        super()._execute_effects(machine, effects)
 
     def _when_free(self, machine: Machine, action: Callable[[], None]) -> None:
         free = self._free.get(machine.name, 0)
-        if machine.running() and self.now < free:
-            self.at(free, partial(self._when_free, machine, action))
+        if machine.is_running() and self.now < free:
+            self.call_at(free, partial(self._when_free, machine, action))
         else:
             action()
 
     def _tick(self, machine: Machine, ticket: int) -> None:
         self._when_free(machine, partial(super()._tick, machine, ticket))
 
-    def _arrive(self, receiver: Machine, *parcel: Any) -> None:
-        self._when_free(receiver, partial(super()._arrive, receiver, *parcel))
+    def _on_packet_arrival(self, receiver: Machine, *packet: Any) -> None:
+        self._when_free(receiver, partial(super()._on_packet_arrival, receiver, *packet))
 
-    def _change(self, machine: Machine, key: str, change: str) -> None:
-        super()._change(machine, key, change)
+    def _apply_change(self, machine: Machine, key: str, change: str) -> None:
+        super()._apply_change(machine, key, change)
         if not self.holders(key):
             self.bare.append(key)
 
-    def _report(self, machine: Machine, report: Any) -> None:
-        self._when_free(machine, partial(super()._report, machine, report))
+    def report(self, machine: Machine, report: Any) -> None:
+        self._when_free(machine, partial(super().report, machine, report))
 
 
 @pytest.mark.fault(
@@ -208,8 +210,8 @@ class SlowWorld(World):
 @pytest.mark.parametrize("slow", ["n1", "n2", "n1 n2"])
 def test_a_stop_loses_nothing_however_long_the_groups_take(monkeypatch: pytest.MonkeyPatch, slow: str) -> None:
     """What counts is whether the target goes on, not how long it takes for all."""
-    monkeypatch.setattr(agenda, "AT_ONCE", 10)
-    configuration = sample(groups=many(100), keepalive_ms=500, deadtime_ms=5000, initdead_ms=5000)
+    monkeypatch.setattr(pending_groups, "BATCH_SIZE", 10)
+    configuration = build_sample(groups=build_groups(100), keepalive_ms=500, deadtime_ms=5000, initdead_ms=5000)
     world = SlowWorld(configuration, Random(1))
     for name in world.machines:
         world.boot(name)

@@ -15,7 +15,7 @@ import pytest
 from daemon.config.model import Failback
 from daemon.protocol.clock import MS
 from daemon.protocol.events import CarrierChanged, GroupReport, Stage, Verb
-from daemon.simulator.samples import sample_groups
+from daemon.simulator.samples import build_sample_groups
 
 Build = Callable[..., Any]
 ON, OFF = Failback.ON, Failback.OFF
@@ -33,11 +33,11 @@ ON, OFF = Failback.ON, Failback.OFF
 def test_split_and_heal(cluster: Build, vip: str, failback: Any, seed: int) -> None:
     c = cluster(failback=failback, seed=seed).up().do("isolate", "n1").run(5000)
     assert c.holders(vip) == ("n1", "n2")  # what two nodes without an arbiter cannot avoid
-    c.watch_for_holes().do("heal").do("delay", value=50).run(600)  # three keepalives
+    c.watch_outages().do("heal").do("delay", value=50).run(600)  # three keepalives
     assert len(c.holders(vip)) == 1
     c.run(20_000)
     assert c.holders(vip) == ("n1",)  # it has held it for longer
-    assert c.holes() == 0
+    assert c.longest_outage() == 0
 
 
 def test_the_winner_of_a_split_announces_again(cluster: Build, vip: str) -> None:
@@ -45,12 +45,12 @@ def test_the_winner_of_a_split_announces_again(cluster: Build, vip: str) -> None
     c.world.lines.clear()
     c.do("heal").run(600)
     texts = [line.text for line in c.world.lines if line.machine == "n1" and vip in line.text]
-    assert texts[0] == f"{vip}: also held by n2; our claim goes first, announcing it again"
+    assert texts[0] == f"{vip}: also held by n2; this node has priority, announcing it again"
     assert texts[-1] == f"{vip}: n2 has released it, announcing it again"
 
 
 def test_a_silent_release_is_announced_too(cluster: Build, vip: str) -> None:
-    """The loser was killed and swept while nobody could hear it."""
+    """The loser was killed, and removed its leftover addresses while it was isolated."""
     c = cluster(failback=OFF).up().do("isolate", "n1").run(3000)
     c.ask("n1", Verb.SHUTDOWN)
     c.run(1000)
@@ -82,9 +82,9 @@ def test_the_holder_does_not_yield_to_a_third_node_that_hears_no_other(cluster: 
 
 @pytest.mark.fault("The holder no longer hears the standby, but is heard", "The VIP stays")
 def test_one_way_cut_towards_the_holder(cluster: Build, vip: str) -> None:
-    c = cluster(failback=OFF).up().watch_for_holes().do("cut", "n2", "n1").run(5000)
+    c = cluster(failback=OFF).up().watch_outages().do("cut", "n2", "n1").run(5000)
     assert c.holders(vip) == ("n1",)
-    assert c.holes() == 0
+    assert c.longest_outage() == 0
     assert c.moves(vip) == ["n1"]
 
 
@@ -142,7 +142,7 @@ def test_duplicates_and_reordering_change_nothing(cluster: Build, vip: str) -> N
 
 @pytest.mark.fault("The standby stands still again and again", "Nothing moves")
 def test_a_frozen_standby_moves_nothing(cluster: Build, vip: str) -> None:
-    c = cluster(groups=(sample_groups()[0],)).up()
+    c = cluster(groups=(build_sample_groups()[0],)).up()
     for _ in range(20):
         c.do("freeze", "n2", value=2000).run(4000)
     assert c.moves(vip) == ["n1"]
@@ -190,12 +190,12 @@ def test_both_frozen_change_nothing(cluster: Build, vip: str) -> None:
 
 @pytest.mark.parametrize(("failback", "end"), [(ON, "n1"), (OFF, "n2")])
 def test_a_ping_node_lost_on_the_holder(cluster: Build, vip: str, failback: Any, end: str) -> None:
-    c = cluster(failback=failback, pings=("gateway",)).up().watch_for_holes()
-    c.do("ping-lost", "n1", word="gateway").run(1000 + 400 + 50)
+    c = cluster(failback=failback, pings=("gateway",)).up().watch_outages()
+    c.do("ping-lost", "n1", argument="gateway").run(1000 + 400 + 50)
     assert c.holders(vip) == ("n2",)
-    c.do("ping-back", "n1", word="gateway").run(5000)
+    c.do("ping-back", "n1", argument="gateway").run(5000)
     assert c.holders(vip) == (end,)
-    assert c.holes() == 0
+    assert c.longest_outage() == 0
 
 
 def test_a_ping_node_lost_on_the_holder_counts_more_than_standby(cluster: Build, vip: str) -> None:
@@ -204,14 +204,14 @@ def test_a_ping_node_lost_on_the_holder_counts_more_than_standby(cluster: Build,
     c.ask("n2", Verb.TAKEOVER)
     c.run(2000)
     assert c.holders(vip) == ("n2",)
-    c.do("ping-lost", "n2", word="gateway").run(2000)
+    c.do("ping-lost", "n2", argument="gateway").run(2000)
     assert c.holders(vip) == ("n1",)
 
 
 def test_a_ping_node_lost_on_the_standby_or_on_both_moves_nothing(cluster: Build, vip: str) -> None:
-    c = cluster(pings=("gateway",), groups=(sample_groups()[0],)).up()
-    c.do("ping-lost", "n2", word="gateway").run(5000)
-    c.do("ping-lost", "n1", word="gateway").run(5000)
+    c = cluster(pings=("gateway",), groups=(build_sample_groups()[0],)).up()
+    c.do("ping-lost", "n2", argument="gateway").run(5000)
+    c.do("ping-lost", "n1", argument="gateway").run(5000)
     assert c.moves(vip) == ["n1"]
 
 
@@ -220,7 +220,7 @@ def test_pings_without_ipfail_move_nothing(cluster: Build, vip: str) -> None:
     for machine in c.world.machines.values():
         settings = replace(machine.configuration.settings, ipfail=False)
         machine.configuration = replace(machine.configuration, settings=settings)
-    c.up().do("ping-lost", "n1", word="gateway").run(5000)
+    c.up().do("ping-lost", "n1", argument="gateway").run(5000)
     assert c.moves(vip) == ["n1"]
 
 
@@ -306,10 +306,10 @@ def test_a_removed_address_is_put_back(cluster: Build, vip: str) -> None:
 
 @pytest.mark.fault("The holder of three nodes dies", "One of the others takes the VIP")
 def test_three_nodes_have_one_successor(cluster: Build, vip: str) -> None:
-    c = cluster(3).up().watch_for_holes().do("power-off", "n1").run(3000)
+    c = cluster(3).up().watch_outages().do("power-off", "n1").run(3000)
     assert c.holders(vip) == ("n2",)
     assert c.moves(vip) == ["n1", "n2"]
-    assert c.holes() <= 1010 * MS  # one round trip more than with two nodes
+    assert c.longest_outage() <= 1010 * MS  # one round trip more than with two nodes
 
 
 def test_three_nodes_lose_two(cluster: Build, vip: str) -> None:

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One node has an address, whatever the nodes' files say, and whoever can hear whom."""
+"""One node has an address, even with different files or partial connectivity."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from daemon.config.haresources import parse_haresources
 from daemon.config.model import Configuration, Failback, Group
 from daemon.core.ownership import HOLDING
 from daemon.protocol.events import CarrierChanged, Verb
-from daemon.simulator.samples import sample
+from daemon.simulator.samples import build_sample
 from daemon.simulator.world import World
 
 Build = Callable[..., Any]
@@ -27,7 +27,7 @@ WITHOUT_SHRINKING = (Phase.explicit, Phase.reuse, Phase.generate)
 IPS = ("10.0.0.8", "10.0.0.9", "fd00::9")
 
 
-def spelling(ip: str, mask: int | None, device: str | None, agent: str) -> str:
+def format_resource(ip: str, mask: int | None, device: str | None, agent: str) -> str:
     parts = [ip, *([str(mask)] if mask else []), *([device] if mask and device else [])]
     return (f"{agent}::" if agent else "") + "/".join(parts)
 
@@ -42,7 +42,7 @@ def haresources(draw: st.DrawFn) -> str:
             continue  # one address less on this node
         mask, device = draw(st.sampled_from([None, 24, 25, 32])), draw(st.sampled_from([None, "eth0", "eth0.5"]))
         agent = draw(st.sampled_from(["", "IPaddr", "IPaddr2"]))
-        lines.setdefault(line, [draw(st.sampled_from(NODES))]).append(spelling(ip, mask, device, agent))
+        lines.setdefault(line, [draw(st.sampled_from(NODES))]).append(format_resource(ip, mask, device, agent))
     return "\n".join(" ".join(words) for words in lines.values()) + "\n"
 
 
@@ -58,19 +58,19 @@ def holders(world: World, ip: str) -> list[str]:
         name
         for name, machine in world.machines.items()
         for group in machine.configuration.groups
-        if machine.node is not None and machine.node.state_of(group.key) in HOLDING
+        if machine.node is not None and machine.node.get_group_state(group.key) in HOLDING
         if ip in (address.ip for address in group.addresses())
     ]
 
 
-def cluster_of(first: str, second: str, failback: Failback) -> World:
-    configuration = sample(2, failback=failback, groups=groups(first))
+def start_cluster(first: str, second: str, failback: Failback) -> World:
+    configuration = build_sample(2, failback=failback, groups=groups(first))
     world = World(configuration, Random(1))  # the oracle knows groups that are only written differently, not divided
     world.machines["n2"].configuration = replace(configuration, groups=groups(second))
     return world
 
 
-def operations(world: World) -> int:
+def count_operations(world: World) -> int:
     """How often anything was taken, given or released so far."""
     return sum(sum(machine.operation.values()) for machine in world.machines.values())
 
@@ -86,22 +86,22 @@ def addresses(text: str) -> set[str]:
 @settings(max_examples=30, deadline=None, phases=WITHOUT_SHRINKING)
 @given(haresources(), haresources(), st.sampled_from([Failback.ON, Failback.OFF]))
 def test_files_that_differ_give_no_second_holder(first: str, second: str, failback: Failback) -> None:
-    world = cluster_of(first, second, failback)
+    world = start_cluster(first, second, failback)
     for name in NODES:
         world.boot(name)
     run(world, 20_000)
     for ip in IPS:
         assert len(holders(world, ip)) <= 1, ip
     assert all(holders(world, ip) for ip in addresses(first) & addresses(second))
-    moves = operations(world)
+    moves = count_operations(world)
     run(world, 20_000)
-    assert operations(world) == moves, "the groups do not come to rest"
+    assert count_operations(world) == moves, "the groups do not come to rest"
 
 
 @settings(max_examples=30, deadline=None, phases=WITHOUT_SHRINKING)
 @given(haresources(), haresources(), st.sampled_from([Failback.ON, Failback.OFF]))
 def test_a_change_that_goes_through_one_node_at_a_time_has_one_holder(old: str, new: str, failback: Failback) -> None:
-    world = cluster_of(old, old, failback)
+    world = start_cluster(old, old, failback)
     for name in NODES:
         world.boot(name)
     run(world, 15_000)
@@ -172,12 +172,12 @@ def test_the_holder_that_was_unplugged_comes_back_quietly(cluster: Build, vip: s
     unplug(c, "n1")
     c.run(5000)
     assert c.holders(vip) == ("n1", "n2")
-    c.watch_for_holes()
+    c.watch_outages()
     plug(c, "n1")
     c.run(5000)
     assert c.holders(vip) == ("n2",)
     assert c.moves(vip) == ["n1", "n2"]
-    assert c.holes() == 0
+    assert c.longest_outage() == 0
 
 
 def test_a_cable_that_flaps_costs_one_move_and_one_way_back(cluster: Build, vip: str) -> None:
@@ -206,25 +206,25 @@ def test_a_switch_that_restarts_moves_a_group_once_at_most(cluster: Build, vip: 
 
 def test_a_node_that_reaches_no_ping_node_takes_nothing(cluster: Build, vip: str) -> None:
     c = cluster(failback=Failback.OFF, pings=("gateway",)).up()
-    c.do("isolate", "n2").do("ping-lost", "n2", word="gateway").run(300_000)
+    c.do("isolate", "n2").do("ping-lost", "n2", argument="gateway").run(300_000)
     assert c.holders(vip) == ("n1",)
     c.do("heal").run(5000)
     assert c.moves(vip) == ["n1"]
 
 
-def test_a_ping_node_that_was_gone_before_keeps_nobody_from_taking(cluster: Build, vip: str) -> None:
+def test_an_earlier_ping_failure_does_not_prevent_a_takeover(cluster: Build, vip: str) -> None:
     c = cluster(pings=("gateway",)).up()
-    c.do("ping-lost", "n1", "n2", word="gateway").run(5000)
+    c.do("ping-lost", "n1", "n2", argument="gateway").run(5000)
     c.do("power-off", "n1").run(5000)
     assert c.holders(vip) == ("n2",)
 
 
 def test_a_lone_node_without_ping_nodes_says_so_and_waits_for_them_or_an_operator(cluster: Build, vip: str) -> None:
     c = cluster(pings=("gateway",))
-    c.do("ping-lost", "n1", word="gateway").up("n1").run(300_000)
+    c.do("ping-lost", "n1", argument="gateway").up("n1").run(300_000)
     assert c.holders(vip) == ()
     assert "hbctl takeover" in c.snapshot("n1")["warnings"][0]
-    c.do("ping-back", "n1", word="gateway").run(1000)
+    c.do("ping-back", "n1", argument="gateway").run(1000)
     assert c.holders(vip) == ("n1",)
     assert c.snapshot("n1")["warnings"] == []
 
@@ -233,10 +233,10 @@ def test_a_lone_node_without_ping_nodes_says_so_and_waits_for_them_or_an_operato
 def test_a_node_without_an_own_address_takes_nothing(cluster: Build, vip: str, hears: bool) -> None:
     """Its address comes long after the daemon, as with a slow DHCP server."""
     c = cluster(failback=Failback.ON).up("n2")
-    c.world.own_address("n1", False, hears)
+    c.world.set_own_address("n1", False, hears)
     c.up("n1").run(60_000)
     assert c.holders(vip) == ("n2",)
-    c.world.own_address("n1", True)
+    c.world.set_own_address("n1", True)
     c.run(500)
     assert c.holders(vip) == ("n2",)
     c.run(10_000)
@@ -246,10 +246,10 @@ def test_a_node_without_an_own_address_takes_nothing(cluster: Build, vip: str, h
 
 def test_a_lone_node_serves_as_soon_as_it_has_its_own_address(cluster: Build, vip: str) -> None:
     c = cluster()
-    c.world.own_address("n1", False)
+    c.world.set_own_address("n1", False)
     c.up("n1").run(60_000)
     assert c.holders(vip) == ()
-    c.world.own_address("n1", True)
+    c.world.set_own_address("n1", True)
     c.run(1500)
     assert c.holders(vip) == ("n1",)
 
@@ -265,7 +265,7 @@ def test_a_lone_node_serves_when_its_cable_is_back(cluster: Build, vip: str) -> 
     assert c.holders(vip) == ("n1",)
 
 
-def test_the_operator_has_the_last_word(cluster: Build, vip: str) -> None:
+def test_the_takeover_command_overrides_isolation(cluster: Build, vip: str) -> None:
     c = cluster()
     c.world.boot("n1")
     c.world.deliver(c.world.machines["n1"], CarrierChanged("eth0", False))

@@ -15,7 +15,7 @@ import pytest
 from daemon.config.model import Address, Failback, Group, Service
 from daemon.protocol.clock import MS, SECOND
 from daemon.protocol.events import Verb
-from daemon.simulator.samples import sample, sample_groups
+from daemon.simulator.samples import build_sample, build_sample_groups
 
 Build = Callable[..., Any]
 ON, OFF = Failback.ON, Failback.OFF
@@ -26,7 +26,7 @@ ON, OFF = Failback.ON, Failback.OFF
 
 @pytest.mark.parametrize("failback", [ON, OFF])
 def test_standby_stays_until_takeover(cluster: Build, vip: str, web: str, failback: Any) -> None:
-    c = cluster(failback=failback).up().watch_for_holes()
+    c = cluster(failback=failback).up().watch_outages()
     asked = c.ask("n1", Verb.STANDBY)
     c.run(20_000)
     assert [(answer.ok, answer.text) for answer in asked.answers] == [(True, f"{vip}: moved to n2")]
@@ -35,7 +35,7 @@ def test_standby_stays_until_takeover(cluster: Build, vip: str, web: str, failba
     c.run(3000)
     assert [answer.ok for answer in back.answers] == [True]
     assert c.holders(vip) == ("n1",)
-    assert c.holes(vip) == c.holes(web) == 0
+    assert c.longest_outage(vip) == c.longest_outage(web) == 0
 
 
 def test_a_takeover_is_not_failed_back(cluster: Build, vip: str) -> None:
@@ -69,7 +69,7 @@ def test_commands_before_the_start_is_over_are_refused(cluster: Build) -> None:
     assert not c.ask("n1", Verb.TAKEOVER).answers[0].ok
 
 
-def test_a_scope_nobody_knows_is_refused(cluster: Build) -> None:
+def test_an_unknown_scope_is_refused(cluster: Build) -> None:
     c = cluster().up()
     for scope, key in (("everything", None), ("group", "10.9.9.9"), ("group", None)):
         asked = c.ask("n1", Verb.STANDBY, scope, key)
@@ -77,13 +77,13 @@ def test_a_scope_nobody_knows_is_refused(cluster: Build) -> None:
 
 
 def test_standby_and_takeover_in_a_race(cluster: Build, vip: str) -> None:
-    c = cluster(failback=OFF).up().watch_for_holes()
+    c = cluster(failback=OFF).up().watch_outages()
     first, second = c.ask("n1", Verb.STANDBY, "local"), c.ask("n2", Verb.TAKEOVER, "foreign")
     c.run(3000)
     assert first.answers[0].ok
     assert second.answers[0].ok
     assert c.holders(vip) == ("n2",)
-    assert c.holes() == 0
+    assert c.longest_outage() == 0
 
 
 @pytest.mark.fault("`hbctl standby` is given on both nodes at once", "Each VIP has one holder")
@@ -97,7 +97,7 @@ def test_standby_of_both_at_once_ends_with_one_holder(cluster: Build, vip: str, 
 
 def test_the_target_dies_during_the_move(cluster: Build, web: str) -> None:
     c = cluster().up()
-    c.do("scripts-slow", "n2", value=500, word=web)
+    c.do("scripts-slow", "n2", value=500, argument=web)
     asked = c.ask("n2", Verb.STANDBY, "local")
     c.run(100).do("power-off", "n1").run(5000)
     assert c.holders(web) == ("n2",)
@@ -106,20 +106,20 @@ def test_the_target_dies_during_the_move(cluster: Build, web: str) -> None:
 
 
 def test_a_takeover_of_what_is_just_being_given_brings_it_back(cluster: Build, web: str) -> None:
-    c = cluster(failback=OFF).up().watch_for_holes()
-    c.do("scripts-slow", "n2", value=500, word=web)
+    c = cluster(failback=OFF).up().watch_outages()
+    c.do("scripts-slow", "n2", value=500, argument=web)
     away = c.ask("n2", Verb.STANDBY, "local")
     back = c.run(100).ask("n2", Verb.TAKEOVER, "local")
     c.run(10_000)
     assert [answer.ok for answer in away.answers] == [False]
     assert [answer.ok for answer in back.answers] == [True]
     assert c.holders(web) == ("n2",)
-    assert c.holes(web) == 0
+    assert c.longest_outage(web) == 0
 
 
 def test_what_would_not_stop_can_only_be_taken_where_it_is(cluster: Build, web: str) -> None:
     c = cluster(failback=OFF).up()
-    c.do("stop-fails", "n2", word=web)
+    c.do("stop-fails", "n2", argument=web)
     c.ask("n2", Verb.STANDBY, "local")
     c.run(500)
     assert c.snapshot("n2")["groups"][1]["state"] == "failed"
@@ -131,7 +131,7 @@ def test_what_would_not_stop_can_only_be_taken_where_it_is(cluster: Build, web: 
 
 def test_an_answer_never_stays_open_for_ever(cluster: Build, web: str) -> None:
     c = cluster(failback=OFF).up()
-    c.do("scripts-slow", "n1", value=200_000, word=web)
+    c.do("scripts-slow", "n1", value=200_000, argument=web)
     asked = c.ask("n2", Verb.STANDBY, "local")
     c.run(121_000)
     assert [(answer.ok, answer.text) for answer in asked.answers] == [(False, f"{web}: not finished yet")]
@@ -154,7 +154,7 @@ def test_a_holder_that_does_not_hear_us_does_not_give(cluster: Build, vip: str) 
 
 def test_a_failing_start_moves_to_the_peer(cluster: Build, web: str) -> None:
     c = cluster()
-    c.do("start-fails", "n2", word=web).up()
+    c.do("start-fails", "n2", argument=web).up()
     assert c.holders(web) == ("n1",)
     c.run(60_000)
     assert c.moves(web) == ["n2", "n1"]  # no failback to a node that could not start it
@@ -162,7 +162,7 @@ def test_a_failing_start_moves_to_the_peer(cluster: Build, web: str) -> None:
 
 def test_a_failing_start_after_a_move_comes_back(cluster: Build, web: str) -> None:
     c = cluster(failback=OFF).up()
-    c.do("start-fails", "n1", word=web)
+    c.do("start-fails", "n1", argument=web)
     asked = c.ask("n2", Verb.STANDBY, "local")
     c.run(5000)
     assert c.holders(web) == ("n2",)
@@ -173,22 +173,22 @@ def test_a_failing_start_after_a_move_comes_back(cluster: Build, web: str) -> No
 def test_a_start_that_fails_everywhere_is_tried_again(cluster: Build, web: str) -> None:
     c = cluster()
     for name in ("n1", "n2"):
-        c.do("start-fails", name, word=web)
+        c.do("start-fails", name, argument=web)
     c.up()
     assert c.holders(web) == ()
     for name in ("n1", "n2"):
-        c.do("scripts-work", name, word=web)
+        c.do("scripts-work", name, argument=web)
     c.run(35_000)
     assert len(c.holders(web)) == 1
 
 
-def test_a_takeover_forgives_a_failed_start(cluster: Build, web: str) -> None:
+def test_a_takeover_clears_a_failed_start(cluster: Build, web: str) -> None:
     c = cluster()
-    c.do("start-fails", "n2", word=web).up()
+    c.do("start-fails", "n2", argument=web).up()
     failed = c.ask("n2", Verb.TAKEOVER, "local")
     c.run(3000)
     assert [answer.ok for answer in failed.answers] == [False]
-    c.do("scripts-work", "n2", word=web)
+    c.do("scripts-work", "n2", argument=web)
     asked = c.ask("n2", Verb.TAKEOVER, "local")
     c.run(3000)
     assert [answer.ok for answer in asked.answers] == [True]
@@ -198,7 +198,7 @@ def test_a_takeover_forgives_a_failed_start(cluster: Build, web: str) -> None:
 @pytest.mark.fault("A service does not stop", "The group stays where it is: the service must not run twice")
 def test_a_failing_stop_is_never_given_away(cluster: Build, web: str) -> None:
     c = cluster().up()
-    c.do("stop-fails", "n2", word=web)
+    c.do("stop-fails", "n2", argument=web)
     asked = c.ask("n2", Verb.STANDBY, "local")
     c.run(60_000)
     assert [answer.ok for answer in asked.answers] == [False]
@@ -208,71 +208,73 @@ def test_a_failing_stop_is_never_given_away(cluster: Build, web: str) -> None:
 
 def test_a_failing_stop_refuses_the_takeover_of_a_peer(cluster: Build, web: str) -> None:
     c = cluster().up()
-    c.do("stop-fails", "n2", word=web)
+    c.do("stop-fails", "n2", argument=web)
     asked = c.ask("n1", Verb.TAKEOVER, "foreign")
     c.run(30_000)
     assert [answer.ok for answer in asked.answers] == [False]
     assert c.holders(web) == ("n2",)
 
 
-def test_a_shutdown_with_a_failing_stop_does_not_say_goodbye(cluster: Build, vip: str, web: str) -> None:
+def test_a_shutdown_with_a_failing_stop_sends_no_shutdone(cluster: Build, vip: str, web: str) -> None:
     c = cluster().up()
-    c.do("stop-fails", "n2", word=web)
+    c.do("stop-fails", "n2", argument=web)
     asked = c.ask("n2", Verb.SHUTDOWN)
     c.run(900)
     assert c.world.machines["n2"].node is None
     assert not asked.answers[0].ok
     assert c.snapshot("n1")["peers"][0]["state"] == "active"  # it must not trust a goodbye
-    assert "released everything" not in str([line.text for line in c.world.lines])
+    assert "released all groups" not in str([line.text for line in c.world.lines])
 
 
 def test_a_slow_service_does_not_delay_the_address(cluster: Build, web: str) -> None:
     c = cluster().up()
-    c.do("scripts-slow", "n1", value=30_000, word=web).watch_for_holes().do("power-off", "n2").run(1100)
+    c.do("scripts-slow", "n1", value=30_000, argument=web).watch_outages().do("power-off", "n2").run(1100)
     assert c.holders(web) == ("n1",)
-    assert c.holes(web) <= 1002 * MS
+    assert c.longest_outage(web) <= 1002 * MS
 
 
 # --- reload --------------------------------------------------------------------------------------------
 
 
-def extra(key: str = "10.0.0.7") -> Group:
+def build_extra_group(key: str = "10.0.0.7") -> Group:
     return Group(key, "n1", (Address(key, 24, "eth0", text=key),))
 
 
 def test_reload_moves_nothing_that_stays(cluster: Build, vip: str, web: str) -> None:
-    c = cluster().up().watch_for_holes()
-    changed = sample(groups=(*sample_groups(), extra()))
+    c = cluster().up().watch_outages()
+    changed = build_sample(groups=(*build_sample_groups(), build_extra_group()))
     for name in ("n2", "n1"):
         c.world.reload(name, changed)
     c.world.configuration = changed
     c.run(3000)
     assert c.holders("10.0.0.7") == ("n1",)
     for name in ("n1", "n2"):
-        c.world.reload(name, sample())
+        c.world.reload(name, build_sample())
     c.run(3000)
     assert c.holders("10.0.0.7") == ()
     assert (c.moves(vip), c.moves(web)) == (["n1"], ["n2"])
-    assert c.holes(vip) == c.holes(web) == 0
+    assert c.longest_outage(vip) == c.longest_outage(web) == 0
 
 
 def test_reload_starts_what_a_group_has_gained(cluster: Build, vip: str) -> None:
-    c = cluster().up().watch_for_holes()
-    richer = replace(sample_groups()[0], resources=(*sample_groups()[0].resources, Service("squid", text="squid")))
+    c = cluster().up().watch_outages()
+    richer = replace(
+        build_sample_groups()[0], resources=(*build_sample_groups()[0].resources, Service("squid", text="squid"))
+    )
     for name in ("n1", "n2"):
-        c.world.reload(name, sample(groups=(richer, sample_groups()[1])))
+        c.world.reload(name, build_sample(groups=(richer, build_sample_groups()[1])))
     c.run(1000)
     assert vip in c.world.machines["n1"].services
-    assert c.holes() == 0
+    assert c.longest_outage() == 0
 
 
 def test_reload_ends_what_operators_wait_for_in_vanished_groups(cluster: Build, web: str) -> None:
     c = cluster().up()
-    c.do("scripts-slow", "n2", value=3000, word=web)
+    c.do("scripts-slow", "n2", value=3000, argument=web)
     asked = c.ask("n2", Verb.STANDBY, "local")
     c.run(100)
     for name in ("n1", "n2"):
-        c.world.reload(name, sample(groups=(sample_groups()[0],)))
+        c.world.reload(name, build_sample(groups=(build_sample_groups()[0],)))
     c.run(10_000)
     assert [answer.ok for answer in asked.answers] == [False]
     assert c.holders(web) == ()
@@ -280,7 +282,7 @@ def test_reload_ends_what_operators_wait_for_in_vanished_groups(cluster: Build, 
 
 def test_reload_can_add_a_node(cluster: Build, vip: str) -> None:
     c = cluster(3)
-    two, three = sample(2), sample(3)
+    two, three = build_sample(2), build_sample(3)
     for name in ("n1", "n2"):
         c.world.machines[name].configuration = two
     c.up("n1", "n2")

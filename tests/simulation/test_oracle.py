@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The oracle bites: every deliberately broken core is caught by the schedules that the real one survives."""
+"""Every deliberately broken core is caught by the schedules that the real one survives."""
 
 from __future__ import annotations
 
@@ -10,56 +10,57 @@ from typing import Any
 import pytest
 
 from daemon.config.model import Failback
-from daemon.core.arbitration import Party
-from daemon.core.native import dialect as dialect_native
+from daemon.core.native import dialect as native_dialect
 from daemon.core.native import reconcile
-from daemon.core.native.peer_configs import Outlines
-from daemon.core.native.reconcile import Act, Clues, Decision, decide
-from daemon.simulator.campaign import Outcome, drill, play, shrink, storm
-from daemon.simulator.samples import sample
+from daemon.core.native.arbitration import Candidate
+from daemon.core.native.peer_configs import PeerConfigs
+from daemon.core.native.reconcile import Conditions, Decision, decide
+from daemon.core.ownership import Action
+from daemon.simulator.campaign import Outcome, plan_random_faults, plan_random_moves, run_plan, shrink
+from daemon.simulator.samples import build_sample
 
-Others = tuple[Party, ...]
+Others = tuple[Candidate, ...]
 
 
-def storms(limit: int = 40) -> Outcome | None:
+def find_fault_violation(limit: int = 40) -> Outcome | None:
     """The first schedule that fails."""
     for seed in range(limit):
-        outcome = play(storm(sample(failback=Failback.ON if seed % 2 else Failback.OFF), seed))
+        outcome = run_plan(plan_random_faults(build_sample(failback=Failback.ON if seed % 2 else Failback.OFF), seed))
         if outcome.violation:
             return outcome
     return None
 
 
-def drills(limit: int = 10) -> Outcome | None:
+def find_move_violation(limit: int = 10) -> Outcome | None:
     for seed in range(limit):
-        outcome = play(drill(sample(), seed))
+        outcome = run_plan(plan_random_moves(build_sample(), seed))
         if outcome.violation:
             return outcome
     return None
 
 
-def broken(monkeypatch: pytest.MonkeyPatch, verdict: Any) -> None:
-    monkeypatch.setattr(dialect_native, "decide", verdict)
+def replace_decide(monkeypatch: pytest.MonkeyPatch, verdict: Any) -> None:
+    monkeypatch.setattr(native_dialect, "decide", verdict)
 
 
 def test_a_core_that_ignores_its_peers_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
-    broken(monkeypatch, lambda me, others, clues: decide(me, (), clues))
-    outcome = storms()
+    replace_decide(monkeypatch, lambda me, others, conditions: decide(me, (), conditions))
+    outcome = find_fault_violation()
     assert outcome is not None
     assert "keep" in (outcome.violation or "")
 
 
 def test_a_core_that_never_yields_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(reconcile, "outranks", lambda peer, me: False)
-    outcome = storms()
+    outcome = find_fault_violation()
     assert outcome is not None
     assert "keep" in (outcome.violation or "")
 
 
 def test_a_core_that_knows_groups_by_their_spelling_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
-    compare = Outlines._compare
-    monkeypatch.setattr(Outlines, "_compare", lambda self, _digest: compare(self, self.own.digest))
-    outcome = storms()
+    compare = PeerConfigs._build_mapping
+    monkeypatch.setattr(PeerConfigs, "_build_mapping", lambda self, _digest: compare(self, self.own.digest))
+    outcome = find_fault_violation()
     assert outcome is not None
     assert "keep" in (outcome.violation or "")
 
@@ -70,85 +71,85 @@ def test_a_core_that_always_yields_is_caught(monkeypatch: pytest.MonkeyPatch, cl
     holes = []
     for seed in range(10):  # the first statuses after the heal have to cross
         c = cluster(failback=Failback.OFF, seed=seed).up()
-        c.do("isolate", "n1").run(5000).watch_for_holes().do("heal").do("delay", value=150).run(5000)
-        holes.append(c.holes())
+        c.do("isolate", "n1").run(5000).watch_outages().do("heal").do("delay", value=150).run(5000)
+        holes.append(c.longest_outage())
     assert max(holes) > 0
 
 
 def test_a_core_that_takes_without_asking_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
-    def hasty(me: Party, others: Others, clues: Clues) -> Decision:
-        verdict = decide(me, others, clues)
-        return replace(verdict, act=Act.TAKE, code="nobody-holds") if verdict.act is Act.CLAIM else verdict
+    def take_without_claim(me: Candidate, others: Others, conditions: Conditions) -> Decision:
+        verdict = decide(me, others, conditions)
+        return replace(verdict, action=Action.TAKE, code="nobody-holds") if verdict.action is Action.CLAIM else verdict
 
-    def rank_blind(parties: Any) -> Any:
-        return next((party for party in parties if party.able()), None)
+    def choose_ignoring_rank(candidates: Any) -> Any:
+        return next((candidate for candidate in candidates if candidate.is_eligible()), None)
 
-    broken(monkeypatch, hasty)
-    monkeypatch.setattr(reconcile, "candidate", rank_blind)
+    replace_decide(monkeypatch, take_without_claim)
+    monkeypatch.setattr(reconcile, "choose_holder", choose_ignoring_rank)
     monkeypatch.setattr(reconcile, "outranks", lambda peer, me: False)
-    assert storms() is not None
+    assert find_fault_violation() is not None
 
 
 def test_a_core_that_breaks_before_it_makes_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
-    def rude(me: Party, others: Others, clues: Clues) -> Decision:
-        verdict = decide(me, others, clues)
-        return replace(verdict, act=Act.RELEASE) if verdict.act is Act.GIVE else verdict
+    def release_before_handover(me: Candidate, others: Others, conditions: Conditions) -> Decision:
+        verdict = decide(me, others, conditions)
+        return replace(verdict, action=Action.RELEASE) if verdict.action is Action.GIVE else verdict
 
-    broken(monkeypatch, rude)
-    outcome = drills()
+    replace_decide(monkeypatch, release_before_handover)
+    outcome = find_move_violation()
     assert outcome is not None
     assert "without an address" in (outcome.violation or "")
 
 
 def test_a_core_that_does_not_take_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
-    def lazy(me: Party, others: Others, clues: Clues) -> Decision:
-        verdict = decide(me, others, clues)
-        return Decision() if verdict.act is Act.TAKE else verdict
+    def never_take(me: Candidate, others: Others, conditions: Conditions) -> Decision:
+        verdict = decide(me, others, conditions)
+        return Decision() if verdict.action is Action.TAKE else verdict
 
-    broken(monkeypatch, lazy)
-    outcome = storms(2)
+    replace_decide(monkeypatch, never_take)
+    outcome = find_fault_violation(2)
     assert outcome is not None
     assert "holders" in (outcome.violation or "")
 
 
 def test_an_announcement_by_the_giver_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
-    desk_give = dialect_native.Desk.give
+    context_give = native_dialect.Context.give
 
-    def shouting(desk: Any, key: str, to: str, code: str, **facts: str) -> bool:
-        given = desk_give(desk, key, to, code, **facts)
-        desk.announce(key)
+    def give_and_announce(context: Any, key: str, to: str, code: str, **facts: str) -> bool:
+        given = context_give(context, key, to, code, **facts)
+        context.announce(key)
         return given
 
-    monkeypatch.setattr(dialect_native.Desk, "give", shouting)
-    outcome = drills()
+    monkeypatch.setattr(native_dialect.Context, "give", give_and_announce)
+    outcome = find_move_violation()
     assert outcome is not None
     assert "announces" in (outcome.violation or "")
 
 
 def test_a_command_without_an_answer_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(dialect_native.Desk, "answer", lambda *_: None)
-    outcome = drills(1)
+    monkeypatch.setattr(native_dialect.Context, "answer", lambda *_: None)
+    outcome = find_move_violation(1)
     assert outcome is not None
     assert "never answered" in (outcome.violation or "")
 
 
 def test_an_exception_in_the_core_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
-    def stumbling(me: Party, others: Others, clues: Clues) -> Decision:
+    def raise_error(me: Candidate, others: Others, conditions: Conditions) -> Decision:
         raise KeyError("a defect")
 
-    broken(monkeypatch, stumbling)
-    outcome = storms(1)
+    replace_decide(monkeypatch, raise_error)
+    outcome = find_fault_violation(1)
     assert outcome is not None
     assert "KeyError" in (outcome.violation or "")
 
 
 def test_a_failing_schedule_shrinks_to_what_matters(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(reconcile, "outranks", lambda peer, me: False)
-    outcome = storms()
+    outcome = find_fault_violation()
     assert outcome is not None
     smallest = shrink(outcome)
     assert smallest.violation is not None
     assert len(smallest.plan.schedule) < len(outcome.plan.schedule)
     for index in range(len(smallest.plan.schedule)):
         rest = smallest.plan.schedule[:index] + smallest.plan.schedule[index + 1 :]
-        assert play(replace(smallest.plan, schedule=rest)).violation is None
+        assert run_plan(replace(smallest.plan, schedule=rest)).violation is None

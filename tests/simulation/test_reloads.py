@@ -22,7 +22,7 @@ from daemon.core.ownership import State
 from daemon.host.net import addresses
 from daemon.protocol.clock import MS
 from daemon.protocol.events import Command, Verb
-from daemon.simulator.samples import sample
+from daemon.simulator.samples import build_sample
 from daemon.simulator.world import shut_down
 
 sys.path.insert(0, str(Path(__file__).parent))
@@ -50,11 +50,11 @@ def configurations(basis: Configuration, *texts: str) -> list[Configuration]:
     return [replace(basis, groups=parse_haresources(text, ["n1", "n2"]).groups) for text in texts]
 
 
-def busy_life(seed: int) -> HostedWorld:
+def run_with_reloads(seed: int) -> HostedWorld:
     """Both nodes get the same files, a moment apart; commands, stops and crashes come in between."""
     chance = Random(seed)
     dialect = DialectChoice.CLASSIC if seed % 3 == 1 else DialectChoice.AUTO
-    files = configurations(sample(2, dialect=dialect), *FILES)
+    files = configurations(build_sample(2, dialect=dialect), *FILES)
     world = HostedWorld(files[0], Random(seed))
     for name in world.machines:
         world.boot(name)
@@ -72,10 +72,10 @@ def busy_life(seed: int) -> HostedWorld:
         elif what in ("kill", "boot"):
             getattr(world, what)(name)
         elif what == "look":
-            if world.machines[name].running():
-                world.hosts[name].addresses.look()
+            if world.machines[name].is_running():
+                world.hosts[name].addresses.audit()
         else:
-            world.ask(name, Command(Verb(what)))
+            world.send_command(name, Command(Verb(what)))
         world.run_until(world.now + chance.choice([0, 1, 2, 10, 50, 300, 2000]) * MS)
     last = configurations(files[0], *LAST)[seed % 2]
     for _ in range(2):  # what had to be stopped is forgotten with the next reload
@@ -86,7 +86,7 @@ def busy_life(seed: int) -> HostedWorld:
     return world
 
 
-def remembered(thing: Any, gone: set[str], path: str = "", seen: set[int] | None = None) -> Iterator[str]:
+def find_stale_keys(thing: Any, gone: set[str], path: str = "", seen: set[int] | None = None) -> Iterator[str]:
     """Where something is kept by the key of a group that is gone."""
     seen = set() if seen is None else seen
     if id(thing) in seen or isinstance(thing, (str, bytes, int, float, type, enum.Enum)) or thing is None:
@@ -98,22 +98,22 @@ def remembered(thing: Any, gone: set[str], path: str = "", seen: set[int] | None
                 yield f"{path}[{key!r}]"
     if isinstance(thing, dict):
         for key, value in thing.items():
-            yield from remembered(value, gone, f"{path}[{key!r}]", seen)
+            yield from find_stale_keys(value, gone, f"{path}[{key!r}]", seen)
     elif isinstance(thing, (list, tuple, set, frozenset)):
         for value in thing:
-            yield from remembered(value, gone, f"{path}[]", seen)
+            yield from find_stale_keys(value, gone, f"{path}[]", seen)
     elif type(thing).__module__.startswith("heartbeat."):
         for name, value in vars(thing).items() if hasattr(thing, "__dict__") else ():
             if name not in ("world", "machine"):
-                yield from remembered(value, gone, f"{path}.{name}", seen)
+                yield from find_stale_keys(value, gone, f"{path}.{name}", seen)
 
 
 @pytest.mark.parametrize("seed", [*range(11), 37, 144, 159, 442])
 def test_whatever_a_reload_meets_every_address_has_one_holder_and_old_groups_are_forgotten(
     seed: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(addresses, "PORTION", 1)
-    world = busy_life(seed)
+    monkeypatch.setattr(addresses, "BATCH_SIZE", 1)
+    world = run_with_reloads(seed)
     here = {ip: world.holding(ip) for ip in ("10.0.0.8", "10.0.0.9", "10.0.0.10", "10.0.0.11", "10.0.0.12")}
     assert [len(here[ip]) for ip in here] == [1, 1, 0, 0, 1], here
     known = {
@@ -122,7 +122,7 @@ def test_whatever_a_reload_meets_every_address_has_one_holder_and_old_groups_are
     for name, machine in world.machines.items():
         host, gone = world.hosts[name], known - {group.key for group in machine.configuration.groups}
         parts = (machine.node, host.orders, host.groups, host.addresses, host.announcer)
-        assert [place for part in parts for place in remembered(part, gone, type(part).__name__)] == []
+        assert [place for part in parts for place in find_stale_keys(part, gone, type(part).__name__)] == []
 
 
 BEFORE = "n1 IPaddr::10.0.0.8 db\n"
@@ -136,7 +136,7 @@ BEFORE = "n1 IPaddr::10.0.0.8 db\n"
 @pytest.mark.parametrize("after", ["n1 IPaddr::10.0.0.8 10.0.0.9 db\n", "n1 IPaddr::10.0.0.8/24/eth0 10.0.0.9 db\n"])
 def test_a_group_that_is_on_its_way_while_its_line_changes_arrives_with_all_that_is_new(stage: str, after: str) -> None:
     """What an operator wanted of it counts under its new name, too, and clients notice nothing."""
-    before, new = configurations(sample(2), BEFORE, after)
+    before, new = configurations(build_sample(2), BEFORE, after)
     (key,) = (group.key for group in before.groups)
     world = HostedWorld(before, Random(3))
     for name in world.machines:
@@ -145,7 +145,7 @@ def test_a_group_that_is_on_its_way_while_its_line_changes_arrives_with_all_that
     def reached() -> bool:
         node = world.machines["n1"].node
         assert node is not None
-        hold = node._desk.hold(key)
+        hold = node._context.get_group(key)
         state, stopped = {
             "coming up": (State.TAKING, False),
             "services stop": (State.GIVING, False),
@@ -155,7 +155,7 @@ def test_a_group_that_is_on_its_way_while_its_line_changes_arrives_with_all_that
 
     if stage != "coming up":
         world.run_until(20_000 * MS)
-        world.ask("n1", Command(Verb.STANDBY))
+        world.send_command("n1", Command(Verb.STANDBY))
     while not reached():
         world.run_until(world.now + MS // 4)
     for name in world.machines:

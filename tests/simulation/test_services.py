@@ -76,7 +76,7 @@ def test_a_restart_by_the_operator_is_no_failure() -> None:
 @pytest.mark.fault("`hbctl pause` on any node, then a service is stopped", "Nothing is done until `hbctl resume`")
 def test_a_pause_holds_for_all_nodes_and_outlives_a_restart() -> None:
     run = Run(1)
-    run.world.ask("n2", Command(Verb.PAUSE))
+    run.world.send_command("n2", Command(Verb.PAUSE))
     run.wait(100)
     run.world.kill("n2")
     run.world.boot("n2")
@@ -91,7 +91,7 @@ def test_a_pause_holds_for_all_nodes_and_outlives_a_restart() -> None:
     run.wait(10_000)
     assert not run.world.runners
     assert list_problems(run.world) == {"n1": ["service-paused"], "n2": ["service-paused"]}
-    run.world.ask("n2", Command(Verb.RESUME))
+    run.world.send_command("n2", Command(Verb.RESUME))
     run.wait(2000)
     assert list(run.world.runners) == ["n1"]
 
@@ -129,13 +129,13 @@ def test_a_silent_daemon_is_not_a_dead_node() -> None:
 def test_a_failed_node_is_tried_at_once_when_the_holder_leaves() -> None:
     run = Run(1)
     run.world.scripts["n2"] = Script.START_FAILS
-    run.world.ask("n1", Command(Verb.STANDBY))
+    run.world.send_command("n1", Command(Verb.STANDBY))
     run.wait(3000)
     run.world.scripts["n2"] = Script.WORKS
-    run.world.ask("n1", Command(Verb.STANDBY, "group", FIRST))
+    run.world.send_command("n1", Command(Verb.STANDBY, "group", FIRST))
     assert [answer.ok for asked in run.world.asked for answer in asked.answers] == [False, False]
     assert "hbctl cleanup" in run.world.asked[-1].answers[0].text
-    run.world.ask("n1", Command(Verb.SHUTDOWN))
+    run.world.send_command("n1", Command(Verb.SHUTDOWN))
     run.wait(1500)
     assert list(run.world.runners) == ["n2"]
 
@@ -184,7 +184,7 @@ def test_a_new_daemon_needs_an_answer_on_the_network_of_the_vip() -> None:
 @pytest.mark.parametrize("is_clean", [True, False])
 def test_a_new_daemon_remembers_a_service_that_was_left_without_its_address(is_clean: bool) -> None:
     run = Run(1)
-    run.world.ask("n1", Command(Verb.SHUTDOWN)) if is_clean else run.world.kill("n1")
+    run.world.send_command("n1", Command(Verb.SHUTDOWN)) if is_clean else run.world.kill("n1")
     run.wait(5000)
     run.world.kernels["n1"].there.clear()
     run.world.power_off("n2")
@@ -291,16 +291,16 @@ def test_a_dead_service_is_restarted_although_its_status_takes_longer_than_the_i
 @pytest.mark.parametrize(
     ("target", "result", "violation"),
     [
-        ("recovery.Recovery.find_blocker", None, "starts the service while it runs"),
-        ("silent_peers.SilentPeers.find_runner", None, "starts the service while it runs"),
-        ("recovery.Recovery._recover", None, "a node can serve, and none does|never: "),
-        ("problems._check_services", (), "the status of .* is 0"),
+        ("services.recovery.Recovery.find_blocker", None, "starts the service while it runs"),
+        ("peers.silent_peers.SilentPeers.find_service_host", None, "starts the service while it runs"),
+        ("services.recovery.Recovery._restart_or_move", None, "a node can serve, and none does|never: "),
+        ("status.problems._check_services", (), "the status of .* is 0"),
     ],
 )
 def test_the_oracle_finds_a_daemon_that_lacks_a_rule(
     monkeypatch: pytest.MonkeyPatch, target: str, result: object, violation: str
 ) -> None:
-    monkeypatch.setattr(f"daemon.core.{target}", lambda *_arguments: result)
+    monkeypatch.setattr(f"daemon.core.{target}", lambda *_arguments, **_options: result)
     with pytest.raises(pytest.fail.Exception, match=violation):
         list(map(play_seed, range(48)))
 
@@ -313,7 +313,7 @@ def test_the_oracle_finds_a_daemon_that_lacks_a_rule(
 def test_after_a_failed_stop_the_node_keeps_the_group_or_is_reset(script: Script, reset: bool, runner: str) -> None:
     run = Run(1, reset_on_stop_failure=reset)
     run.world.scripts["n1"] = script
-    run.world.ask("n1", Command(Verb.STANDBY))
+    run.world.send_command("n1", Command(Verb.STANDBY))
     run.wait(40_000)
     assert list(run.world.runners) == run.world.holding(FIRST) == [runner]
     if not reset:
@@ -350,7 +350,7 @@ def test_without_an_ipv4_address_a_new_daemon_takes_nothing_from_a_live_machine(
 @pytest.mark.parametrize("is_clean", [True, False])
 def test_a_node_reboots_while_the_daemon_of_its_standby_is_down(addresses: tuple[Address, ...], is_clean: bool) -> None:
     world = start_pair(*addresses)
-    world.ask("n2", Command(Verb.SHUTDOWN)) if is_clean else world.kill("n2")
+    world.send_command("n2", Command(Verb.SHUTDOWN)) if is_clean else world.kill("n2")
     world.run_until(20 * SECOND)
     world.power_off("n1")
     world.boot("n1")
@@ -360,7 +360,7 @@ def test_a_node_reboots_while_the_daemon_of_its_standby_is_down(addresses: tuple
 
 def test_a_peer_that_had_stopped_may_have_taken_a_group_without_addresses_during_an_outage() -> None:
     world = start_pair()
-    world.ask("n2", Command(Verb.SHUTDOWN))
+    world.send_command("n2", Command(Verb.SHUTDOWN))
     world.run_until(20 * SECOND)
     world.power_off("n1")
     world.boot("n2")

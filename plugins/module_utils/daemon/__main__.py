@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""``python3 -m heartbeat COMMAND``."""
+"""The entry point of ``hbctl``. The package is called ``daemon`` in a checkout and ``heartbeat`` in the zipapp."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ import signal
 import sys
 
 #: The daemon handles these signals. Until it does, the default action would end the process.
-_KEPT = (signal.SIGHUP, signal.SIGUSR1, signal.SIGUSR2)
+_DEFERRED_SIGNALS = (signal.SIGHUP, signal.SIGUSR1, signal.SIGUSR2)
 
 if __name__ == "__main__":
     if sys.argv[1:2] == ["run"]:  # before anything else is loaded, which takes most of the time of a start
-        signal.pthread_sigmask(signal.SIG_BLOCK, _KEPT)
+        signal.pthread_sigmask(signal.SIG_BLOCK, _DEFERRED_SIGNALS)
     raise SystemExit(importlib.import_module(".cli.main", __package__).main())

@@ -36,16 +36,16 @@ def cluster(tmp_path: Path) -> Iterator[Cluster]:
     why_not = usable()
     if why_not:
         pytest.skip(why_not)
-    found = Cluster(tmp_path)
-    yield found
-    found.close()
+    instance = Cluster(tmp_path)
+    yield instance
+    instance.close()
 
 
 @pytest.fixture
 def last_version(tmp_path: Path) -> dict[str, str]:
     """The environment in which a node starts the daemon of the last version."""
-    folder = tmp_path / "last-version"
+    directory = tmp_path / "last-version"
     with tarfile.open(LAST_VERSION) as archive:
-        archive.extractall(folder)
-    (folder / "heartbeat").rename(folder / "daemon")
-    return {"PYTHONPATH": str(folder)}
+        archive.extractall(directory)
+    (directory / "heartbeat").rename(directory / "daemon")
+    return {"PYTHONPATH": str(directory)}

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Nobody without the key can hurt: floods, recordings, crowded control sockets, signals at the wrong moment."""
+"""Attacks without the key do no harm: floods, recordings, crowded control sockets, signals at the wrong moment."""
 
 from __future__ import annotations
 
@@ -45,15 +45,15 @@ while time.monotonic() < end:
 """
 
 
-def forged(payload: bytes, source: tuple[str, int], target: str) -> bytes:
-    """An IPv4 packet with a UDP datagram in it that claims to come from somebody else; the kernel adds checksums."""
+def forge_packet(payload: bytes, source: tuple[str, int], target: str) -> bytes:
+    """An IPv4 packet with a UDP datagram in it that claims to come from another host; the kernel adds checksums."""
     udp = struct.pack("!HHHH", source[1], PORT, 8 + len(payload), 0) + payload
     addresses = socket.inet_aton(source[0]) + socket.inet_aton(target)
     return struct.pack("!BBHHHBBH", 0x45, 0, 20 + len(udp), 0, 0, 64, socket.IPPROTO_UDP, 0) + addresses + udp
 
 
 def flood(cluster: Cluster, packet: bytes, target: str, *, raw: bool = False) -> None:
-    """Three seconds of it."""
+    """Send a flood for three seconds."""
     arguments = ["raw" if raw else "udp", target, str(PORT), "3"]
     namespace = ["ip", "netns", "exec", cluster.client.name]
     subprocess.run([*namespace, sys.executable, "-c", FLOOD, *arguments], input=packet, check=True)
@@ -70,7 +70,7 @@ def recorder(cluster: Cluster) -> Iterator[socket.socket]:
     ear.close()
 
 
-def nothing_happened(cluster: Cluster) -> None:
+def assert_nothing_happened(cluster: Cluster) -> None:
     for node in cluster.nodes:
         assert node.process is not None
         assert node.process.poll() is None, cluster.logs()
@@ -80,14 +80,15 @@ def nothing_happened(cluster: Cluster) -> None:
 
 
 @pytest.mark.fault(
-    "Somebody without the key sends as many datagrams as the network carries", "The daemon goes on, and the VIP stays"
+    "An attacker without the key sends as many datagrams as the network carries",
+    "The daemon goes on, and the VIP stays",
 )
 @pytest.mark.parametrize("shape", SHAPES)
 def test_a_flood_neither_ends_the_holder_nor_moves_the_vip(cluster: Cluster, shape: str) -> None:
     cluster.configure()
     cluster.start()
     flood(cluster, SHAPES[shape], "10.77.0.1")
-    nothing_happened(cluster)
+    assert_nothing_happened(cluster)
 
 
 def test_a_flood_of_recorded_statuses_does_no_harm_either(cluster: Cluster, recorder: socket.socket) -> None:
@@ -97,7 +98,7 @@ def test_a_flood_of_recorded_statuses_does_no_harm_either(cluster: Cluster, reco
     while b"src=n2" not in status:
         status = recorder.recv(65536)
     flood(cluster, status, "10.77.0.1")
-    nothing_happened(cluster)
+    assert_nothing_happened(cluster)
 
 
 @pytest.mark.fault("Such a flood has the address and port of the peer as its sender", "The peer is still heard")
@@ -106,8 +107,8 @@ def test_a_flood_in_the_name_of_the_peer_does_not_silence_it(cluster: Cluster) -
     cluster.start()
     sockets = [line.split()[1] for line in cluster.n1.run("cat", "/proc/net/udp").stdout.splitlines()[1:]]
     (port,) = {int(local.partition(":")[2], 16) for local in sockets} - {0, PORT}
-    flood(cluster, forged(SHAPES["wrong digest"], ("10.77.0.1", port), "10.77.0.2"), "10.77.0.2", raw=True)
-    nothing_happened(cluster)
+    flood(cluster, forge_packet(SHAPES["wrong digest"], ("10.77.0.1", port), "10.77.0.2"), "10.77.0.2", raw=True)
+    assert_nothing_happened(cluster)
 
 
 @pytest.mark.fault("Ten thousand requests come to the control socket at once", "They wait, heartbeats do not")
@@ -124,7 +125,7 @@ def test_ten_thousand_requests_in_one_write_wait_and_heartbeats_do_not(cluster: 
         while answers < count:
             answers += client.recv(1 << 20).count(b"\n")
         sender.join()
-    nothing_happened(cluster)
+    assert_nothing_happened(cluster)
 
 
 def keeps_signals(node: Node) -> bool:
@@ -142,7 +143,7 @@ def test_signals_in_the_first_moments_wait_and_are_served(cluster: Cluster) -> N
     wait_for(lambda: keeps_signals(cluster.n1), "started")
     for number in (signal.SIGUSR1, signal.SIGHUP, signal.SIGUSR2):
         cluster.n1.signal(number)
-    wait_for(lambda: cluster.n1.events("reload-same"), "read the files anew", logs=cluster.logs)
+    wait_for(lambda: cluster.n1.events("reload-same"), "read the files again", logs=cluster.logs)
     wait_for(lambda: cluster.holders() == ["n1"], "serves", logs=cluster.logs)
 
 
@@ -171,11 +172,11 @@ def test_a_recording_of_the_dead_holder_does_not_keep_a_new_start_from_taking(
             break
     assert cluster.n1.has(VIP), cluster.logs()
     unanswered = "does not answer this node"
-    wait_for(lambda: any(unanswered in line for line in cluster.n1.events("bad-packet")), "said", logs=cluster.logs)
+    wait_for(lambda: any(unanswered in line for line in cluster.n1.events("bad-packet")), "reported", logs=cluster.logs)
 
 
-@pytest.mark.fault("A node is installed anew, and its clock is wrong at the first start", "Its peer takes it in")
-def test_a_node_that_lost_its_state_while_its_clock_was_behind_is_taken_in(cluster: Cluster) -> None:
+@pytest.mark.fault("A node is reinstalled, and its clock is wrong at the first start", "Its peer accepts it")
+def test_a_node_that_lost_its_state_while_its_clock_was_behind_is_accepted(cluster: Cluster) -> None:
     """For its peer it does not matter whether this start is too early or the one before was too late."""
     cluster.configure()
     (cluster.n2.state / "hb_generation").write_text(f"{int(time.time()) + 400 * 86400:15d}\n")
@@ -186,12 +187,14 @@ def test_a_node_that_lost_its_state_while_its_clock_was_behind_is_taken_in(clust
     wait_for(lambda: cluster.n1.sees("n2", "dead"), "n2 is gone", logs=cluster.logs)
     cluster.n2.start()
     wait_for(lambda: cluster.n1.sees("n2", "active"), "n2 is taken in", logs=cluster.logs)
-    wait_for(lambda: len(cluster.n1.events("wire-reborn")) == 1, "said on n1", logs=cluster.logs)  # logs take a moment
-    wait_for(lambda: len(cluster.n2.events("state-new")) == 1, "said on n2", logs=cluster.logs)
+    wait_for(
+        lambda: len(cluster.n1.events("wire-reborn")) == 1, "reported on n1", logs=cluster.logs
+    )  # logs take a moment
+    wait_for(lambda: len(cluster.n2.events("state-new")) == 1, "reported on n2", logs=cluster.logs)
     assert cluster.holders() == ["n1"]
 
 
-def warned(node: Node, words: str) -> bool:
+def has_warning(node: Node, words: str) -> bool:
     return any(words in warning for warning in node.status().get("warnings", ()))
 
 
@@ -204,13 +207,13 @@ def test_status_says_what_keeps_two_nodes_apart(cluster: Cluster) -> None:
     for node in cluster.nodes:
         node.start()
     key = "signs its heartbeats with another key"
-    wait_for(lambda: warned(cluster.n1, f"10.77.0.2 {key}"), "said on n1", logs=cluster.logs)
-    wait_for(lambda: warned(cluster.n2, f"10.77.0.1 {key}"), "said on n2", logs=cluster.logs)
+    wait_for(lambda: has_warning(cluster.n1, f"10.77.0.2 {key}"), "reported on n1", logs=cluster.logs)
+    wait_for(lambda: has_warning(cluster.n2, f"10.77.0.1 {key}"), "reported on n2", logs=cluster.logs)
     cluster.n2.stop()
     cluster.configure()
     cluster.n2.nft(f"chain c {{ type filter hook input priority 0; udp dport {PORT} drop; }}")
     cluster.n2.start()
-    wait_for(lambda: warned(cluster.n1, "n2 is heard, but does not hear this node"), "said", logs=cluster.logs)
+    wait_for(lambda: has_warning(cluster.n1, "n2 is heard, but does not hear this node"), "reported", logs=cluster.logs)
     cluster.n2.nft("")
-    wait_for(lambda: not warned(cluster.n1, "does not hear"), "and is over", logs=cluster.logs)
+    wait_for(lambda: not has_warning(cluster.n1, "does not hear"), "and is over", logs=cluster.logs)
     wait_for(lambda: len(cluster.holders()) == 1, "one holder", logs=cluster.logs)

@@ -22,7 +22,7 @@ oifname p2eth0 udp dport 6694 drop
 
 
 @pytest.mark.fault(
-    "A node was deaf for a while, and gives the VIP back to a C node",
+    "A node heard no peer for a while, and gives the VIP back to a C node",
     "It announces the VIP for the C node, so clients go there at once",
 )
 def test_a_vip_that_is_given_back_is_announced(cluster: Cluster) -> None:

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An address of a group where it should not be: told with what to do, and resolved where the daemon may."""
+"""An address of a group where it should not be: reported with what to do, and resolved where the daemon may."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ BOTH = pytest.mark.parametrize(("vip", "prefix"), [(VIP, 24), (VIP6, 64)], ids=[
 LEFTOVER = """
 from daemon.host.net import netlink, rtnl
 kernel = netlink.Netlink()
-index = kernel.devices()["eth0"].index
-assert kernel.execute([rtnl.new_address(index, "{}", {})]) == [0]
+index = kernel.list_devices()["eth0"].index
+assert kernel.execute([rtnl.build_add_request(index, "{}", {})]) == [0]
 """
 
 
@@ -31,11 +31,11 @@ def put(namespace: Namespace, address: str) -> None:
 
 
 @pytest.mark.fault(
-    "Somebody adds the VIP on the node that does not hold it",
+    "An operator adds the VIP on the node that does not hold it",
     "`hbctl status` exits 4 on both nodes and says how to remove it",
 )
 @BOTH
-def test_a_vip_added_by_hand_on_the_other_node_is_told_on_both_and_stays(
+def test_a_vip_added_by_hand_on_the_other_node_is_reported_on_both_and_stays(
     cluster: Cluster, vip: str, prefix: int
 ) -> None:
     cluster.configure(f"n1 IPaddr::{vip}/{prefix}/eth0\n")
@@ -44,8 +44,8 @@ def test_a_vip_added_by_hand_on_the_other_node_is_told_on_both_and_stays(
     holder = cluster.node(cluster.holders(vip)[0])
     other = cluster.other(holder.node_name)
     put(other, f"{vip}/{prefix}")
-    wait_for(lambda: codes(other) == {"address-by-hand"}, "told there", logs=cluster.logs)
-    wait_for(lambda: codes(holder) == {"address-at-peer"}, "told by the holder", logs=cluster.logs)
+    wait_for(lambda: codes(other) == {"address-by-hand"}, "reported there", logs=cluster.logs)
+    wait_for(lambda: codes(holder) == {"address-at-peer"}, "reported by the holder", logs=cluster.logs)
     shown = other.hbctl("status")
     assert shown.returncode == CONFLICT
     assert f"ip address del {vip}/{prefix} dev eth0" in shown.stdout
@@ -62,21 +62,21 @@ def test_a_leftover_of_ours_on_the_other_node_is_removed(cluster: Cluster) -> No
     cluster.start()
     environment = {**os.environ, "PYTHONPATH": str(MODULE_UTILS)}
     cluster.n2.run(sys.executable, "-c", LEFTOVER.format(VIP, 24), env=environment, check=True)
-    wait_for(lambda: cluster.n2.events("address-leftover"), "told", logs=cluster.logs)
+    wait_for(lambda: cluster.n2.events("address-leftover"), "reported", logs=cluster.logs)
     wait_for(lambda: cluster.holders() == ["n1"], "removed", logs=cluster.logs)
 
 
 @pytest.mark.fault(
     "A machine outside of the cluster has the VIP",
-    "No node takes it. It is told with the hardware address, and taken when it is free",
+    "No node takes it. It is reported with the hardware address, and taken when it is free",
 )
 @BOTH
-def test_the_address_of_a_stranger_is_left_alone_until_it_is_free(cluster: Cluster, vip: str, prefix: int) -> None:
+def test_the_address_of_a_foreign_host_is_left_alone_until_it_is_free(cluster: Cluster, vip: str, prefix: int) -> None:
     cluster.configure(f"n1 IPaddr::{vip}/{prefix}/eth0\n")
     put(cluster.client, f"{vip}/{prefix}")
     cluster.boot()
     for node in cluster.nodes:
-        wait_for(lambda node=node: codes(node) == {"address-stranger"}, "told", logs=cluster.logs)
+        wait_for(lambda node=node: codes(node) == {"address-stranger"}, "reported", logs=cluster.logs)
     time.sleep(1.5)
     assert cluster.holders(vip) == [], cluster.logs()
     shown = cluster.n1.hbctl("status")
@@ -87,24 +87,26 @@ def test_the_address_of_a_stranger_is_left_alone_until_it_is_free(cluster: Clust
 
 
 @pytest.mark.fault(
-    "A machine outside of the cluster has the VIP, and one node has the last version", "It is told all the same"
+    "A machine outside of the cluster has the VIP, and one node has the last version", "It is still reported"
 )
-def test_a_stranger_is_told_beside_a_node_of_the_last_version(cluster: Cluster, last_version: dict[str, str]) -> None:
+def test_a_foreign_host_is_reported_beside_a_node_of_the_last_version(
+    cluster: Cluster, last_version: dict[str, str]
+) -> None:
     cluster.configure()
     put(cluster.client, f"{VIP}/24")
     cluster.n1.start()
     cluster.n2.start(last_version)
     wait_for(lambda: cluster.n1.sees("n2", "active"), "n1 sees n2", logs=cluster.logs)
-    wait_for(lambda: codes(cluster.n1) == {"address-stranger"}, "told", logs=cluster.logs)
+    wait_for(lambda: codes(cluster.n1) == {"address-stranger"}, "reported", logs=cluster.logs)
     assert cluster.mac(cluster.client) in cluster.n1.hbctl("status").stdout
 
 
-def test_a_stranger_is_ignored_if_configured_so_and_never_holds_up_a_takeover(cluster: Cluster) -> None:
+def test_a_foreign_host_is_ignored_if_configured_so_and_never_holds_up_a_takeover(cluster: Cluster) -> None:
     cluster.configure(extra="address_in_use take")
     put(cluster.client, f"{VIP}/24")
     cluster.start()
-    wait_for(lambda: codes(cluster.n2) == {"address-stranger"}, "told", logs=cluster.logs)
-    for node in cluster.nodes:  # whoever served before is replaced, also where strangers are refused
+    wait_for(lambda: codes(cluster.n2) == {"address-stranger"}, "reported", logs=cluster.logs)
+    for node in cluster.nodes:  # the former holder is replaced, also where foreign hosts are refused
         path = node.config / "ha.cf"
         path.write_text(path.read_text().replace("address_in_use take", ""))
         assert node.hbctl("reload").returncode == 0
@@ -113,13 +115,14 @@ def test_a_stranger_is_ignored_if_configured_so_and_never_holds_up_a_takeover(cl
 
 
 @pytest.mark.fault(
-    "A node's own address is configured as a VIP", "It is left alone and told; the other VIPs of the group are served"
+    "A node's own address is configured as a VIP",
+    "It is left alone and reported; the other VIPs of the group are served",
 )
-def test_the_own_address_of_a_node_is_told_and_taken_by_nobody(cluster: Cluster) -> None:
+def test_the_own_address_of_a_node_is_reported_and_not_taken(cluster: Cluster) -> None:
     cluster.configure(f"n1 IPaddr::10.77.0.1/24/eth0 IPaddr::{VIP}/24/eth0\n", media="bcast eth0")
     cluster.boot()
     for node in cluster.nodes:
-        wait_for(lambda node=node: codes(node) == {"address-own"}, "told", logs=cluster.logs)
+        wait_for(lambda node=node: codes(node) == {"address-own"}, "reported", logs=cluster.logs)
         assert node.hbctl("status").returncode == DEGRADED
     wait_for(lambda: cluster.n1.has(VIP) or cluster.n2.has(VIP), "the rest is served", logs=cluster.logs)
     cluster.n1.hbctl("standby")
@@ -137,7 +140,7 @@ def test_the_own_address_of_a_node_is_told_and_taken_by_nobody(cluster: Cluster)
 
 
 @pytest.mark.fault("The VIP is on `lo` of every node, as LVS with direct routing needs it", "It stays there")
-def test_vips_on_lo_for_direct_routing_are_no_duplicates(cluster: Cluster) -> None:
+def test_vips_on_lo_for_direct_routing_are_not_duplicates(cluster: Cluster) -> None:
     for node in cluster.nodes:
         node.run("sysctl", "-qw", "net.ipv4.conf.all.arp_ignore=1", "net.ipv4.conf.all.arp_announce=2", check=True)
         node.ip("address", "add", f"{VIP}/32", "dev", "lo")
@@ -155,7 +158,7 @@ def test_vips_on_lo_for_direct_routing_are_no_duplicates(cluster: Cluster) -> No
     wait_for(lambda: cluster.n1.hbctl("status").returncode == 0, "content", logs=cluster.logs)
 
 
-@pytest.mark.fault("The interface of the VIP is removed and made anew on a lone node", "The VIP is back with it")
+@pytest.mark.fault("The interface of the VIP is removed and created again on a lone node", "The VIP is back with it")
 def test_a_lone_node_has_its_vip_back_with_its_interface(cluster: Cluster) -> None:
     cluster.configure(f"n1 IPaddr::10.78.0.100/24/eth1\nn1 IPaddr::{VIP}/24/eth0\n", initdead="1")
 

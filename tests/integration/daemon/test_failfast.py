@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A client without which the machine must not go on. A stand-in is told to reboot, never this machine."""
+"""A client without which the machine must not go on. A stand-in is asked to reboot, never this machine."""
 
 from __future__ import annotations
 
@@ -28,8 +28,8 @@ exec setpriv --bounding-set -sys_boot "$@"
 def test_the_machine_reboots_when_a_vital_client_dies(cluster: Cluster, tmp_path: Path) -> None:
     if not os.path.exists("/usr/sbin/reboot"):
         pytest.skip("no reboot to stand in for")
-    reboot, told = tmp_path / "reboot", tmp_path / "told"
-    reboot.write_text(f'#!/bin/sh\necho "$*" > {told}\n')
+    reboot, arguments_file = tmp_path / "reboot", tmp_path / "arguments_file"
+    reboot.write_text(f'#!/bin/sh\necho "$*" > {arguments_file}\n')
     reboot.chmod(0o755)
     cluster.configure()
     with (cluster.n1.config / "ha.cf").open("a") as ha_cf:
@@ -37,6 +37,6 @@ def test_the_machine_reboots_when_a_vital_client_dies(cluster: Cluster, tmp_path
     cluster.n1.start(within=("unshare", "--mount", "sh", "-c", SAFELY, str(reboot)))
     wait_for(cluster.n1.active, "n1 active", logs=cluster.logs)
     assert cluster.n1.events("client-started"), cluster.logs()
-    wait_for(told.exists, "asked to reboot", seconds=90, logs=cluster.logs)
-    wait_for(lambda: told.read_text() == "-f\n", "how")
-    assert cluster.n1.events("client-vital"), cluster.logs()
+    wait_for(arguments_file.exists, "asked to reboot", seconds=90, logs=cluster.logs)
+    wait_for(lambda: arguments_file.read_text() == "-f\n", "how")
+    wait_for(lambda: cluster.n1.events("client-vital"), "the reason is logged", logs=cluster.logs)

@@ -77,7 +77,7 @@ def test_a_crashed_daemon_is_replaced_by_the_peer_and_its_leftover_is_removed_on
     cluster.n1.kill()
     wait_for(lambda: cluster.n2.has(VIP), "n2 takes", logs=cluster.logs)
     assert time.monotonic() - killed < 3 * 0.5
-    assert cluster.holders() == ["n1", "n2"]  # nobody is left on n1 to remove it
+    assert cluster.holders() == ["n1", "n2"]  # no daemon is left on n1 to remove it
     wait_for(lambda: cluster.n2.events("address-left"), "n2 tells", logs=cluster.logs)
     shown = cluster.n2.hbctl("status")
     assert shown.returncode == 4
@@ -89,10 +89,10 @@ def test_a_crashed_daemon_is_replaced_by_the_peer_and_its_leftover_is_removed_on
 
 
 @pytest.mark.fault(
-    "The holder's daemon is killed while the other node starts anew",
+    "The holder's daemon is killed while the other node restarts",
     "The other node takes the VIP: it remembers the machine on which the address was left",
 )
-def test_who_starts_anew_knows_the_machine_of_a_daemon_that_died_meanwhile(cluster: Cluster) -> None:
+def test_a_restarted_node_knows_the_machine_of_a_daemon_that_died_meanwhile(cluster: Cluster) -> None:
     cluster.configure(initdead="2")
     cluster.start()
     assert cluster.n2.stop() == 0
@@ -249,7 +249,7 @@ def test_a_hundred_addresses_move_together(cluster: Cluster) -> None:
     cluster.n2.start()
     cluster.n1.start()
     wait_for(lambda: cluster.n1.active() and cluster.n2.active(), "both active")
-    wait_for(lambda: cluster.holders(vips[-1]) != [], "somebody holds all", logs=cluster.logs)
+    wait_for(lambda: cluster.holders(vips[-1]) != [], "a node holds all", logs=cluster.logs)
     cluster.n1.hbctl("takeover")
     wait_for(lambda: all(cluster.n1.has(vip) for vip in vips), "n1 holds all", logs=cluster.logs)
     cluster.n1.stop()

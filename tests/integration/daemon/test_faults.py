@@ -64,7 +64,7 @@ def test_a_full_disk_costs_one_message_and_nothing_else(cluster: Cluster, full_d
     wait_for(lambda: cluster.n1.events("log-write-works"), "recovered", logs=cluster.logs)
 
 
-@pytest.mark.fault("Somebody removes the VIP from its holder", "It is put back at once")
+@pytest.mark.fault("An operator removes the VIP from its holder", "It is put back at once")
 def test_an_address_removed_by_hand_comes_back(cluster: Cluster) -> None:
     cluster.configure()
     cluster.start()
@@ -73,7 +73,7 @@ def test_an_address_removed_by_hand_comes_back(cluster: Cluster) -> None:
     assert "brd 10.77.0.255" in line
     cluster.n1.ip("address", "del", f"{VIP}/24", "dev", "eth0")
     wait_for(lambda: cluster.holders() == ["n1"], "restored", logs=cluster.logs)
-    wait_for(lambda: cluster.n1.events("group-address-lost"), "said", logs=cluster.logs)  # logs are written apart
+    wait_for(lambda: cluster.n1.events("group-address-lost"), "reported", logs=cluster.logs)  # logs are written apart
 
 
 @pytest.mark.fault("One of two heartbeat links fails", "Nothing moves; the link is used again when it is back")
@@ -246,7 +246,7 @@ def test_a_killed_worker_process_is_replaced(cluster: Cluster) -> None:
     children = subprocess.run(["pgrep", "-P", str(cluster.n1.process.pid)], capture_output=True, text=True, check=True)
     subprocess.run(["kill", "-9", *children.stdout.split()], check=True)
     wait_for(lambda: cluster.n1.status()["counters"]["worker_restarts"] == 1, "replaced", logs=cluster.logs)
-    wait_for(lambda: cluster.n1.events("worker-died"), "said", logs=cluster.logs)
+    wait_for(lambda: cluster.n1.events("worker-died"), "reported", logs=cluster.logs)
     cluster.n1.hbctl("standby")
     wait_for(lambda: runs(cluster.n2, "web"), "scripts run again", logs=cluster.logs)
     assert not runs(cluster.n1, "web")

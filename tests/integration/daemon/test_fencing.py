@@ -29,15 +29,15 @@ echo "Success: Rebooted"
 
 @pytest.fixture
 def switch(tmp_path: Path) -> Path:
-    """The agent, in a folder with what it was asked."""
-    folder = tmp_path / "switch"
-    folder.mkdir()
-    (folder / "fence_switch").write_text(AGENT)
-    (folder / "fence_switch").chmod(0o755)
-    return folder
+    """The agent, in a directory with what it was asked."""
+    directory = tmp_path / "switch"
+    directory.mkdir()
+    (directory / "fence_switch").write_text(AGENT)
+    (directory / "fence_switch").chmod(0o755)
+    return directory
 
 
-def begin(cluster: Cluster, switch: Path) -> None:
+def start_cluster(cluster: Cluster, switch: Path) -> None:
     # a busy machine must not look like a dead node: here that would be its end
     cluster.configure(deadtime="2", initdead="60")
     for node in cluster.nodes:
@@ -54,40 +54,40 @@ def begin(cluster: Cluster, switch: Path) -> None:
 
 
 def note_pid(node: Node, switch: Path) -> None:
-    """What the switch has to kill."""
+    """Write the pid that the fence agent must kill."""
     assert node.process is not None
     (switch / f"{node.name}.pid").write_text(str(node.process.pid))
 
 
-def asked(switch: Path) -> list[str]:
+def list_requests(switch: Path) -> list[str]:
     path = switch / "asked"
     return path.read_text().splitlines() if path.exists() else []
 
 
 def silence(node: Node) -> None:
-    """Nothing of it is heard any more, but it runs and serves on."""
+    """Block a node's heartbeats. It still runs and serves."""
     node.nft("chain out { type filter hook output priority 0; udp dport 6694 drop; }")
 
 
 @pytest.mark.fault(
-    "The holder serves on, but is no longer heard, and there is a fence device",
+    "The holder still serves, but is no longer heard, and there is a fence device",
     "It is reset before its peer takes the VIP: at no moment two machines have it",
 )
 def test_a_holder_that_is_not_heard_is_reset_before_its_vip_is_taken(cluster: Cluster, switch: Path) -> None:
-    begin(cluster, switch)
+    start_cluster(cluster, switch)
     silence(cluster.n1)
     wait_for(lambda: cluster.n2.has(VIP), "n2 takes", logs=cluster.logs)
     assert not cluster.n1.has(VIP), cluster.logs()  # asked after n2, and n1 does not get it back
-    assert asked(switch) == [f"reboot {cluster.n1.name} s3cret"]
+    assert list_requests(switch) == [f"reboot {cluster.n1.name} s3cret"]
     assert cluster.n2.events("fenced"), cluster.logs()
 
 
 @pytest.mark.fault(
     "The fence device does not answer",
-    "Nothing is taken, and `hbctl status` says so. Who has seen that the node is off says `hbctl confirm-off`",
+    "Nothing is taken, and `hbctl status` says so. If the node is off, run `hbctl confirm-off`",
 )
 def test_while_the_switch_does_not_answer_nothing_is_taken(cluster: Cluster, switch: Path) -> None:
-    begin(cluster, switch)
+    start_cluster(cluster, switch)
     (switch / "broken").touch()
     cluster.n1.ip("link", "set", "eth0", "down")
     cluster.n1.kill()
@@ -105,31 +105,33 @@ def test_while_the_switch_does_not_answer_nothing_is_taken(cluster: Cluster, swi
 
 
 def test_a_clean_stop_asks_no_switch(cluster: Cluster, switch: Path) -> None:
-    begin(cluster, switch)
+    start_cluster(cluster, switch)
     with cluster.probe() as probe:
         assert cluster.n1.stop() == 0
         wait_for(lambda: cluster.holders() == ["n2"], "n2 holds", logs=cluster.logs)
         wait_for(lambda: cluster.n2.sees("n1", "dead"), "n1 is silent by now", logs=cluster.logs)
     assert probe.lost() == [], cluster.logs()
-    assert asked(switch) == []
+    assert list_requests(switch) == []
 
 
 @pytest.mark.fault(
     "A node with a fence device starts behind a firewall, and does not hear the holder",
     "The holder is not reset while the VIP answers",
 )
-def test_a_node_that_starts_deaf_does_not_reset_the_one_that_serves(cluster: Cluster, switch: Path) -> None:
-    begin(cluster, switch)
+def test_a_node_that_starts_behind_a_firewall_does_not_reset_the_one_that_serves(
+    cluster: Cluster, switch: Path
+) -> None:
+    start_cluster(cluster, switch)
     assert cluster.n2.stop() == 0
     ha_cf = cluster.n2.config / "ha.cf"
     ha_cf.write_text(ha_cf.read_text().replace("initdead 60", "initdead 3"))
     cluster.n2.nft("chain in { type filter hook input priority 0; udp dport 6694 drop; }")
     cluster.n2.start()
-    wait_for(lambda: cluster.n2.events("peer-never-heard"), "it hears nobody", logs=cluster.logs)
+    wait_for(lambda: cluster.n2.events("peer-never-heard"), "it hears no peer", logs=cluster.logs)
     wait_for(lambda: cluster.n2.status().get("duplicates"), "it sees that the VIP is served", logs=cluster.logs)
     wait_for(lambda: cluster.n2.status()["state"] == "active", "it has decided", logs=cluster.logs)
-    assert cluster.n2.status()["fencing"] == asked(switch) == [], cluster.logs()
+    assert cluster.n2.status()["fencing"] == list_requests(switch) == [], cluster.logs()
     assert cluster.holders() == ["n1"]
     cluster.cable(cluster.n1, "down")
     wait_for(lambda: cluster.holders() == ["n2"], "a takeover when the VIP no longer answers", logs=cluster.logs)
-    assert len(asked(switch)) == 1
+    assert len(list_requests(switch)) == 1

@@ -80,7 +80,7 @@ def test_a_switch_port_that_flaps_for_long_moves_nothing(cluster: Cluster) -> No
     assert [node.events("peer-dead") for node in cluster.nodes] == [[], []], cluster.logs()
 
 
-def test_while_a_cable_is_out_nobody_makes_the_kernel_look_for_peers_and_ping_nodes(cluster: Cluster) -> None:
+def test_while_a_cable_is_out_the_kernel_does_not_look_for_peers_and_ping_nodes(cluster: Cluster) -> None:
     """In vain, and it would look again only after a second, however soon the cable is back."""
     cluster.configure(extra=f"ping {CLIENT_ADDRESS}\nrespawn root /usr/lib/heartbeat/ipfail")
     cluster.start()
@@ -116,7 +116,7 @@ def test_a_node_without_ipv6_leaves_an_ipv6_vip_to_the_other(cluster: Cluster) -
     cluster.boot()
     wait_for(lambda: cluster.holders(VIP6) == ["n2"], "n2 serves", logs=cluster.logs)
     answers(cluster, VIP6)
-    wait_for(lambda: cluster.n1.events("group-start-failed"), "said", logs=cluster.logs)
+    wait_for(lambda: cluster.n1.events("group-start-failed"), "reported", logs=cluster.logs)
     assert "Permission denied" in cluster.n1.events("group-start-failed")[0]
 
 

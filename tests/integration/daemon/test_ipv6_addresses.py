@@ -21,7 +21,7 @@ def wait_for_links(cluster: Cluster, on_n1: list[str], on_n2: list[str]) -> None
 
 
 @pytest.mark.parametrize("forwarding", ["0", "1"])
-def test_an_announcement_tells_whether_the_holder_is_a_router(cluster: Cluster, forwarding: str) -> None:
+def test_an_announcement_shows_whether_the_holder_is_a_router(cluster: Cluster, forwarding: str) -> None:
     """Clients delete their default route when its router says that it is none. The setting may change at any time."""
     cluster.configure(f"n1 IPaddr::{ROUTER}/64/eth0\n")
     cluster.boot()
@@ -67,7 +67,7 @@ def test_two_groups_have_a_link_local_address_on_two_links(cluster: Cluster) -> 
     wait_for_links(cluster, ["eth0"], ["eth1"])
 
 
-def test_the_same_link_local_address_on_another_link_is_no_duplicate(cluster: Cluster) -> None:
+def test_the_same_link_local_address_on_another_link_is_not_a_duplicate(cluster: Cluster) -> None:
     cluster.second_network()
     cluster.n2.ip("address", "add", f"{ROUTER}/64", "dev", "eth1", "nodad")
     cluster.configure(f"n1 IPaddr::{ROUTER}/64/eth0\n")

@@ -13,12 +13,12 @@ from netns import VIP, Cluster, Node, wait_for
 def link_local(node: Node) -> str:
     """The address that the kernel has given to eth0 itself."""
 
-    def found() -> str:
+    def read_address() -> str:
         words = node.ip("-o", "-6", "address", "show", "dev", "eth0", "scope", "link").split()
         return "" if "tentative" in words or "inet6" not in words else words[words.index("inet6") + 1].partition("/")[0]
 
-    wait_for(found, "a link-local address")
-    return found()
+    wait_for(read_address, "a link-local address")
+    return read_address()
 
 
 @pytest.mark.parametrize("medium", ["ucast6", "link-local", "mcast6"])

@@ -56,7 +56,7 @@ def move(cluster: Cluster, giver: Node, ips: list[str], order: Callable[[], obje
         pytest.param(1000, 4, "20", id="1000 addresses in four groups", marks=pytest.mark.slow),
     ],
 )
-def test_they_start_move_and_stop_with_one_holder_each_and_no_probe_lost(
+def test_many_addresses_start_move_and_stop_with_one_holder_each_and_no_probe_lost(
     cluster: Cluster, count: int, groups: int, deadtime: str
 ) -> None:
     ips = addresses(count)
@@ -75,7 +75,7 @@ def test_they_start_move_and_stop_with_one_holder_each_and_no_probe_lost(
     second = cluster.other(first.node_name)
     move(cluster, first, ips, lambda: first.hbctl("standby"))
     move(cluster, second, ips, lambda: second.signal(signal.SIGTERM))
-    for node in cluster.nodes:  # nobody was so busy that the other took it for dead
+    for node in cluster.nodes:  # no node was so busy that the other took it for dead
         for code in ("peer-dead", "conflict-won", "conflict-lost", "shutdown-unanswered"):
             assert node.events(code) == [], cluster.logs()
     first.signal(signal.SIGTERM)

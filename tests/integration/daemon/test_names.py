@@ -22,9 +22,9 @@ def three(tmp_path: Path) -> Iterator[Cluster]:
     why_not = usable()
     if why_not:
         pytest.skip(why_not)
-    found = Cluster(tmp_path, size=3)
-    yield found
-    found.close()
+    instance = Cluster(tmp_path, size=3)
+    yield instance
+    instance.close()
 
 
 @pytest.mark.fault(
@@ -42,7 +42,7 @@ def test_a_clone_changes_nothing(three: Cluster, original: str) -> None:
     for node in three.nodes:
         wait_for(
             lambda node=node: f"another machine is called {original}, too" in node.hbctl("status").stdout,  # type: ignore[misc]
-            "the clone is told",
+            "the clone is reported",
             logs=three.logs,
         )
     # by then it could take its peers for recordings, because they answer the original

@@ -19,23 +19,23 @@ GROUP = f"IPaddr::{VIP}/24/eth0"
 
 def metric(node: Node, line: str) -> float | None:
     """The value of a sample, written as in the page; None if it is not there."""
-    for found in node.hbctl("metrics").stdout.splitlines():
-        if found.startswith(line + " "):
-            return float(found.rsplit(" ", 1)[1])
+    for row in node.hbctl("metrics").stdout.splitlines():
+        if row.startswith(line + " "):
+            return float(row.rsplit(" ", 1)[1])
     return None
 
 
 def hook(node: Node, name: str, body: str) -> Path:
-    """Put a hook that appends what it is told to the returned file, then does ``body``."""
-    told = node.state / f"{name}.told"
+    """Put a hook that appends its input to the returned file, then does ``body``."""
+    input_file = node.state / f"{name}.received"
     path = node.config / "notify.d" / name
     path.parent.mkdir(mode=0o755, exist_ok=True)
-    path.write_text(f"#!/bin/sh\ncat >>{told}\n{body}\n")
+    path.write_text(f"#!/bin/sh\ncat >>{input_file}\n{body}\n")
     path.chmod(0o755)
-    return told
+    return input_file
 
 
-def told(path: Path) -> list[dict[str, Any]]:
+def read_hook_input(path: Path) -> list[dict[str, Any]]:
     return [json.loads(line) for line in path.read_text().splitlines()] if path.exists() else []
 
 
@@ -63,7 +63,7 @@ def test_metrics_follow_a_takeover_and_say_when_the_daemon_is_down(cluster: Clus
     assert re.findall(r"^hb_.*", down.stdout, re.MULTILINE) == ["hb_up 0"]
 
 
-def test_hooks_are_told_in_order_and_a_slow_or_failing_one_holds_up_nothing(cluster: Cluster) -> None:
+def test_hooks_are_called_in_order_and_a_slow_or_failing_one_holds_up_nothing(cluster: Cluster) -> None:
     cluster.configure()
     first = hook(cluster.n2, "10-slow", 'test "$HB_EVENT" != peer-silent || sleep 3')
     second = hook(cluster.n2, "20-fails", 'echo "no mail server"; exit 1')
@@ -77,17 +77,19 @@ def test_hooks_are_told_in_order_and_a_slow_or_failing_one_holds_up_nothing(clus
         cluster.n1.ip("link", "set", "eth0", "down")
         wait_for(lambda: cluster.n2.has(VIP), "n2 takes", logs=cluster.logs)
         wait_for(
-            lambda: any(event["event"] == "group-started" for event in told(second)), "the second hook hears of it", 30
+            lambda: any(event["event"] == "group-started" for event in read_hook_input(second)),
+            "the second hook hears of it",
+            30,
         )
     assert probe.outage_s() < 3, "the hook's sleep is no part of the outage"
-    assert told(first)[: len(told(second))] == told(second)
-    numbers = [event["number"] for event in told(first)]
+    assert read_hook_input(first)[: len(read_hook_input(second))] == read_hook_input(second)
+    numbers = [event["number"] for event in read_hook_input(first)]
     assert numbers == sorted(set(numbers))
-    taken = next(event for event in told(first) if event["event"] == "peer-silent")
+    taken = next(event for event in read_hook_input(first) if event["event"] == "peer-silent")
     assert (taken["kind"], taken["group"], taken["peer"], taken["node"]) == ("taken", GROUP, "n1", "n2")
     assert taken["why"] == f"{GROUP}: taken because n1, which held it, fell silent"
     assert cluster.n2.events("hook-failed")
-    assert not any(event["event"] == "hook-failed" for event in told(first))
+    assert not any(event["event"] == "hook-failed" for event in read_hook_input(first))
 
 
 def test_a_reload_finds_new_hooks_although_nothing_else_changed(cluster: Cluster) -> None:
@@ -99,7 +101,9 @@ def test_a_reload_finds_new_hooks_although_nothing_else_changed(cluster: Cluster
     assert cluster.n1.hbctl("reload").returncode == 0
     assert "10-new" in cluster.n1.hbctl("notify").stdout
     assert cluster.n1.status()["hooks"] == [str(cluster.n1.config / "notify.d" / "10-new")]
-    wait_for(lambda: any(event["event"] == "notify-test" for event in told(file)), "the hook hears of the test")
+    wait_for(
+        lambda: any(event["event"] == "notify-test" for event in read_hook_input(file)), "the hook hears of the test"
+    )
 
 
 def test_events_are_remembered_followed_and_explained(cluster: Cluster) -> None:

@@ -18,7 +18,7 @@ def active(cluster: Cluster) -> None:
         wait_for(node.active, f"{node.node_name} active", 20, cluster.logs)
 
 
-def one_holder_for(cluster: Cluster, seconds: float) -> list[str]:
+def assert_one_holder_for(cluster: Cluster, seconds: float) -> list[str]:
     """Watch for a while: never two, and the same one at the end."""
     wait_for(lambda: len(cluster.holders()) == 1, "one holder", logs=cluster.logs)
     end = time.monotonic() + seconds
@@ -47,14 +47,14 @@ def test_files_that_differ_give_no_second_holder(cluster: Cluster, second: str) 
     cluster.configure(LINE)
     (cluster.n2.config / "haresources").write_text(second)
     cluster.boot()
-    one_holder_for(cluster, 3.5)  # a node that does not understand its peer waits for 2 s or a little more
+    assert_one_holder_for(cluster, 3.5)  # a node that does not understand its peer waits for 2 s or a little more
 
 
 def test_the_same_addresses_in_another_order_have_one_holder(cluster: Cluster) -> None:
     cluster.configure(f"n1 {VIP} 10.77.0.101\n")
     (cluster.n2.config / "haresources").write_text(f"n1 10.77.0.101 {VIP}\n")
     cluster.boot()
-    assert one_holder_for(cluster, 3.5) == cluster.holders("10.77.0.101")
+    assert assert_one_holder_for(cluster, 3.5) == cluster.holders("10.77.0.101")
     for node in cluster.nodes:
         assert "the order is" in node.hbctl("status").stdout
 
@@ -63,13 +63,13 @@ def test_the_nodes_say_what_differs(cluster: Cluster) -> None:
     cluster.configure(LINE)
     (cluster.n2.config / "haresources").write_text(f"n2 IPaddr::{VIP}/25/eth0\n")
     cluster.boot()
-    one_holder_for(cluster, 0.5)
+    assert_one_holder_for(cluster, 0.5)
     shown = cluster.n1.hbctl("status")
     assert shown.returncode == 1
     assert f"the mask of {VIP} is 24 here and 25 on n2" in shown.stdout
     assert "the preferred node is n2 here and n1 on n1" in cluster.n2.hbctl("status").stdout
     for node in cluster.nodes:
-        wait_for(lambda node=node: len(node.events("files-differ")) == 2, "each said once", logs=cluster.logs)
+        wait_for(lambda node=node: len(node.events("files-differ")) == 2, "each reported once", logs=cluster.logs)
     (cluster.n2.config / "haresources").write_text(LINE)
     cluster.n2.hbctl("reload")
     for node in cluster.nodes:
@@ -84,7 +84,7 @@ def test_a_mask_corrected_on_one_node_after_the_other_moves_nothing(cluster: Clu
     with cluster.probe() as probe:
         for node in reversed(cluster.nodes):
             assert node.hbctl("reload").returncode == 0
-            assert one_holder_for(cluster, 3.5) == ["n1"]
+            assert assert_one_holder_for(cluster, 3.5) == ["n1"]
     assert f"{VIP}/24" in cluster.n1.ip("-o", "address", "show")
     assert f"{VIP}/25" not in cluster.n1.ip("-o", "address", "show")
     assert probe.lost() == [], cluster.logs()
@@ -137,11 +137,11 @@ def test_a_firewall_on_one_node_drops_heartbeats(cluster: Cluster, hooks: list[s
     else:
         deaf, heard = cluster.nodes if hooks == ["input"] else reversed(cluster.nodes)
         wait_for(lambda: deaf.sees(heard.node_name, "dead"), "one hears nothing", logs=cluster.logs)
-        one_holder_for(cluster, 1)
-        said = f"{deaf.node_name} is heard, but does not hear this node"
-        wait_for(lambda: said in heard.hbctl("status").stdout, "said", logs=cluster.logs)
+        assert_one_holder_for(cluster, 1)
+        expected_warning = f"{deaf.node_name} is heard, but does not hear this node"
+        wait_for(lambda: expected_warning in heard.hbctl("status").stdout, "reported", logs=cluster.logs)
     cluster.n1.nft("")
-    one_holder_for(cluster, 1)
+    assert_one_holder_for(cluster, 1)
 
 
 # --- own addresses that are late -------------------------------------------------------------------------
@@ -160,11 +160,11 @@ def test_a_node_whose_own_address_is_late_takes_nothing(cluster: Cluster, media:
     wait_for(lambda: cluster.n1.has(VIP), "n1 serves", 20, cluster.logs)
     cluster.n2.start()
     wait_for(cluster.n2.active, "n2 active", 20, cluster.logs)
-    assert one_holder_for(cluster, 1) == ["n1"]
+    assert assert_one_holder_for(cluster, 1) == ["n1"]
     assert "Add its own address" in cluster.n2.hbctl("status").stdout
     cluster.n2.ip("address", "add", "10.77.0.2/24", "dev", "eth0")
     wait_for(lambda: cluster.n1.sees("n2", "active"), "n1 hears n2", logs=cluster.logs)
-    assert one_holder_for(cluster, 1) == ["n1"]
+    assert assert_one_holder_for(cluster, 1) == ["n1"]
 
 
 #: Python loads this at its start: a machine that is busy for 3 s while the daemon opens its sockets.
@@ -206,7 +206,7 @@ def test_the_standby_without_its_cable_takes_nothing(cluster: Cluster, seconds: 
         assert cluster.holders() == ["n1"]
         cluster.cable(cluster.n2, "up")
         wait_for(lambda: cluster.n2.sees("n1", "active"), "together again", logs=cluster.logs)
-        assert one_holder_for(cluster, 1.5) == ["n1"]
+        assert assert_one_holder_for(cluster, 1.5) == ["n1"]
     assert probe.lost() == [], cluster.logs()
 
 
@@ -214,7 +214,7 @@ def test_the_standby_without_its_cable_takes_nothing(cluster: Cluster, seconds: 
     "The holder's cable is out for a moment or for a day, and is put back", "The node that has taken the VIP keeps it"
 )
 @pytest.mark.parametrize("forgotten", [False, True], ids=["a moment", "a day"])
-def test_a_holder_whose_cable_is_put_back_disturbs_nobody(cluster: Cluster, forgotten: bool) -> None:
+def test_a_holder_whose_cable_is_put_back_causes_no_outage(cluster: Cluster, forgotten: bool) -> None:
     """In a day the nodes forget each other's hardware address, and have to ask for it before they can send."""
     forget_soon = ("base_reachable_time_ms=500", "delay_first_probe_time=1", "ucast_solicit=1")
     for node in cluster.nodes:
@@ -248,7 +248,7 @@ def test_a_cable_that_flaps_moves_the_vip_once(cluster: Cluster) -> None:
         cluster.cable(cluster.n1, "up")
         time.sleep(0.5)
     wait_for(lambda: cluster.n1.events("carrier-lost"), "moved away", logs=cluster.logs)
-    assert one_holder_for(cluster, 1) == ["n2"]
+    assert assert_one_holder_for(cluster, 1) == ["n2"]
     assert len(cluster.n1.events("carrier-lost")) == 1
     assert cluster.n2.events("failback") == []
 
@@ -263,7 +263,7 @@ def test_the_cable_of_the_heartbeat_is_out_and_one_node_holds(cluster: Cluster) 
     cluster.start()
     cluster.switch.ip("link", "set", "q1", "down")
     wait_for(lambda: cluster.n2.events("link-dead"), "n2 hears nothing on eth1", logs=cluster.logs)
-    assert one_holder_for(cluster, 1.5) == ["n1"]
+    assert assert_one_holder_for(cluster, 1.5) == ["n1"]
     assert cluster.n2.sees("n1", "active")
 
 
@@ -290,7 +290,7 @@ def test_an_upgrade_one_node_after_the_other_has_one_holder(
     for node in cluster.nodes:
         node.start(last_version)
     active(cluster)
-    one_holder_for(cluster, 0.5)
+    assert_one_holder_for(cluster, 0.5)
     with cluster.probe() as probe:
         for node in (cluster.node(first), cluster.other(first)):
             node.stop()
@@ -298,7 +298,7 @@ def test_an_upgrade_one_node_after_the_other_has_one_holder(
             node.start()
             active(cluster)
             wait_for(lambda: cluster.n1.sees("n2", "active"), "n1 sees n2", logs=cluster.logs)
-            one_holder_for(cluster, 1)
+            assert_one_holder_for(cluster, 1)
     assert probe.lost() == [], cluster.logs()
 
 
@@ -307,11 +307,11 @@ def test_two_versions_that_were_apart_agree_on_one_holder(cluster: Cluster, last
     cluster.n1.start(last_version)
     cluster.n2.start()
     active(cluster)
-    one_holder_for(cluster, 0.5)
+    assert_one_holder_for(cluster, 0.5)
     for node in cluster.nodes:
         node.nft("chain out { type filter hook output priority 0; udp dport 6694 drop; }")
     wait_for(lambda: len(cluster.holders()) == 2, "each thinks it is alone", logs=cluster.logs)
     for node in cluster.nodes:
         node.nft("")
     wait_for(lambda: len(cluster.holders()) == 1, "one holder", logs=cluster.logs)
-    one_holder_for(cluster, 1)
+    assert_one_holder_for(cluster, 1)

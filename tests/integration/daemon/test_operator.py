@@ -62,9 +62,9 @@ def test_files_as_windows_writes_them_with_the_other_name_of_an_interface(cluste
 
 @pytest.mark.fault(
     "The interface of the VIP gets another name while the daemon runs",
-    "The VIP is served on; `hbctl status` says that the daemon cannot start again with these files",
+    "The VIP is still served; `hbctl status` says that the daemon cannot start again with these files",
 )
-def test_an_interface_that_is_renamed_serves_on_and_that_is_told(cluster: Cluster) -> None:
+def test_an_interface_that_is_renamed_still_works_and_is_reported(cluster: Cluster) -> None:
     cluster.configure()
     cluster.start()
     wait_for(lambda: cluster.n1.sees("n2", "active"), "n1 sees n2", logs=cluster.logs)
@@ -173,7 +173,7 @@ def test_a_broken_file_is_refused_with_one_message_and_changes_nothing(cluster: 
 
 
 @pytest.mark.fault(
-    "A file has a mistake at a reload", "The old configuration stays in force; file, line and mistake are told"
+    "A file has a mistake at a reload", "The old configuration stays in force; file, line and mistake are reported"
 )
 def test_whatever_is_wrong_at_a_reload_the_holder_says_so_and_keeps_its_vip(cluster: Cluster) -> None:
     cluster.configure()
@@ -191,13 +191,13 @@ def test_whatever_is_wrong_at_a_reload_the_holder_says_so_and_keeps_its_vip(clus
         (haresources, f"n1 IPaddr::{VIP}/24/eth0 no-such-service\n", 0o644, "no-such-service"),
     ]
     with cluster.probe() as probe:
-        for number, (path, text, mode, said) in enumerate(cases, start=1):
+        for number, (path, text, mode, message) in enumerate(cases, start=1):
             path.write_text(text)
             path.chmod(mode)
             refused = cluster.n1.hbctl("reload")
-            assert refused.returncode == 6, said
-            assert said in refused.stderr
-            wait_for(lambda number=number: len(cluster.n1.events("reload-refused")) >= number, said)
+            assert refused.returncode == 6, message
+            assert message in refused.stderr
+            wait_for(lambda number=number: len(cluster.n1.events("reload-refused")) >= number, message)
             assert len(cluster.n1.events("reload-refused")) == number  # one line each
             path.write_text(good[path][0])
             path.chmod(good[path][1])
@@ -211,13 +211,13 @@ def test_whatever_is_wrong_at_a_reload_the_holder_says_so_and_keeps_its_vip(clus
 @pytest.fixture
 def host_names(cluster: Cluster) -> Iterator[None]:
     """``peer.test`` is the other node, on each (ip-netns(8): the files of /etc/netns/NAME are bound over /etc)."""
-    folders = [Path("/etc/netns") / node.name for node in cluster.nodes]
-    for folder, address in zip(folders, ("10.77.0.2", "10.77.0.1")):
-        folder.mkdir(parents=True)
-        (folder / "hosts").write_text(f"{address} peer.test\n")
+    directories = [Path("/etc/netns") / node.name for node in cluster.nodes]
+    for directory, address in zip(directories, ("10.77.0.2", "10.77.0.1")):
+        directory.mkdir(parents=True)
+        (directory / "hosts").write_text(f"{address} peer.test\n")
     yield
-    for folder in folders:
-        shutil.rmtree(folder)
+    for directory in directories:
+        shutil.rmtree(directory)
 
 
 @pytest.mark.fault("A host name of `ha.cf` cannot be resolved at a reload", "The links stay as they were")
@@ -252,7 +252,7 @@ def test_bad_configurations_do_not_start(cluster: Cluster) -> None:
     "The disk with the saved state is full or read-only",
     "The node serves; `hbctl status` names the file",
 )
-def test_what_cannot_be_saved_is_shown_in_the_status(cluster: Cluster) -> None:
+def test_a_state_file_error_is_shown_in_the_status(cluster: Cluster) -> None:
     cluster.configure()
     for name in ("hb_uuid.new", "hb_generation.new"):  # root may write anywhere else
         (cluster.n1.state / name).mkdir()

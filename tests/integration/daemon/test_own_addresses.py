@@ -84,7 +84,7 @@ def test_what_a_crash_left_goes_without_the_own_address_when_the_daemon_cannot_s
 
 
 @pytest.mark.parametrize("prefix", [24, 32])
-def test_the_own_address_is_no_vip(cluster: Cluster, prefix: int) -> None:
+def test_the_own_address_is_not_a_vip(cluster: Cluster, prefix: int) -> None:
     cluster.configure(f"n1 IPaddr::10.77.0.1/{prefix}/eth0\n", media="bcast eth0")
     cluster.boot()
     time.sleep(0.5)
@@ -118,7 +118,7 @@ def test_vips_of_a_network_of_their_own_do_not_lose_each_other(cluster: Cluster)
 
 
 @pytest.mark.fault(
-    "Addresses that equal a VIP, or lie beside one, were added by somebody else",
+    "Addresses that equal a VIP, or lie beside one, were added by another program",
     "They stay after stop, crash and return",
 )
 @pytest.mark.parametrize("seed", range(4))

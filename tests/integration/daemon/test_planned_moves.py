@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING
 import pytest
 from netns import MODULE_UTILS, VIP, Cluster, wait_for
 
+from drill.analysis.timeline import analyse_samples
 from drill.probe.samples import read_recording_file
-from drill.timeline.analysis import analyse
 
 if TYPE_CHECKING:
     import subprocess
@@ -99,7 +99,7 @@ def test_a_clean_stop_and_the_return_cost_no_client_anything(cluster: Cluster, t
     assert cluster.holders() == [home]
     recording = read_recording_file(str(tmp_path / "runs" / "r" / "samples.jsonl"))
     for probe, samples in zip(recording.probes, recording.samples):
-        found = analyse(samples, 5_000)
-        assert found.sent > 200
-        assert found.recovered
-        assert found.outage_us <= BUDGET_US, f"{probe['name']} {found.outages}\n{cluster.logs()}"
+        analysis = analyse_samples(samples, 5_000)
+        assert analysis.sent > 200
+        assert analysis.recovered
+        assert analysis.outage_us <= BUDGET_US, f"{probe['name']} {analysis.outages}\n{cluster.logs()}"

@@ -16,9 +16,9 @@ if TYPE_CHECKING:
 
 @pytest.fixture
 def cable() -> Iterator[Cable]:
-    found = Cable()
-    yield found
-    found.close()
+    instance = Cable()
+    yield instance
+    instance.close()
 
 
 @pytest.mark.fault(

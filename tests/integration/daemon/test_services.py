@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A group with a service, on real daemons: the service runs once, is monitored, and the status tells."""
+"""A group with a service, on real daemons: the service runs once, is monitored, and the status shows it."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ def test_a_dead_service_is_restarted_and_then_moved(cluster: Cluster) -> None:
     "A service dies or runs on the standby, and `ha.cf` is one of Linux-HA",
     "Nothing is done. `hbctl status` exits 1 or 4 on both nodes, and names the service",
 )
-def test_without_recovery_the_status_tells(cluster: Cluster) -> None:
+def test_without_recovery_the_status_reports_the_problem(cluster: Cluster) -> None:
     serve(cluster)
     (cluster.n2.config / "app.runs").touch()
     wait_for_problem(cluster, cluster.n1, "service-twice")
@@ -93,7 +93,7 @@ def test_a_service_that_would_not_stop_is_not_started_on_the_peer(cluster: Clust
     (cluster.n1.config / "app.no-stop").touch()
     cluster.n1.signal(signal.SIGTERM)
     assert cluster.n1.wait(60) == 1
-    assert "everything is released" not in cluster.n1.log()
+    assert not cluster.n1.events("left")
     wait_for_problem(cluster, cluster.n2, "machine-alive")
     assert (list_runners(cluster), cluster.holders()) == (["n1"], ["n1"])
 
@@ -195,7 +195,7 @@ def test_a_group_is_not_given_to_a_node_that_lacks_its_service(cluster: Cluster)
     "The holder's daemon is gone, the VIP is removed by hand, and the standby's daemon restarts",
     "The service is not started while that machine answers, until `hbctl confirm-off`",
 )
-def test_a_removed_address_is_no_stopped_service(cluster: Cluster) -> None:
+def test_a_removed_address_is_not_a_stopped_service(cluster: Cluster) -> None:
     serve(cluster)
     memory = cluster.n2.state / "memory.json"
     wait_for(lambda: memory.exists() and cluster.mac(cluster.n1) in memory.read_text(), "n2 knows the machine of n1")

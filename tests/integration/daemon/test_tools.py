@@ -17,14 +17,14 @@ from unittest import mock
 from netns import CLIENT_ADDRESS, VIP, Cluster, Node, wait_for
 
 from daemon.cli.main import main
-from daemon.control.client import public_view
+from daemon.control.client import fetch_public_status
 
 RECORDED = Path(__file__).parents[2] / "vectors" / "tools" / "recorded.jsonl"
 NAMES = {"node1": "n1", "node2": "n2", "NODE2": "N2", "node.*": "n.*", "10.127.119.200": VIP}
 NAMES["10.127.119.1"] = CLIENT_ADDRESS
 KEY = f"IPaddr::{VIP}/24/eth0"
 TIMES = "keepalive 500ms\ndeadtime 5\ninitdead 20\nauto_failback on\n"
-#: The differences that docs/heartbeat-tools.md names: our own help texts, and answers where the original has none.
+#: The differences in docs/daemon/linux-ha-tools.md: our own help texts, and answers where the original has none.
 OWN_TEXTS = ("cl_status", "cl_status -h", "heartbeat -D")
 MORE = {
     "cl_status hbparameter -p rtprio": "1\n",
@@ -46,7 +46,7 @@ def call(node: Node, command: str) -> tuple[int, str, str]:
         return main(node.tool_arguments(*words)), out.getvalue(), err.getvalue()
 
 
-def masked(text: str) -> str:
+def mask_output(text: str) -> str:
     return re.sub(r"(?<=3\.0\.6) \(.*\)|(?<=pid )\d+|(?<=running on )\S+(?= \[)", "", text)
 
 
@@ -58,22 +58,22 @@ def compare(node: Node, when: str) -> None:
     rows = {row["command"]: row for row in map(json.loads, text.splitlines()) if row["when"] == when}
 
     def differences(*commands: str) -> list[object]:
-        found: list[object] = []
+        mismatches: list[object] = []
         for command in commands:
             (code, out, err), row = call(node, command), rows[command]
             if command in MORE:
                 row = {"code": 0, "out": MORE[command], "complains": False}
-            same = out[:30] == row["out"][:30] if command in OWN_TEXTS else masked(out) == masked(row["out"])
+            same = out[:30] == row["out"][:30] if command in OWN_TEXTS else mask_output(out) == mask_output(row["out"])
             if not same or code != row["code"] or (row["complains"] and not err):
-                found.append((row, code, out, err))
-        return found
+                mismatches.append((row, code, out, err))
+        return mismatches
 
     first = ("cl_status hbstatus -v", "cl_status rscstatus")
     wait_for(lambda: not differences(*first), when, logs=lambda: f"{differences(*first)}\n{node.log()}")
     assert differences(*rows) == []
 
 
-def begin(cluster: Cluster, ha_cf: str) -> None:
+def start_cluster(cluster: Cluster, ha_cf: str) -> None:
     cluster.second_network()
     for node, peer in zip(cluster.nodes, (2, 1)):
         resources = f"n1 {KEY} Filesystem::tmpfs::/srv/data::tmpfs\n"
@@ -84,7 +84,7 @@ def begin(cluster: Cluster, ha_cf: str) -> None:
 
 
 def test_the_tools_answer_as_those_of_the_c_package(cluster: Cluster) -> None:
-    begin(
+    start_cluster(
         cluster,
         "logfile {logs}/ha-log\ndebugfile {logs}/ha-debug\nucast eth1 10.78.0.1\nucast eth1 10.78.0.2\nbcast eth0\n"
         f"node n1\nnode n2\nping {CLIENT_ADDRESS}\nrespawn hacluster /usr/libexec/heartbeat/ipfail\n",
@@ -101,11 +101,11 @@ def test_the_tools_answer_as_those_of_the_c_package(cluster: Cluster) -> None:
 
 def test_other_links_moves_and_reloads(cluster: Cluster) -> None:
     links = "ucast eth1 10.78.0.{peer}\nmcast eth0 225.0.0.1 694 1 0\n"
-    begin(cluster, f"{links}ping_group routers {CLIENT_ADDRESS}\nnode n2 n1\nenv PASSWORD=s3cret\n")
+    start_cluster(cluster, f"{links}ping_group routers {CLIENT_ADDRESS}\nnode n2 n1\nenv PASSWORD=s3cret\n")
     n1 = cluster.n1
     compare(n1, "other-links")
     assert stat.S_IMODE((n1.runtime / "status.sock").stat().st_mode) == 0o666
-    assert "s3cret" not in json.dumps(public_view(str(n1.runtime)))
+    assert "s3cret" not in json.dumps(fetch_public_status(str(n1.runtime)))
     assert call(n1, "hb_standby")[:2] == (0, "")
     wait_for(lambda: [node.status()["rscstatus"] for node in cluster.nodes] == ["none", "all"], "moved")
     assert call(n1, "hb_takeover local") == (0, "", "")
@@ -144,14 +144,14 @@ def test_messages_of_scripts_reach_the_scripts_of_rc_d(cluster: Cluster) -> None
     fields = {"mine": "$HA_src $HA_x", "hb_takeover": "$HA_src $HA_rsc_hold", "ip-request-resp": "$HA_ipaddr"}
     fields.update(status="$HA_src $HA_st", ifstat="$HA_node $HA_ifname $HA_st")
     for node in cluster.nodes:
-        (node.config / "told").touch()
-        for name, told in fields.items():
-            node.script(f"rc.d/{name}", f'echo "$1 {told}" >>"$HA_DIR/told"')
+        (node.config / "calls").touch()
+        for name, variables in fields.items():
+            node.script(f"rc.d/{name}", f'echo "$1 {variables}" >>"$HA_DIR/calls"')
     cluster.start()
     n1, n2 = cluster.nodes
 
     def calls(node: Node) -> set[str]:
-        return set((node.config / "told").read_text().splitlines())
+        return set((node.config / "calls").read_text().splitlines())
 
     write(n1, "t=shutdone st=dead", "t=mine dest=nowhere x=0", "t=mine dest=n2 x=1", "t=mine src=n2 seq=1 x=2 DIR=/x")
     write(n2, "t=hb_takeover rsc_hold=all")

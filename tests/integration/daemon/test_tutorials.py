@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Pairs that run the files of the classic tutorials, with their names, addresses, times and comments.
 
-Only paths are changed, to stand-ins, and the slips that each test names. tests/unit/roles/test_heartbeat_files.py shows
+Only paths are changed, to stand-ins, and the typos that each test names. A unit test of the role shows
 that inventories/heartbeat_tutorials writes the same settings.
 """
 
@@ -111,7 +111,7 @@ def test_every_directive_of_the_list_of_parameters(cluster: Cluster, tmp_path: P
             (node.config / "stonith.baytech").touch(0o600)
             (node.config / "stonith.baytech").write_text("10.10.10.253 admin secret\n")
         start(cluster, "172.30.31.100", within)
-        wait_for(watchdogs[0].fed, "the watchdog is fed")
+        wait_for(watchdogs[0].was_fed, "the watchdog is fed")
         wait_for((cluster.n1.config / "client.ran").exists, "the client is started")
         wait_for(
             lambda: cluster.n1.tool("cl_status", "hblinkstatus", "heartbeat2", cable.ends[0]).returncode == 0, "serial"

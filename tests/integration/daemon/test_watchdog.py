@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The watchdog device, with a named pipe in its place: who feeds it, and when it is told to stop."""
+"""The watchdog device, with a named pipe in its place: who feeds it, and when it is disarmed."""
 
 from __future__ import annotations
 
@@ -15,43 +15,41 @@ if TYPE_CHECKING:
     from pathlib import Path
 
 
-def begin(cluster: Cluster, tmp_path: Path, haresources: str = "n1 IPaddr::10.77.0.100/24/eth0\n") -> Device:
+def start_cluster(cluster: Cluster, tmp_path: Path, haresources: str = "n1 IPaddr::10.77.0.100/24/eth0\n") -> Device:
     device = Device(tmp_path / "watchdog")
     cluster.configure(haresources)
     with (cluster.n1.config / "ha.cf").open("a") as ha_cf:
         ha_cf.write(f"watchdog {device.path}\n")
     cluster.start()
-    wait_for(device.fed, "the first sign of life", logs=cluster.logs)
+    wait_for(device.was_fed, "the first sign of life", logs=cluster.logs)
     return device
 
 
-@pytest.mark.fault(
-    "The daemon hangs", "With `watchdog` in `ha.cf`, its machine is reset: only the loop that decides feeds it"
-)
+@pytest.mark.fault("The daemon hangs", "With `watchdog` in `ha.cf`, its machine is reset: only the main loop feeds it")
 def test_a_loop_that_hangs_does_not_feed_the_watchdog(cluster: Cluster, tmp_path: Path) -> None:
-    device = begin(cluster, tmp_path)
+    device = start_cluster(cluster, tmp_path)
     cluster.n1.signal(signal.SIGSTOP)  # the worker process goes on
     wait_for(lambda: cluster.holders() == ["n1", "n2"], "the peer takes over", logs=cluster.logs)
-    device.fed()
+    device.was_fed()
     wait_for(lambda: cluster.n2.status()["groups"][0]["since_ms"] > 3000, "longer than the device waits")
-    assert not device.fed()
+    assert not device.was_fed()
     cluster.n1.signal(signal.SIGCONT)
-    wait_for(device.fed, "the loop runs again", logs=cluster.logs)
-    assert b"V" not in device.told
+    wait_for(device.was_fed, "the loop runs again", logs=cluster.logs)
+    assert b"V" not in device.received
     device.close()
 
 
 def test_a_clean_stop_stops_the_watchdog_and_a_crash_does_not(cluster: Cluster, tmp_path: Path) -> None:
-    device = begin(cluster, tmp_path)
+    device = start_cluster(cluster, tmp_path)
     cluster.n1.kill()
-    device.fed()
-    assert set(device.told) == {0}
+    device.was_fed()
+    assert set(device.received) == {0}
     cluster.n1.start()  # it feeds the device that its former life has left open
-    wait_for(device.fed, "fed by the next life", logs=cluster.logs)
+    wait_for(device.was_fed, "fed by the next life", logs=cluster.logs)
     wait_for(cluster.n1.active, "active again", logs=cluster.logs)
     assert cluster.n1.stop() == 0
-    device.fed()
-    assert device.told.endswith(b"\0V")
+    device.was_fed()
+    assert device.received.endswith(b"\0V")
     device.close()
 
 
@@ -62,28 +60,28 @@ def test_a_stop_that_leaves_a_service_running_lets_the_watchdog_reset_the_machin
         script = node.config / "resource.d" / "stubborn"
         script.write_text("#!/bin/sh\n[ $1 = stop ] && exit 1\necho running\n")
         script.chmod(0o755)
-    device = begin(cluster, tmp_path, "n1 IPaddr::10.77.0.100/24/eth0 stubborn\n")
+    device = start_cluster(cluster, tmp_path, "n1 IPaddr::10.77.0.100/24/eth0 stubborn\n")
     cluster.n1.signal(signal.SIGTERM)
     cluster.n1.wait(300)  # it tries to stop the service again and again
-    device.fed()
-    assert b"V" not in device.told
+    device.was_fed()
+    assert b"V" not in device.received
     assert cluster.n1.events("watchdog-left"), cluster.logs()
     device.close()
 
 
 def test_a_reload_takes_the_device_in_use_or_lets_it_go(cluster: Cluster, tmp_path: Path) -> None:
-    device = begin(cluster, tmp_path)
+    device = start_cluster(cluster, tmp_path)
     ha_cf = cluster.n1.config / "ha.cf"
     plain = ha_cf.read_text().replace(f"watchdog {device.path}\n", "")
     ha_cf.write_text(plain + "watchdog /dev/no-such-device\n")
     refused = cluster.n1.hbctl("reload")
     assert refused.returncode == 6
     assert "there is no watchdog device '/dev/no-such-device'" in refused.stderr
-    device.fed()
-    wait_for(device.fed, "fed all the same", logs=cluster.logs)
+    device.was_fed()
+    wait_for(device.was_fed, "fed all the same", logs=cluster.logs)
     ha_cf.write_text(plain)
     assert cluster.n1.hbctl("reload").returncode == 0
-    device.fed()
-    assert device.told.endswith(b"V")
+    device.was_fed()
+    assert device.received.endswith(b"V")
     assert cluster.holders() == ["n1"]
     device.close()

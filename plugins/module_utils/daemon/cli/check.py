@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""``check``: is the configuration valid? With the parser that the daemon starts with, so that both agree.
+"""``check``: validates the configuration with the daemon's own parser.
 
-Works on any machine: interfaces and the node's name are only warned about unless ``--live`` asks for this machine.
+It works on any machine. Without ``--live``, an unknown interface or node name is only a warning.
 """
 
 from __future__ import annotations
@@ -14,9 +14,9 @@ import sys
 from typing import Any
 
 from ..config.diagnostics import Severity
-from ..config.fingerprint import cluster_hash, configuration_hash
+from ..config.fingerprint import hash_cluster_settings, hash_configuration
 from ..config.live import check_api_clients, check_interfaces, check_live, check_own_addresses
-from ..config.load import CONFIG_DIRECTORY, LoadResult, load_directory, local_node_name
+from ..config.load import CONFIG_DIRECTORY, LoadResult, load_directory, read_node_name
 from ..config.machine import Machine
 from ..config.this_machine import ThisMachine
 
@@ -52,24 +52,24 @@ def add_parser(subparsers: Any) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    """0: valid, 6: not."""
-    result = check(args.config_dir, args.node_name, live=args.live, machine=ThisMachine(args.config_dir))
+    """Check the configuration and print the result. Return 0 if it is valid, else 6."""
+    result = check_directory(args.config_dir, args.node_name, live=args.live, machine=ThisMachine(args.config_dir))
     for diagnostic in result.diagnostics:
-        _write(sys.stderr, str(diagnostic))
+        _write_line(sys.stderr, str(diagnostic))
     if args.json:
-        _write(sys.stdout, json.dumps(as_dict(result, args.config_dir), ensure_ascii=True))
+        _write_line(sys.stdout, json.dumps(as_dict(result, args.config_dir), ensure_ascii=True))
     else:
         valid = result.configuration is not None
-        _write(sys.stdout if valid else sys.stderr, summary(result, args.config_dir))
+        _write_line(sys.stdout if valid else sys.stderr, format_summary(result, args.config_dir))
     return OK if result.configuration is not None else BAD_CONFIGURATION
 
 
-def check(directory: str, node_name: str | None, *, live: bool, machine: Machine) -> LoadResult:
+def check_directory(directory: str, node_name: str | None, *, live: bool, machine: Machine) -> LoadResult:
     """Load ``directory`` and compare it with ``machine``: strictly with ``live``, else with warnings only."""
     strict = live or node_name is not None
     result = load_directory(
         directory,
-        node_name or local_node_name(directory),
+        node_name or read_node_name(directory),
         node_severity=Severity.ERROR if strict else Severity.WARNING,
     )
     if live:
@@ -82,19 +82,19 @@ def check(directory: str, node_name: str | None, *, live: bool, machine: Machine
     return result.with_findings(findings)
 
 
-def summary(result: LoadResult, directory: str) -> str:
-    """The last line for people."""
+def format_summary(result: LoadResult, directory: str) -> str:
+    """Return the last line of the output: whether the configuration is valid, with counts."""
     errors, warnings = len(result.errors()), len(result.warnings())
-    said = _count(warnings, "warning")
+    warning_count = _format_count(warnings, "warning")
     if result.configuration is None:
-        return f"{directory}: {_count(errors, 'error')}, {said}; the configuration is not valid"
+        return f"{directory}: {_format_count(errors, 'error')}, {warning_count}; the configuration is not valid"
     settings = result.configuration.settings
-    nodes, groups = _count(len(settings.nodes), "node"), _count(len(result.configuration.groups), "group")
-    return f"{directory}: the configuration is valid ({nodes}, {groups}; {said})"
+    nodes, groups = _format_count(len(settings.nodes), "node"), _format_count(len(result.configuration.groups), "group")
+    return f"{directory}: the configuration is valid ({nodes}, {groups}; {warning_count})"
 
 
 def as_dict(result: LoadResult, directory: str) -> dict[str, Any]:
-    """The result as JSON values, schema version 1. The hashes are null when the configuration is not valid."""
+    """Return the result as JSON values, schema version 1. The hashes are null when the configuration is not valid."""
     configuration = result.configuration
     return {
         "schema_version": SCHEMA_VERSION,
@@ -103,16 +103,16 @@ def as_dict(result: LoadResult, directory: str) -> dict[str, Any]:
         "errors": len(result.errors()),
         "warnings": len(result.warnings()),
         "diagnostics": [item.as_dict() for item in result.diagnostics],
-        "configuration_hash": configuration_hash(configuration) if configuration is not None else None,
-        "cluster_hash": cluster_hash(configuration) if configuration is not None else None,
+        "configuration_hash": hash_configuration(configuration) if configuration is not None else None,
+        "cluster_hash": hash_cluster_settings(configuration) if configuration is not None else None,
     }
 
 
-def _count(number: int, noun: str) -> str:
+def _format_count(number: int, noun: str) -> str:
     return f"{number} {noun}" if number == 1 else f"{number} {noun}s"
 
 
-def _write(stream: Any, line: str) -> None:
+def _write_line(stream: Any, line: str) -> None:
     # a terminal without UTF-8 must not turn a finding about Chinese text into a traceback
     encoding = getattr(stream, "encoding", None) or "utf-8"
     stream.write(line.encode(encoding, "backslashreplace").decode(encoding) + "\n")

@@ -1,9 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""``decode``: recorded datagrams as JSON, one object per file and line.
+"""``decode``: prints recorded datagrams as JSON, one object per file and line.
 
-Unlike the daemon it shows the fields of a datagram that nobody we know signed, too: ``ok`` and
-``auth.valid`` say what to think of it.
+Unlike the daemon, it also parses a datagram without a valid signature. ``ok`` and ``auth.valid`` show that.
 """
 
 from __future__ import annotations
@@ -41,20 +40,20 @@ def add_parser(subparsers: Any) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    """0: all are good, 1: at least one is not, 6: authkeys can't be used."""
-    keyring = _keyring(args.authkeys, sys.stderr)
+    """Print the datagrams. Return 0 if all are valid, 1 if one is not, and 6 if authkeys is invalid."""
+    keyring = _load_keyring(args.authkeys, sys.stderr)
     if keyring is None:
         return BAD_KEYS
-    good = True
+    all_valid = True
     for name in args.datagrams:
         line = _describe_file(name, keyring)
         sys.stdout.write(json.dumps(line) + "\n")
-        good = good and bool(line["ok"])
-    return OK if good else BAD_DATAGRAM
+        all_valid = all_valid and bool(line["ok"])
+    return OK if all_valid else BAD_DATAGRAM
 
 
-def describe(datagram: bytes, keyring: KeyRing) -> dict[str, Any]:
-    """Everything that can be said of a datagram (without ``file``): ok, error, auth, compressed, fields.
+def describe_datagram(datagram: bytes, keyring: KeyRing) -> dict[str, Any]:
+    """Decode and verify a datagram. Return ``ok``, ``error``, ``auth``, ``compressed`` and ``fields``.
 
     Binary values are lower-case hex. Of fields with the same name the first one is shown, as receivers see it.
     """
@@ -62,25 +61,25 @@ def describe(datagram: bytes, keyring: KeyRing) -> dict[str, Any]:
     line: dict[str, Any] = {"ok": False, "error": None, "auth": auth, "compressed": None, "fields": {}}
     try:
         parts = codec.split(datagram)
-        key = keyring.key(parts.stamp.id)
-        auth.update(id=parts.stamp.id, method=None if key is None else key.method.value)
+        key = keyring.key(parts.signature.id)
+        auth.update(id=parts.signature.id, method=None if key is None else key.method.value)
         try:
-            verify(keyring, parts.stamp, parts.signed)
+            verify(keyring, parts.signature, parts.signed)
             auth["valid"] = True
         except WireError as error:
             line["error"] = error.text
         message = codec.parse(datagram, parts)
         if message.has(PAYLOAD):
-            line["compressed"], plain = decompress(message)
-            message = codec.parse_plain(plain)
-        line["fields"] = _fields(message)
+            line["compressed"], decompressed = decompress(message)
+            message = codec.parse_decompressed(decompressed)
+        line["fields"] = _format_fields(message)
     except WireError as error:
         line["error"] = line["error"] or error.text
     line["ok"] = line["error"] is None
     return line
 
 
-def _fields(message: Message) -> dict[str, str]:
+def _format_fields(message: Message) -> dict[str, str]:
     fields: dict[str, str] = {}
     for item in message:
         text = item.value.decode("utf-8", "backslashreplace") if item.type == STRING else item.value.hex()
@@ -93,20 +92,20 @@ def _describe_file(name: str, keyring: KeyRing) -> dict[str, Any]:
         with Path(name).open("rb") as file:
             datagram = file.read(MAX_DATAGRAM + 1)
     except OSError as error:
-        nobody = {"id": None, "method": None, "valid": False}
-        why = error.strerror or str(error)
-        return {"file": name, "ok": False, "error": why, "auth": nobody, "compressed": None, "fields": {}}
-    return {"file": name, **describe(datagram, keyring)}
+        no_auth = {"id": None, "method": None, "valid": False}
+        reason = error.strerror or str(error)
+        return {"file": name, "ok": False, "error": reason, "auth": no_auth, "compressed": None, "fields": {}}
+    return {"file": name, **describe_datagram(datagram, keyring)}
 
 
-def _keyring(name: str, stderr: TextIO) -> KeyRing | None:
+def _load_keyring(name: str, stderr: TextIO) -> KeyRing | None:
     try:
         text = decode(Path(name).read_bytes())
     except OSError as error:
         stderr.write(f"{name}:1:1: error: {error.strerror or error}\n")
         return None
-    found = parse_authkeys(text, file=name)
-    if found.keyring is None:
-        for diagnostic in found.diagnostics:
+    authkeys = parse_authkeys(text, file=name)
+    if authkeys.keyring is None:
+        for diagnostic in authkeys.diagnostics:
             stderr.write(f"{diagnostic}\n")
-    return found.keyring
+    return authkeys.keyring

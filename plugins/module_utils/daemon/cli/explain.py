@@ -1,15 +1,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""``explain``: why a group came here or left - the rule, and what the daemon had seen just before and did after."""
+"""``explain``: shows why a group came to this node or left it, with the events around the decision."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ..control.client import RUNTIME_DIRECTORY, NotRunning, ask
-from .events import line
+from ..control.client import RUNTIME_DIRECTORY, NotRunning, send_request
+from .events import format_event
 from .main import DEGRADED, NOT_RUNNING, OK
-from .output import say
+from .output import print_line
 
 if TYPE_CHECKING:
     import argparse
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 #: Kinds that are the decision about a group itself.
 MOVES = ("taken", "given", "released", "kept", "conflict")
-#: What lies this far from the decision belongs to its story (ms).
+#: Events within this time of the decision are shown with it (ms).
 BEFORE_MS, AFTER_MS = 10_000, 5_000
 
 
@@ -25,7 +25,7 @@ def add_parser(subparsers: Any) -> None:
     """Register the command."""
     parser = subparsers.add_parser(
         "explain",
-        help="why the last move happened",
+        help="show why the last move happened",
         description="Explain the last decision about a group, or the event of a number that 'events' shows.",
     )
     parser.add_argument("group", nargs="?", metavar="GROUP", help="only decisions about this group")
@@ -35,25 +35,25 @@ def add_parser(subparsers: Any) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    """0 explained, 1 nothing to explain, 3 the daemon does not run."""
+    """Print the explanation. Return 0, or 1 if there is nothing to explain, or 3 if the daemon does not run."""
     try:
-        events = ask({"command": "events"}, args.runtime_dir)["events"]
+        events = send_request({"command": "events"}, args.runtime_dir)["events"]
     except NotRunning as error:
-        say(str(error), ok=False)
+        print_line(str(error), ok=False)
         return NOT_RUNNING
     except OSError as error:
-        say(str(error), ok=False)
+        print_line(str(error), ok=False)
         return DEGRADED
-    index = find(events, args.group, args.event)
+    index = find_event(events, args.group, args.event)
     if index is None:
-        say("there is no such event in the daemon's memory; the journal reaches further back", ok=False)
+        print_line("there is no such event in the daemon's memory; the journal reaches further back", ok=False)
         return DEGRADED
-    say(story(events, index))
+    print_line(format_explanation(events, index))
     return OK
 
 
-def find(events: Sequence[dict[str, Any]], group: str | None, number: int | None) -> int | None:
-    """The index of the event in question: by its number, else the last decision (about the group)."""
+def find_event(events: Sequence[dict[str, Any]], group: str | None, number: int | None) -> int | None:
+    """Return the index of the event with this number. Without a number, find the last decision (about the group)."""
     for index in range(len(events) - 1, -1, -1):
         event = events[index]
         if number is not None:
@@ -65,19 +65,19 @@ def find(events: Sequence[dict[str, Any]], group: str | None, number: int | None
 
 
 def _is_about(event: dict[str, Any], group: str) -> bool:
-    """A group may be named by the address that its line begins with."""
+    """Return whether an event is about a group, given by its key or by its first address."""
     key = event["group"] or ""
     first = key.partition("/")[0]
     return group in (key, first) or first.endswith(f"::{group}")
 
 
-def story(events: Sequence[dict[str, Any]], index: int) -> str:
-    """The decision as a sentence, its facts, and the events around it."""
+def format_explanation(events: Sequence[dict[str, Any]], index: int) -> str:
+    """Return the decision as a sentence, its facts, and the events around it."""
     event = events[index]
     facts = ", ".join(f"{name}={value}" for name, value in sorted(event["facts"].items()) if value)
-    around = [
-        f"{'>' if other is event else ' '} {line(other)}"
+    context_lines = [
+        f"{'>' if other is event else ' '} {format_event(other)}"
         for other in events
         if -BEFORE_MS <= other["unix_ms"] - event["unix_ms"] <= AFTER_MS
     ]
-    return "\n".join([f"{event['why']} [{event['event']}]", f"decided by {event['node']}; {facts}", "", *around])
+    return "\n".join([f"{event['why']} [{event['event']}]", f"decided by {event['node']}; {facts}", "", *context_lines])

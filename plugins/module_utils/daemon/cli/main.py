@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The command line. On a node ``hbctl`` is this program too.
 
-Exit codes: 0 fine, 1 degraded or refused, 2 usage, 3 not running, 4 conflict (two holders), 6 configuration error.
+Exit codes: 0 ok, 1 degraded or refused, 2 usage, 3 not running, 4 conflict (two holders), 6 configuration error.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ import sys
 
 OK, DEGRADED, USAGE, NOT_RUNNING, CONFLICT, CONFIGURATION = 0, 1, 2, 3, 4, 6
 
-#: command -> module of this package. Only the module of the command in hand is imported: ``status`` must be quick.
+#: command -> module of this package. Only the module of the given command is imported: ``status`` must be quick.
 COMMANDS = {
     "run": "run",
     "check": "check",
@@ -47,7 +47,7 @@ def main(argv: list[str] | None = None) -> int:
     parser = argparse.ArgumentParser(
         prog="hbctl" if program in ("__main__.py", "heartbeat.pyz") else program,
         description="A heartbeat and VIP-failover daemon that reads ha.cf, authkeys and haresources.",
-        epilog="Exit codes: 0 fine, 1 degraded or refused, 2 usage, 3 not running, 4 conflict, 6 configuration error.",
+        epilog="Exit codes: 0 ok, 1 degraded or refused, 2 usage, 3 not running, 4 conflict, 6 configuration error.",
     )
     subparsers = parser.add_subparsers(title="commands", metavar="COMMAND")
     for name in modules:
@@ -58,7 +58,7 @@ def main(argv: list[str] | None = None) -> int:
         return USAGE
     try:
         return int(args.func(args))
-    except BrokenPipeError:  # the reader of a pipe has seen enough
+    except BrokenPipeError:  # the reader has closed the pipe
         os.dup2(os.open(os.devnull, os.O_WRONLY), 1)
         return OK
     except KeyboardInterrupt:

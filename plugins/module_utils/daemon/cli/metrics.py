@@ -1,7 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""``metrics``: numbers for Prometheus - printed, as a file for node_exporter, or over HTTP. Always a process of its
-own: the daemon only hands over numbers when it is asked."""
+"""``metrics``: prints Prometheus metrics, writes them to a file for node_exporter, or serves them over HTTP.
+
+This is always a separate process. The daemon only returns numbers on request.
+"""
 
 from __future__ import annotations
 
@@ -11,10 +13,10 @@ import tempfile
 import time
 from typing import TYPE_CHECKING, Any
 
-from ..control.client import RUNTIME_DIRECTORY, NotRunning, ask
-from ..control.metrics import down, render
+from ..control.client import RUNTIME_DIRECTORY, NotRunning, send_request
+from ..control.metrics import render_down_page, render_metrics
 from .main import DEGRADED, NOT_RUNNING, OK
-from .output import say
+from .output import print_line
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -26,42 +28,44 @@ def add_parser(subparsers: Any) -> None:
     """Register the command."""
     parser = subparsers.add_parser(
         "metrics",
-        help="numbers for Prometheus",
+        help="export metrics for Prometheus",
         description="Print metrics in Prometheus text format; hb_up is 0 when the daemon does not answer. Exit code 0:"
         " printed or written, 3: the daemon does not run (after the page with hb_up 0).",
     )
-    where = parser.add_mutually_exclusive_group()
-    where.add_argument(
+    output = parser.add_mutually_exclusive_group()
+    output.add_argument(
         "--textfile", metavar="DIR", help=f"write DIR/{FILE_NAME}, for node_exporter's textfile collector"
     )
-    where.add_argument("--listen", type=_address, metavar="ADDRESS:PORT", help="serve /metrics over HTTP until ended")
-    parser.add_argument("--every", type=float, metavar="SECONDS", help="with --textfile: again and again, until ended")
+    output.add_argument(
+        "--listen", type=_parse_listen_address, metavar="ADDRESS:PORT", help="serve /metrics over HTTP until ended"
+    )
+    parser.add_argument("--every", type=float, metavar="SECONDS", help="with --textfile: repeat at this interval")
     parser.add_argument("--runtime-dir", default=RUNTIME_DIRECTORY, metavar="DIR", help="default: %(default)s")
     parser.set_defaults(func=run)
 
 
 def run(args: argparse.Namespace) -> int:
-    """0 printed or written, 1 it cannot be written, 3 the daemon does not run."""
+    """Export the metrics. Return 0, or 1 if they cannot be written, or 3 if the daemon does not run."""
     if args.listen is not None:
-        from .metrics_http import serve  # noqa: PLC0415 - an HTTP server is a second to import
+        from .metrics_http import serve  # noqa: PLC0415 - an HTTP server is slow to import
 
-        return serve(args.listen, lambda: page(args.runtime_dir)[1])
+        return serve(args.listen, lambda: fetch_page(args.runtime_dir)[1])
     if args.textfile is None:
-        running, text = page(args.runtime_dir)
-        say(text.rstrip("\n"))
+        running, text = fetch_page(args.runtime_dir)
+        print_line(text.rstrip("\n"))
         return OK if running else NOT_RUNNING
-    return _textfile(args.textfile, args.every, lambda: page(args.runtime_dir))
+    return _export_textfile(args.textfile, args.every, lambda: fetch_page(args.runtime_dir))
 
 
-def page(runtime_directory: str) -> tuple[bool, str]:
-    """Did the daemon answer, and the page that says so. A daemon that hangs counts as one that is down."""
+def fetch_page(runtime_directory: str) -> tuple[bool, str]:
+    """Return whether the daemon answered, and the metrics page. A daemon that hangs counts as down."""
     try:
-        return True, render(ask({"command": "metrics"}, runtime_directory))
+        return True, render_metrics(send_request({"command": "metrics"}, runtime_directory))
     except NotRunning:
-        return False, down()
+        return False, render_down_page()
     except (OSError, KeyError, TypeError, ValueError) as error:
-        say(f"the daemon's answer is of no use: {error!r}", ok=False)
-        return False, down()
+        print_line(f"cannot read the metrics from the daemon: {error!r}", ok=False)
+        return False, render_down_page()
 
 
 def write_textfile(directory: str, text: str) -> None:
@@ -77,22 +81,22 @@ def write_textfile(directory: str, text: str) -> None:
         raise
 
 
-def _textfile(directory: str, every_s: float | None, get: Callable[[], tuple[bool, str]]) -> int:
+def _export_textfile(directory: str, every_s: float | None, get_page: Callable[[], tuple[bool, str]]) -> int:
     while True:
-        began = time.monotonic()
-        running, text = get()
+        start_s = time.monotonic()
+        running, text = get_page()
         code = OK if running else NOT_RUNNING
         try:
             write_textfile(directory, text)
         except OSError as error:
-            say(f"cannot write into {directory}: {error.strerror}", ok=False)
+            print_line(f"cannot write into {directory}: {error.strerror}", ok=False)
             code = DEGRADED
         if every_s is None:
             return code
-        time.sleep(max(0.1, every_s - (time.monotonic() - began)))
+        time.sleep(max(0.1, every_s - (time.monotonic() - start_s)))
 
 
-def _address(text: str) -> tuple[str, int]:
+def _parse_listen_address(text: str) -> tuple[str, int]:
     host, colon, port = text.rpartition(":")
     if not colon or not port.isdigit() or not 0 <= int(port) <= 65535:
         raise argparse.ArgumentTypeError(f"'{text}' is not ADDRESS:PORT, as in 127.0.0.1:9694 or [::1]:9694")

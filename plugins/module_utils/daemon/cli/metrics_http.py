@@ -1,7 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""``metrics --listen``: one page over HTTP. Without TLS and without passwords: bind it to an address that only your
-monitoring reaches."""
+"""``metrics --listen``: serves the metrics page over HTTP.
+
+There is no TLS and no password. Bind it to an address that only your monitoring can reach.
+"""
 
 from __future__ import annotations
 
@@ -12,19 +14,19 @@ from typing import Any, Callable
 
 from ..control.exposition import CONTENT_TYPE
 from .main import DEGRADED, OK
-from .output import say
+from .output import print_line
 
-#: A client that says nothing for this long is left (seconds).
-PATIENCE_S = 5.0
+#: A client that sends nothing for this long is disconnected (seconds).
+CLIENT_TIMEOUT_S = 5.0
 MAX_CLIENTS = 16
 
 
-def serve(address: tuple[str, int], page: Callable[[], str]) -> int:
-    """Serve until interrupted; 1 if the address cannot be bound."""
+def serve(address: tuple[str, int], get_page: Callable[[], str]) -> int:
+    """Serve the metrics until interrupted. Return 0, or 1 if the address cannot be bound."""
     try:
-        server = make_server(address, page)
+        server = make_server(address, get_page)
     except OSError as error:
-        say(f"cannot listen on {address[0]}:{address[1]}: {error.strerror or error}", ok=False)
+        print_line(f"cannot listen on {address[0]}:{address[1]}: {error.strerror or error}", ok=False)
         return DEGRADED
     with server:
         try:
@@ -34,18 +36,18 @@ def serve(address: tuple[str, int], page: Callable[[], str]) -> int:
     return OK
 
 
-def make_server(address: tuple[str, int], page: Callable[[], str]) -> http.server.HTTPServer:
-    """A server that is bound and listens. Raises OSError."""
+def make_server(address: tuple[str, int], get_page: Callable[[], str]) -> http.server.HTTPServer:
+    """Create a listening HTTP server for ``/metrics``. Raises OSError."""
 
     class Handler(http.server.BaseHTTPRequestHandler):
-        timeout = PATIENCE_S
+        timeout = CLIENT_TIMEOUT_S
         server_version, sys_version = "heartbeat", ""
 
         def do_GET(self) -> None:
             if self.path.split("?", 1)[0] != "/metrics":
                 self.send_error(404, "only /metrics is served here")
                 return
-            content = page().encode()
+            content = get_page().encode()
             self.send_response(200)
             self.send_header("Content-Type", CONTENT_TYPE)
             self.send_header("Content-Length", str(len(content)))
@@ -53,7 +55,7 @@ def make_server(address: tuple[str, int], page: Callable[[], str]) -> http.serve
             self.wfile.write(content)
 
         def log_message(self, format: str, *args: object) -> None:
-            """Scrapes are not worth a line each."""
+            """Suppress the log line for each request."""
 
     slots = threading.BoundedSemaphore(MAX_CLIENTS)
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""``migrate``: the configuration as variables for something bigger, and what becomes of every line. Changes nothing."""
+"""``hbctl migrate``: prints the configuration as variables of the role pacemaker. Changes nothing."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from ..config.load import CONFIG_DIRECTORY, HA_CF, HARESOURCES
 from ..config.resolve import RESOURCE_D
 from ..config.text import decode
 from ..migrate.conversion import Conversion
-from ..migrate.pacemaker import convert
-from ..migrate.yaml_text import document
+from ..migrate.pacemaker import convert_files
+from ..migrate.yaml_text import format_document
 
 OK, BAD_CONFIGURATION = 0, 6
-TARGETS = {"pacemaker": convert}
+TARGETS = {"pacemaker": convert_files}
 SCHEMA_VERSION = 1
 
 
@@ -28,19 +28,19 @@ def add_parser(subparsers: Any) -> None:
     parser = subparsers.add_parser(
         "migrate",
         help="turn ha.cf and haresources into variables of another role",
-        description="Print the configuration as variables of the role pacemaker, with the fate of every line: kept, "
+        description="Print the configuration as variables of the role pacemaker, with the result for each line: kept, "
         "mapped or dropped, and why. Reads two files and changes nothing. Exit code 6 if they are not valid.",
     )
-    parser.add_argument("--to", required=True, choices=sorted(TARGETS), help="what to go to")
+    parser.add_argument("--to", required=True, choices=sorted(TARGETS), help="the role to convert for")
     parser.add_argument(
         "--config-dir", default=CONFIG_DIRECTORY, metavar="DIR", help="where the files are (default: %(default)s)"
     )
-    parser.add_argument("--json", action="store_true", help="print variables and fates as one JSON object")
+    parser.add_argument("--json", action="store_true", help="print variables and results as one JSON object")
     parser.set_defaults(func=run)
 
 
 def run(args: argparse.Namespace) -> int:
-    """0: converted, 6: the files are not valid."""
+    """Convert the files and print the result. Return the exit code: 0, or 6 if the files are invalid."""
     texts = []
     for name in (HA_CF, HARESOURCES):
         path = os.path.join(args.config_dir, name)
@@ -57,22 +57,22 @@ def run(args: argparse.Namespace) -> int:
         sys.stderr.write(f"{os.path.join(args.config_dir, '')}{diagnostic}\n")
     if not conversion.variables:
         return BAD_CONFIGURATION
-    sys.stdout.write(as_json(conversion) if args.json else as_yaml(conversion, args.to))
+    sys.stdout.write(format_json(conversion) if args.json else format_yaml(conversion, args.to))
     return OK
 
 
-def as_json(found: Conversion) -> str:
+def format_json(conversion: Conversion) -> str:
     """The conversion as JSON, schema version 1."""
-    told = {
+    report = {
         "schema_version": SCHEMA_VERSION,
-        "variables": found.variables,
-        "fates": [fate.as_dict() for fate in found.fates],
+        "variables": conversion.variables,
+        "fates": [result.to_json() for result in conversion.lines],
     }
-    return json.dumps(told, ensure_ascii=True) + "\n"
+    return json.dumps(report, ensure_ascii=True) + "\n"
 
 
-def as_yaml(found: Conversion, target: str) -> str:
-    """The variables as a file to review, with the fates as comments above them."""
+def format_yaml(conversion: Conversion, target: str) -> str:
+    """Return the variables as a YAML file, with the result for each line in comments above them."""
     comments = [
         f"Variables of the role {target}, made from ha.cf and haresources: to be reviewed before they are used.",
         "",
@@ -80,8 +80,8 @@ def as_yaml(found: Conversion, target: str) -> str:
         "refuses to start without it: declare pacemaker_fence_devices (or say pacemaker_without_fencing, in words).",
         "",
     ]
-    left = [fate for fate in found.fates if fate.is_open]
-    if left:
-        comments += ["Left to do:", *(f"  {fate.sentence()}" for fate in left), ""]
-    comments += ["What became of every line:", *(f"  {fate.sentence()}" for fate in found.fates)]
-    return document(found.variables, comments)
+    manual_steps = [result for result in conversion.lines if result.needs_action]
+    if manual_steps:
+        comments += ["Left to do:", *(f"  {result.format_line()}" for result in manual_steps), ""]
+    comments += ["What became of every line:", *(f"  {result.format_line()}" for result in conversion.lines)]
+    return format_document(conversion.variables, comments)

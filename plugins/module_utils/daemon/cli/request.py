@@ -7,15 +7,17 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ..control.client import RUNTIME_DIRECTORY, NotRunning, ask
+from ..control.client import RUNTIME_DIRECTORY, NotRunning, send_request
 from ..control.protocol import SCOPES
 from .main import CONFIGURATION, DEGRADED, NOT_RUNNING, OK
-from .output import say
+from .output import print_line
 
 if TYPE_CHECKING:
     import argparse
 
-_WHAT = "all, local (this node's own groups), foreign (the peer's), failback (foreign), or a group (address or key)"
+_SCOPE_HELP = (
+    "all, local (this node's own groups), foreign (the peer's), failback (foreign), or a group (address or key)"
+)
 _TIMEOUTS_S = {"standby": 130.0, "takeover": 130.0, "reload": 30.0}
 _DEFAULT_TIMEOUT_S = 5.0
 
@@ -24,23 +26,23 @@ def add_parser(subparsers: Any) -> None:
     """Register the commands."""
     moves = {"standby": "give groups to the peer", "takeover": "get groups from the peer"}
     others = {
-        "confirm-off": "say that a silent node is off, when it could not be fenced",
-        "pause": "restart, move and stop no service because of its status, on all nodes",
-        "resume": "end the pause",
+        "confirm-off": "confirm that a silent node is off, when it could not be fenced",
+        "pause": "pause the recovery of services on all nodes: no restart, move or stop because of their status",
+        "resume": "resume the recovery of services",
         "cleanup": "forget the failures of services on this node, so that their groups may come here again",
-        "reload": "read the configuration anew; nothing that is still configured moves",
-        "notify": "try the notification hooks",
+        "reload": "read the configuration again; groups that are still configured do not move",
+        "notify": "test the notification hooks",
     }
-    descriptions = {name: f"{text.capitalize()}: {_WHAT}." for name, text in moves.items()}
+    descriptions = {name: f"{text.capitalize()}: {_SCOPE_HELP}." for name, text in moves.items()}
     descriptions["confirm-off"] = (
-        "What a silent node held is taken when it has been reset by a fence device. If that fails, look at the machine:"
-        " when it is off for certain, say so with this command. If it still runs, two nodes hold one address."
+        "The groups of a silent node are taken after a fence device has reset it. If that fails, check the machine."
+        " Use this command only if it is certainly off. If it still runs, two nodes will hold one address."
     )
-    descriptions["notify"] = "Make a test event, of which every hook is told."
+    descriptions["notify"] = "Send a test event to every hook."
     for name, text in {**moves, **others}.items():
         parser = subparsers.add_parser(name, help=text, description=descriptions.get(name))
         if name in moves:
-            parser.add_argument("what", nargs="?", default="all", metavar="WHAT", help=f"{_WHAT}; default: all")
+            parser.add_argument("what", nargs="?", default="all", metavar="WHAT", help=f"{_SCOPE_HELP}; default: all")
             parser.add_argument("--timeout", type=float, metavar="SECONDS", help="default: %(default)s")
         if name == "confirm-off":
             parser.add_argument("node", metavar="NODE", help="its name in ha.cf")
@@ -49,24 +51,24 @@ def add_parser(subparsers: Any) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    """0 done, 1 refused, 3 not running, 6 the new configuration has errors (all of them on stderr)."""
+    """Send the request and print the reply. Return 0 (done), 1 (refused), 3 (not running) or 6 (reload has errors)."""
     request: dict[str, Any] = {"command": args.command}
     if "node" in args:
         request["node"] = args.node
     if "what" in args:
-        known = args.what in SCOPES and args.what != "group"
-        request.update({"scope": args.what} if known else {"scope": "group", "key": args.what})
+        is_scope = args.what in SCOPES and args.what != "group"
+        request.update({"scope": args.what} if is_scope else {"scope": "group", "key": args.what})
     try:
-        answer = ask(request, args.runtime_dir, args.timeout)
+        reply = send_request(request, args.runtime_dir, args.timeout)
     except NotRunning as error:
-        say(str(error), ok=False)
+        print_line(str(error), ok=False)
         return NOT_RUNNING
     except OSError as error:
-        say(str(error), ok=False)
+        print_line(str(error), ok=False)
         return DEGRADED
-    for line in answer.get("diagnostics", []):
-        say(str(line), ok=False)
-    say(str(answer.get("text", "")), ok=bool(answer.get("ok")))
-    if answer.get("ok"):
+    for line in reply.get("diagnostics", []):
+        print_line(str(line), ok=False)
+    print_line(str(reply.get("text", "")), ok=bool(reply.get("ok")))
+    if reply.get("ok"):
         return OK
     return CONFIGURATION if args.command == "reload" else DEGRADED

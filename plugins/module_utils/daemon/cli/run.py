@@ -10,23 +10,23 @@ import secrets
 import time
 from typing import TYPE_CHECKING, Any
 
-from ..config.load import CONFIG_DIRECTORY, local_node_name
+from ..config.load import CONFIG_DIRECTORY, read_node_name
 from ..control.client import RUNTIME_DIRECTORY
 from ..control.protocol import SOCKET_NAME
-from ..daemon import Daemon, Start, StartError
+from ..daemon import Daemon, StartError, StartParams
 from ..host.clock import now_ns, wall_s
-from ..host.loading import load
 from ..host.loop import Loop
-from ..host.net.cleanup import sweep_marked_addresses
+from ..host.net.deletion import delete_marked_addresses
+from ..host.process.loading import load_node_config
 from ..host.process.logs import Log
 from ..host.process.worker_client import WorkerClient
 from ..host.sdnotify import Notifier
-from ..host.state import AlreadyRunning, Lock, load_services, make_directories, next_generation, node_uuid
+from ..host.state import AlreadyRunning, Lock, advance_generation, load_or_create_uuid, load_services, make_directories
 from ..protocol.effects import Level
-from ..protocol.reasons import sentence
+from ..protocol.reasons import format_reason
 from ..wire.envelope import Identity
 from .main import CONFIGURATION, DEGRADED, OK
-from .output import say
+from .output import print_line
 
 if TYPE_CHECKING:
     import argparse
@@ -34,8 +34,9 @@ if TYPE_CHECKING:
     from ..config.model import Settings
 
 STATE_DIRECTORY = "/var/lib/heartbeat"
-#: A supervisor starts us again at once, which is right after a crash; what is wrong with a file takes longer to mend.
-MENDING_S = 2.0
+#: The delay before the exit after a configuration error. systemd restarts the daemon at once, which is right after a
+#: crash. But fixing a file takes longer.
+RETRY_DELAY_S = 2.0
 
 
 def add_parser(subparsers: Any) -> None:
@@ -43,7 +44,7 @@ def add_parser(subparsers: Any) -> None:
     parser = subparsers.add_parser(
         "run",
         help="run the daemon in the foreground",
-        description="SIGTERM hands over and ends, SIGHUP reads the configuration anew, SIGUSR1 and SIGUSR2 change"
+        description="SIGTERM hands over and ends, SIGHUP reads the configuration again, SIGUSR1 and SIGUSR2 change"
         " the debug level.",
     )
     parser.add_argument("--config-dir", default=CONFIG_DIRECTORY, metavar="DIR", help="default: %(default)s")
@@ -54,85 +55,93 @@ def add_parser(subparsers: Any) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    """0: ended as asked, 1: cannot run here or a service would not stop, 6: the configuration has errors."""
+    """Run the daemon. Return 0 after a clean stop, 1 if it cannot start or stop a service, 6 for configuration
+    errors.
+    """
     notifier = Notifier()
-    name = (args.node_name or local_node_name(args.config_dir)).lower()
-    loaded = load(args.config_dir, name)
+    name = (args.node_name or read_node_name(args.config_dir)).lower()
+    loaded = load_node_config(args.config_dir, name)
     for diagnostic in loaded.result.diagnostics:
-        say(str(diagnostic), ok=False)
+        print_line(str(diagnostic), ok=False)
     configuration = loaded.result.configuration
     if configuration is None:
-        _cannot_serve(args.runtime_dir, name, notifier)
+        _clean_up_after_failed_start(args.runtime_dir, name, notifier)
         return CONFIGURATION
-    worker = WorkerClient(load)
-    log = Log(lambda: worker.log_socket, now_ns, sentence)
+    worker = WorkerClient(load_node_config)
+    log = Log(lambda: worker.log_socket, now_ns, format_reason)
     log.configure(configuration.settings.logging, os.getpid())
-    refused = False
+    start_failed = False
     try:
         make_directories([args.runtime_dir])
-        with contextlib.suppress(OSError):  # what cannot be saved is said, and keeps nobody from serving
+        with contextlib.suppress(OSError):  # reported later; the node can serve without state files
             make_directories([args.state_dir])
         lock = Lock(os.path.join(args.runtime_dir, "lock"), name)
-        identity, unsaved = _identity(args.state_dir, name, configuration.settings, log)
+        identity, state_errors = _load_identity(args.state_dir, name, configuration.settings, log)
         loop = Loop()
         worker.attach(loop)
-        start = Start(args.config_dir, args.state_dir, identity, configuration, loaded, args.runtime_dir, unsaved)
+        start = StartParams(
+            args.config_dir, args.state_dir, identity, configuration, loaded, args.runtime_dir, state_errors
+        )
         try:
             daemon = Daemon(start, loop=loop, worker=worker, log=log, notifier=notifier)
         except StartError:
             lock.release()
-            refused = True
+            start_failed = True
             raise
         else:
             is_clean = daemon.run(os.path.join(args.runtime_dir, SOCKET_NAME))
         lock.release()
     except (AlreadyRunning, StartError, OSError) as error:
-        plain = f"{error.filename}: {error.strerror}" if isinstance(error, OSError) and error.filename else str(error)
-        for line in plain.splitlines():
-            say(f"heartbeat: {line}", ok=False)
-        if refused:
-            _cannot_serve(args.runtime_dir, name, notifier)
+        message = f"{error.filename}: {error.strerror}" if isinstance(error, OSError) and error.filename else str(error)
+        for line in message.splitlines():
+            print_line(f"heartbeat: {line}", ok=False)
+        if start_failed:
+            _clean_up_after_failed_start(args.runtime_dir, name, notifier)
         return DEGRADED
     finally:
         worker.close()
     return OK if is_clean else DEGRADED
 
 
-def _cannot_serve(runtime_directory: str, name: str, notifier: Notifier) -> None:
-    """What a crash has left here is taken down, because a peer holds it by now, or will after its dead time, and two
-    nodes must not. Not while another daemon runs here: then it is that one's. And not the addresses of a
-    service that still runs here: no peer takes its group while this machine answers."""
+def _clean_up_after_failed_start(runtime_directory: str, name: str, notifier: Notifier) -> None:
+    """Remove the VIPs that a crash has left here, because a peer holds them now or will soon.
+
+    Nothing is removed while another daemon runs here. The addresses of services that still run stay too: no peer
+    takes their group while this machine answers. Under systemd, wait a moment to slow down the restarts.
+    """
     try:
         make_directories([runtime_directory])
         lock = Lock(os.path.join(runtime_directory, "lock"), name)
     except (AlreadyRunning, OSError):
         return
     try:
-        gone = sweep_marked_addresses(keep=load_services(runtime_directory).addresses)
+        removed = delete_marked_addresses(keep=load_services(runtime_directory).addresses)
     except OSError as error:
-        say(f"heartbeat: what a crash may have left here cannot be removed: {error.strerror or error}", ok=False)
+        print_line(f"heartbeat: cannot remove VIPs left by a crash: {error.strerror or error}", ok=False)
     else:
-        if gone:
-            say(f"heartbeat: removed {', '.join(gone)}, left here by a crash: this node cannot serve now", ok=False)
+        if removed:
+            print_line(
+                f"heartbeat: removed {', '.join(removed)}, left here by a crash: this node cannot serve now", ok=False
+            )
     finally:
         lock.release()
-    if notifier.wanted:
-        notifier.status("cannot run with this configuration, see the log; it is tried again")
-        time.sleep(MENDING_S)
+    if notifier.is_enabled:
+        notifier.send_status("cannot run with this configuration, see the log; it is tried again")
+        time.sleep(RETRY_DELAY_S)
 
 
-def _identity(directory: str, name: str, settings: Settings, log: Log) -> tuple[Identity, tuple[str, ...]]:
-    """Who this node is, and what could not be saved."""
+def _load_identity(directory: str, name: str, settings: Settings, log: Log) -> tuple[Identity, tuple[str, ...]]:
+    """Return this node's name, uuid and generation, and the errors from their state files."""
     if not os.path.exists(os.path.join(directory, "hb_generation")):
         clock = time.strftime("%Y-%m-%d %H:%M", time.gmtime(wall_s()))
         log.emit(Level.NOTICE, "state-new", {"directory": directory, "clock": clock})
-    uuid, uuid_problem = node_uuid(directory, settings.uuidfrom, name, secrets.token_bytes(16))
-    leap = secrets.randbelow(1000) + 1
-    generation, generation_problem = next_generation(directory, settings.hbgenmethod, wall_s(), leap)
+    uuid, uuid_problem = load_or_create_uuid(directory, settings.uuidfrom, name, secrets.token_bytes(16))
+    fallback_step = secrets.randbelow(1000) + 1
+    generation, generation_problem = advance_generation(directory, settings.hbgenmethod, wall_s(), fallback_step)
     if generation_problem is not None or settings.hbgenmethod == "time":
         time.sleep(1)
-    found = [problem for problem in (uuid_problem, generation_problem) if problem is not None]
-    problems = tuple(f"{problem}. Mend that before heartbeat starts again" for problem in found)
+    errors = [problem for problem in (uuid_problem, generation_problem) if problem is not None]
+    problems = tuple(f"{problem}. Fix that before heartbeat starts again" for problem in errors)
     for problem in problems:
         log.emit(Level.ERROR, "state-file", {"detail": problem})
     return Identity(name, uuid, generation), problems

@@ -18,14 +18,14 @@ from ..config.diagnostics import Severity
 from ..config.load import CONFIG_DIRECTORY, load_directory
 from ..config.model import Configuration
 from ..protocol.clock import MS, SECOND
-from ..simulator.campaign import play, shrink, storm, timeline
-from ..simulator.faults import Fault, Schedule, Step, cold_start
+from ..simulator.campaign import format_timeline, plan_random_faults, run_plan, shrink
+from ..simulator.faults import Fault, Schedule, Step, schedule_cold_start
 from ..simulator.oracle import Oracle, Violation
 from ..simulator.world import World
 
 OK, FAILED, USAGE, BAD_CONFIGURATION = 0, 1, 2, 6
 
-_SPAN = re.compile(r"(\d+(?:\.\d+)?)(ms|s)?")
+_DURATION = re.compile(r"(\d+(?:\.\d+)?)(ms|s)?")
 
 
 def add_parser(subparsers: Any) -> None:
@@ -33,8 +33,8 @@ def add_parser(subparsers: Any) -> None:
     parser = subparsers.add_parser(
         "simulate",
         help="play faults on a virtual clock with your own configuration",
-        description="Play faults on a virtual clock with your own configuration. Exit code 0 if nothing went wrong "
-        "that must not, 1 if something did, 6 if the configuration has errors.",
+        description="Play faults on a virtual clock with your own configuration. Exit code 0 if no rule was "
+        "violated, 1 if one was, 6 if the configuration has errors.",
     )
     parser.add_argument("--config-dir", default=CONFIG_DIRECTORY, metavar="DIR", help="default: %(default)s")
     parser.add_argument("--seed", type=int, default=1, metavar="N", help="the same seed plays the same run")
@@ -45,101 +45,107 @@ def add_parser(subparsers: Any) -> None:
     fault.add_argument("--stop", metavar="NODE", help="stop this node cleanly and print what follows")
     fault.add_argument("--freeze", metavar="NODE", help="pause this node for three dead times and print what follows")
     parser.add_argument(
-        "--at", type=_span, default=3 * SECOND, metavar="TIME", help="when, after all is up; default: 3s"
+        "--at",
+        type=_parse_duration,
+        default=3 * SECOND,
+        metavar="TIME",
+        help="time of the fault after the start-up; default: 3s",
     )
-    parser.add_argument("--loss", type=_percent, default=0, metavar="PERCENT", help="lost datagrams (e.g. 10%%)")
+    parser.add_argument("--loss", type=_parse_percent, default=0, metavar="PERCENT", help="lost datagrams (e.g. 10%%)")
     parser.set_defaults(func=run)
 
 
 def run(args: argparse.Namespace) -> int:
-    """0: nothing went wrong, 1: something did, 6: the configuration has errors."""
-    configuration = _configuration(args.config_dir)
+    """Run the simulation. Return 0 if no rule was violated, 1 if one was, and 6 if the configuration has errors."""
+    configuration = _load_configuration(args.config_dir)
     if configuration is None:
         return BAD_CONFIGURATION
     for option, kind in (("kill", "power-off"), ("stop", "stop"), ("freeze", "freeze")):
         node = getattr(args, option)
         if node is not None:
             if node not in configuration.settings.nodes:
-                _write(sys.stderr, f"{node} is not a node of ha.cf: {', '.join(configuration.settings.nodes)}")
+                _write_line(sys.stderr, f"{node} is not a node of ha.cf: {', '.join(configuration.settings.nodes)}")
                 return USAGE
             pause = 3 * configuration.settings.deadtime_ms if kind == "freeze" else 0
-            return _predict(configuration, Fault(kind, (node,), pause), args)
-    return _campaign(configuration, args)
+            return _simulate_fault(configuration, Fault(kind, (node,), pause), args)
+    return _run_campaign(configuration, args)
 
 
-def _configuration(directory: str) -> Configuration | None:
-    """Read the three files; the simulation is the same for every node, so the first one's eyes will do."""
+def _load_configuration(directory: str) -> Configuration | None:
+    """Load the configuration and print its errors. It is the same for every simulated node."""
     result = load_directory(directory, None, node_severity=Severity.WARNING)
     for diagnostic in result.errors():
-        _write(sys.stderr, str(diagnostic))
+        _write_line(sys.stderr, str(diagnostic))
     return result.configuration
 
 
-def _predict(configuration: Configuration, fault: Fault, args: argparse.Namespace) -> int:
-    """Cold start of everybody, the fault, and time to react."""
+def _simulate_fault(configuration: Configuration, fault: Fault, args: argparse.Namespace) -> int:
+    """Simulate a cold start of all nodes and then one fault. Print the timeline and return the exit code."""
     settings = configuration.settings
     rng = Random(f"predict {args.seed}")
     oracle = Oracle(settings)
     world = World(configuration, rng, wire=args.wire, watcher=oracle)
-    up = settings.initdead_ms * MS + 12 * SECOND
+    ready_ns = settings.initdead_ms * MS + 12 * SECOND
     schedule: Schedule = (
-        *cold_start(settings.nodes, rng, settings.keepalive_ms * MS),
-        Step(up, Fault("loss", (), args.loss)),
-        Step(up + args.at, fault),
+        *schedule_cold_start(settings.nodes, rng, settings.keepalive_ms * MS),
+        Step(ready_ns, Fault("loss", (), args.loss)),
+        Step(ready_ns + args.at, fault),
     )
     for step in schedule:
-        world.at(step.at_ns, _strike(world, step.fault))
+        world.call_at(step.at_ns, _build_fault_callback(world, step.fault))
     violation = ""
     try:
-        world.run_until(up + args.at + (settings.deadtime_ms * 5 + settings.keepalive_ms * 5) * MS + 5 * SECOND)
+        world.run_until(ready_ns + args.at + (settings.deadtime_ms * 5 + settings.keepalive_ms * 5) * MS + 5 * SECOND)
     except Violation as error:
         violation = str(error)
-    _write(sys.stdout, timeline(line for line in world.lines if line.at_ns >= up or line.machine == "*"))
+    _write_line(
+        sys.stdout, format_timeline(line for line in world.lines if line.at_ns >= ready_ns or line.machine == "*")
+    )
     for group in configuration.groups:
-        moves = " -> ".join(oracle.moves.get(group.key, ())) or "nobody"
-        now = ", ".join(world.holders(group.key)) or "nobody"
-        _write(sys.stdout, f"{group.key}: {moves}; in the end on {now}")
+        moves = " -> ".join(oracle.moves.get(group.key, ())) or "no node"
+        holders = ", ".join(world.holders(group.key)) or "no node"
+        _write_line(sys.stdout, f"{group.key}: {moves}; in the end on {holders}")
     if violation:
-        _write(sys.stdout, f"VIOLATION: {violation}")
+        _write_line(sys.stdout, f"VIOLATION: {violation}")
     return FAILED if violation else OK
 
 
-def _campaign(configuration: Configuration, args: argparse.Namespace) -> int:
-    """Random schedules, each from its own seed."""
+def _run_campaign(configuration: Configuration, args: argparse.Namespace) -> int:
+    """Simulate random fault schedules, each with its own seed. Print the first failure and return the exit code."""
     events = 0
     for seed in range(args.seed, args.seed + args.schedules):
-        outcome = play(storm(configuration, seed, wire=args.wire))
+        outcome = run_plan(plan_random_faults(configuration, seed, wire=args.wire))
         events += outcome.events
         if outcome.violation is not None:
             smallest = shrink(outcome)
-            _write(sys.stdout, f"seed {seed}: {smallest.violation}")
-            _write(sys.stdout, "the smallest schedule that still fails:")
+            _write_line(sys.stdout, f"seed {seed}: {smallest.violation}")
+            _write_line(sys.stdout, "the smallest schedule that still fails:")
             for step in smallest.plan.schedule:
-                _write(sys.stdout, f"{step.at_ns / SECOND:10.4f}  {step.fault}")
-            _write(sys.stdout, "what happened:")
-            _write(sys.stdout, timeline(smallest.lines))
+                _write_line(sys.stdout, f"{step.at_ns / SECOND:10.4f}  {step.fault}")
+            _write_line(sys.stdout, "what happened:")
+            _write_line(sys.stdout, format_timeline(smallest.lines))
             return FAILED
-    _write(sys.stdout, f"{args.schedules} schedules, {events} events: all well")
+    _write_line(sys.stdout, f"{args.schedules} schedules, {events} events: no violations")
     return OK
 
 
-def _strike(world: World, fault: Fault) -> Any:
-    return lambda: fault.strike(world)
+def _build_fault_callback(world: World, fault: Fault) -> Any:
+    return lambda: fault.inject(world)
 
 
-def _span(text: str) -> int:
-    found = _SPAN.fullmatch(text)
-    if not found:
-        raise argparse.ArgumentTypeError(f"not a time: {text} (e.g. 3s or 250ms)")
-    return int(float(found[1]) * (MS if found[2] == "ms" else SECOND))
+def _parse_duration(text: str) -> int:
+    match = _DURATION.fullmatch(text)
+    if not match:
+        raise argparse.ArgumentTypeError(f"invalid time: {text} (e.g. 3s or 250ms)")
+    return int(float(match[1]) * (MS if match[2] == "ms" else SECOND))
 
 
-def _percent(text: str) -> int:
+def _parse_percent(text: str) -> int:
     number = text[:-1] if text.endswith("%") else text
     if not number.isdigit() or int(number) > 100:
-        raise argparse.ArgumentTypeError(f"not a percentage: {text}")
+        raise argparse.ArgumentTypeError(f"invalid percentage: {text} (use 0 to 100)")
     return int(number)
 
 
-def _write(stream: Any, text: str) -> None:
+def _write_line(stream: Any, text: str) -> None:
     stream.write(text + "\n")

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""``status``: who holds what, who is heard, and since when - at a glance, as JSON, or again and again."""
+"""``status``: shows groups, peers and problems as a table or as JSON, once or repeatedly."""
 
 from __future__ import annotations
 
@@ -9,16 +9,16 @@ import sys
 import time
 from typing import TYPE_CHECKING, Any
 
-from ..control.client import RUNTIME_DIRECTORY, NotRunning, ask
+from ..control.client import RUNTIME_DIRECTORY, NotRunning, send_request
 from .main import CONFLICT, DEGRADED, NOT_RUNNING, OK
-from .output import say
+from .output import print_line
 
 if TYPE_CHECKING:
     import argparse
     from collections.abc import Sequence
 
 _ALIVE = ("active",)
-_GROUP_HEADS = ("GROUP", "HOLDER", "STATE HERE", "SINCE", "PREFERRED", "ADDRESSES")
+_GROUP_HEADERS = ("GROUP", "HOLDER", "STATE HERE", "SINCE", "PREFERRED", "ADDRESSES")
 _BAD_STATES = ("failed", "stuck")
 
 
@@ -26,7 +26,7 @@ def add_parser(subparsers: Any) -> None:
     """Register the command."""
     parser = subparsers.add_parser(
         "status",
-        help="show who holds what",
+        help="show groups, peers and problems",
         description="Exit code 0: every group is served by one node and could move; 1: not so, and a line that"
         " begins with 'problem:' says why; 3: not running; 4: two machines have one address or one service.",
     )
@@ -39,41 +39,41 @@ def add_parser(subparsers: Any) -> None:
 def run(args: argparse.Namespace) -> int:
     """Print once, or until interrupted; returns the last exit code."""
     while True:
-        code = _once(args)
+        code = _print_status(args)
         if args.watch is None:
             return code
         time.sleep(max(0.1, args.watch))
 
 
-def _once(args: argparse.Namespace) -> int:
+def _print_status(args: argparse.Namespace) -> int:
     clear = "\x1b[H\x1b[J" if args.watch is not None and not args.json and sys.stdout.isatty() else ""
     try:
-        report = ask({"command": "status"}, args.runtime_dir)
+        report = send_request({"command": "status"}, args.runtime_dir)
     except NotRunning as error:
         if args.json:
-            say(json.dumps({"schema_version": 1, "state": "stopped"}))
+            print_line(json.dumps({"schema_version": 1, "state": "stopped"}))
         else:
-            say(f"{clear}{error}", ok=False)
+            print_line(f"{clear}{error}", ok=False)
         return NOT_RUNNING
     except OSError as error:
-        say(str(error), ok=False)
+        print_line(str(error), ok=False)
         return DEGRADED
-    say(json.dumps(report) if args.json else clear + table(report))
-    return judge(report)
+    print_line(json.dumps(report) if args.json else clear + format_report(report))
+    return compute_exit_code(report)
 
 
-def judge(report: dict[str, Any]) -> int:
-    """The exit code that a report deserves."""
+def compute_exit_code(report: dict[str, Any]) -> int:
+    """Return the exit code for a status report: healthy, degraded or conflict."""
     problems = report.get("problems")
     if problems is None:
-        return _judge_older_daemon(report)
+        return _compute_legacy_exit_code(report)
     if any(problem["conflict"] for problem in problems):
         return CONFLICT
     return DEGRADED if problems else OK
 
 
-def _judge_older_daemon(report: dict[str, Any]) -> int:
-    """During an upgrade, the running daemon may be older than this program and list no problems."""
+def _compute_legacy_exit_code(report: dict[str, Any]) -> int:
+    """Return the exit code for a report without a problem list. An older daemon sends that during an upgrade."""
     groups = report["groups"]
     if any(len(group.get("holders", ())) > 1 for group in groups):
         return CONFLICT
@@ -81,17 +81,21 @@ def _judge_older_daemon(report: dict[str, Any]) -> int:
     if any(item["conflict"] for item in duplicates):
         return CONFLICT
     held = all(group["holder"] is not None and group["state"] not in _BAD_STATES for group in groups)
-    alike = not duplicates and not report.get("differences")
+    is_consistent = not duplicates and not report.get("differences")
     healthy = (
-        held and alike and report["state"] == "active" and all(peer["state"] in _ALIVE for peer in report["peers"])
+        held
+        and is_consistent
+        and report["state"] == "active"
+        and all(peer["state"] in _ALIVE for peer in report["peers"])
     )
     return OK if healthy else DEGRADED
 
 
-def table(report: dict[str, Any]) -> str:
-    """The report for people."""
+def format_report(report: dict[str, Any]) -> str:
+    """Format the status report as text: tables of groups and peers, then problems and warnings."""
     head = (
-        f"{report['node']}: {report['state']}, up {_span(report['uptime_ms'])}, generation {report['generation']},"
+        f"{report['node']}: {report['state']}, up {_format_duration(report['uptime_ms'])}, "
+        f"generation {report['generation']},"
         f" dialect {report['dialect']}, resources {report['rscstatus']}, version {report['version']}"
     )
     groups = [
@@ -99,7 +103,7 @@ def table(report: dict[str, Any]) -> str:
             group["key"],
             group["holder"] or "nobody",
             group["state"],
-            _span(group["since_ms"]),
+            _format_duration(group["since_ms"]),
             group["preferred"],
             ", ".join(group["addresses"]),
             ", ".join(f"{service['name']} {service['state']}" for service in group.get("services", ())),
@@ -110,7 +114,7 @@ def table(report: dict[str, Any]) -> str:
         (
             peer["name"],
             peer["state"],
-            _heard(peer["last_heard_ms"]),
+            _format_last_heard(peer["last_heard_ms"]),
             f"{peer['dead_ms']} ms",
             " ".join(f"{link['name']}:{link['state']}" for link in peer["links"]) or "-",
             peer["dialect"],
@@ -120,12 +124,12 @@ def table(report: dict[str, Any]) -> str:
     peers += [(ping["name"], ping["state"], "-", "-", "ping node", "-") for ping in report["pings"]]
     parts = [
         head,
-        _columns((*_GROUP_HEADS, "SERVICES HERE" if any(row[-1] for row in groups) else ""), groups),
-        _columns(("PEER", "STATE", "HEARD", "DEAD AFTER", "LINKS", "DIALECT"), peers),
+        _format_columns((*_GROUP_HEADERS, "SERVICES HERE" if any(row[-1] for row in groups) else ""), groups),
+        _format_columns(("PEER", "STATE", "HEARD", "DEAD AFTER", "LINKS", "DIALECT"), peers),
     ]
     move = report.get("last_move")
     if move:
-        parts.append(f"last move, {_span(move['ago_ms'])} ago: {move['why']} [{move['code']}]")
+        parts.append(f"last move, {_format_duration(move['ago_ms'])} ago: {move['why']} [{move['code']}]")
     parts += [f"fencing: {item['why']}" for item in report.get("fencing", [])]
     parts += [f"duplicate address: {item['why']}" for item in report.get("duplicates", [])]
     parts += [f"files differ: {item['why']}" for item in report.get("differences", [])]
@@ -137,17 +141,17 @@ def table(report: dict[str, Any]) -> str:
     return "\n\n".join(parts)
 
 
-def _columns(heads: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
-    lines: list[Sequence[str]] = [heads, *rows]
-    widths = [max(len(line[column]) for line in lines) for column in range(len(heads))]
+def _format_columns(headers: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
+    lines: list[Sequence[str]] = [headers, *rows]
+    widths = [max(len(line[column]) for line in lines) for column in range(len(headers))]
     return "\n".join("  ".join(text.ljust(width) for text, width in zip(line, widths)).rstrip() for line in lines)
 
 
-def _heard(last_heard_ms: Any) -> str:
+def _format_last_heard(last_heard_ms: Any) -> str:
     return "never" if last_heard_ms is None else f"{last_heard_ms} ms ago"
 
 
-def _span(milliseconds: int) -> str:
+def _format_duration(milliseconds: int) -> str:
     seconds = milliseconds // 1000
     if seconds < 60:
         return f"{milliseconds / 1000:.1f} s"

@@ -10,7 +10,7 @@ from typing import Any
 
 from ..control.client import RUNTIME_DIRECTORY
 from . import tools
-from .output import say
+from .output import print_line
 from .tools.call import Call, Result
 
 #: tool -> module of the package tools. Only one is imported: monitoring calls cl_status often.
@@ -28,16 +28,16 @@ _MODULES = {
 def add_parser(subparsers: Any) -> None:
     """Register the command."""
     parser = subparsers.add_parser("tool", help="run a command of Linux-HA heartbeat, such as cl_status")
-    for name, folder in (("config", "/etc/ha.d"), ("runtime", RUNTIME_DIRECTORY), ("state", "/var/lib/heartbeat")):
-        parser.add_argument(f"--{name}-dir", default=folder, metavar="DIR", help="default: %(default)s")
-    parser.add_argument("--relayed", action="store_true", help="hb_addnode, hb_delnode: do not tell the other nodes")
+    for name, directory in (("config", "/etc/ha.d"), ("runtime", RUNTIME_DIRECTORY), ("state", "/var/lib/heartbeat")):
+        parser.add_argument(f"--{name}-dir", default=directory, metavar="DIR", help="default: %(default)s")
+    parser.add_argument("--relayed", action="store_true", help="hb_addnode, hb_delnode: do not notify other nodes")
     parser.add_argument("name", metavar="NAME", help=", ".join(_MODULES))
     parser.add_argument("arguments", nargs=argparse.REMAINDER, metavar="ARGUMENT")
     parser.set_defaults(func=run)
 
 
 def run(args: argparse.Namespace) -> int:
-    """The exit code is the tool's."""
+    """Run a Linux-HA tool, print its output and return its exit code."""
     call = Call(args.name, args.arguments, args.config_dir, args.runtime_dir, args.state_dir, args.relayed)
     module = importlib.import_module(f".{_MODULES.get(call.name, 'retired')}", tools.__name__)
     try:
@@ -45,7 +45,7 @@ def run(args: argparse.Namespace) -> int:
     except OSError as error:
         result = Result(1, message=f"{call.name}: {error}")
     if result.lines:
-        say("\n".join(result.lines))
+        print_line("\n".join(result.lines))
     if result.message:
-        say(result.message, ok=False)
+        print_line(result.message, ok=False)
     return result.code

@@ -1,15 +1,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""``version``: of this program, and with ``--daemon`` of the one that runs."""
+"""``version``: prints the version of this program, or with ``--daemon`` that of the running daemon."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
 from .. import __version__
-from ..control.client import RUNTIME_DIRECTORY, NotRunning, ask
+from ..control.client import RUNTIME_DIRECTORY, NotRunning, send_request
 from .main import DEGRADED, NOT_RUNNING, OK
-from .output import say
+from .output import print_line
 
 if TYPE_CHECKING:
     import argparse
@@ -24,16 +24,16 @@ def add_parser(subparsers: Any) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    """Print it."""
+    """Print the version and return the exit code."""
     if not args.daemon:
-        say(f"heartbeat (steadfast.ha) {__version__}")
+        print_line(f"heartbeat (steadfast.ha) {__version__}")
         return OK
     try:
-        say(str(ask({"command": "version"}, args.runtime_dir)["text"]))
+        print_line(str(send_request({"command": "version"}, args.runtime_dir)["text"]))
     except NotRunning as error:
-        say(str(error), ok=False)
+        print_line(str(error), ok=False)
         return NOT_RUNNING
     except OSError as error:
-        say(str(error), ok=False)
+        print_line(str(error), ok=False)
         return DEGRADED
     return OK

@@ -1,5 +1,5 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the operator wrote: ha.cf, authkeys and haresources as frozen dataclasses."""
+"""Parses and checks ha.cf, authkeys and haresources."""
 
 from __future__ import annotations

@@ -13,7 +13,7 @@ import re
 import stat
 from dataclasses import dataclass
 
-from .diagnostics import Diagnostic, Findings, Place, PlaceKey, listed, nearest, shown
+from .diagnostics import Diagnostic, Findings, Position, PositionKey, escape_word, find_nearest, join_with_or
 from .model import Key, KeyRing, Method
 from .text import BLANKS, PASTED_COMMENT, Word
 
@@ -28,11 +28,11 @@ _SHORT_KEY = 8
 
 @dataclass(frozen=True)
 class AuthKeys:
-    """What authkeys says; ``keyring`` is None after an error."""
+    """The parsed file. ``keyring`` is None after an error."""
 
     keyring: KeyRing | None
     diagnostics: tuple[Diagnostic, ...]
-    places: dict[PlaceKey, Place]
+    positions: dict[PositionKey, Position]
 
 
 def parse_authkeys(text: str, *, file: str = "authkeys", mode: int | None = None) -> AuthKeys:
@@ -46,11 +46,11 @@ def parse_authkeys(text: str, *, file: str = "authkeys", mode: int | None = None
         if not words or words[0].text.startswith("#"):
             continue
         if words[0].text.startswith("a"):
-            parser.auth(raw.strip(BLANKS), words)
+            parser.parse_auth_line(raw.strip(BLANKS), words)
         else:
-            parser.key(words)
-    keyring = parser.finish()
-    return AuthKeys(None if findings.failed else keyring, findings.result(), findings.places)
+            parser.parse_key_line(words)
+    keyring = parser.build_keyring()
+    return AuthKeys(None if findings.failed else keyring, findings.list_sorted(), findings.positions)
 
 
 def _check_mode(findings: Findings, mode: int) -> None:
@@ -72,17 +72,17 @@ class _Parser:
         self.announced: list[int] = []
         self.usable: list[int] = []
 
-    def auth(self, line: str, words: list[Word]) -> None:
-        """``auth NUMBER``; the C daemon takes every line that begins with ``a`` for one."""
+    def parse_auth_line(self, line: str, words: list[Word]) -> None:
+        """Parse ``auth NUMBER``. The C daemon treats every line that begins with ``a`` as such a line."""
         findings, first = self.findings, words[0]
         match = _AUTH.fullmatch(line)
         if match is None:
             hint = "a line that begins with 'a' must be 'auth' and a number"
-            findings.error(first, hint, "auth" if nearest(first.text, ["auth"]) else None, quote=False)
+            findings.error(first, hint, "auth" if find_nearest(first.text, ["auth"]) else None, quote=False)
             return
         number_word = words[1] if first.text == "auth" and len(words) > 1 else first
         number = match.group(1)
-        key_id = _key_id(number)
+        key_id = _parse_key_id(number)
         if key_id is None:
             message = f"auth needs the number of a key, 0 to {HIGHEST_ID}, as in 'auth 1'"
             findings.error(number_word, message, quote=False)
@@ -97,13 +97,13 @@ class _Parser:
         self.auth_word, self.active = number_word, key_id
         self.announced.append(key_id)
 
-    def key(self, words: list[Word]) -> None:
-        """``NUMBER METHOD [KEY]``"""
+    def parse_key_line(self, words: list[Word]) -> None:
+        """Parse ``NUMBER METHOD [KEY]``."""
         findings, first = self.findings, words[0]
-        key_id = _key_id(first.text)
+        key_id = _parse_key_id(first.text)
         if key_id is None:
             if first.text.isascii() and first.text.isdigit():
-                findings.error(first, f"key number {shown(first.text)} is out of range: 0 to {HIGHEST_ID}")
+                findings.error(first, f"key number {escape_word(first.text)} is out of range: 0 to {HIGHEST_ID}")
             elif first.text in METHODS:
                 findings.error(first, f"a key line begins with its number: '1 {first.text} …'")
             else:
@@ -113,35 +113,35 @@ class _Parser:
                 findings.error(first, message, quote=False)
             return
         if len(words) < 2:
-            findings.error(first, f"key {key_id} has no method: {listed(METHODS)}")
+            findings.error(first, f"key {key_id} has no method: {join_with_or(METHODS)}")
             return
-        method = self._method(words[1])
+        method = self._parse_method(words[1])
         if method is None:
             return
-        secret = self._secret(method, key_id, words)
+        secret = self._parse_secret(method, key_id, words)
         if secret is None:
             return
         if key_id in self.key_words:
             message = f"key {key_id} is given again; this line counts, not line {self.key_words[key_id].line}"
             findings.warning(first, message, quote=False)
         self.key_words[key_id] = words[1]
-        findings.mark(("key", str(key_id)), words[1])
+        findings.record_position(("key", str(key_id)), words[1])
         self.keys.append(Key(key_id, method, secret))
         if key_id in self.announced:
             self.usable.append(key_id)
 
-    def _method(self, word: Word) -> Method | None:
+    def _parse_method(self, word: Word) -> Method | None:
         if word.text in METHODS:
             return Method(word.text)
-        close = nearest(word.text, METHODS)
+        similar = find_nearest(word.text, METHODS)
         # Only a word that resembles a method is quoted: another one may be a key in the wrong column.
-        resembles = close is not None and len(word.text) <= _SHORT_KEY
-        name = f" '{shown(word.text)}'" if resembles else ""
+        resembles = similar is not None and len(word.text) <= _SHORT_KEY
+        name = f" '{escape_word(word.text)}'" if resembles else ""
         message = f"unknown method{name}: the methods are {', '.join(METHODS)}"
-        self.findings.error(word, message, close if resembles else None, quote=resembles)
+        self.findings.error(word, message, similar if resembles else None, quote=resembles)
         return None
 
-    def _secret(self, method: Method, key_id: int, words: list[Word]) -> bytes | None:
+    def _parse_secret(self, method: Method, key_id: int, words: list[Word]) -> bytes | None:
         findings = self.findings
         if method is Method.CRC:
             if len(words) > 2 and not words[2].text.startswith("//"):
@@ -161,15 +161,13 @@ class _Parser:
             message = f"ignored: the key is one word, what follows it does not count ({len(words) - 3} words)"
             findings.warning(words[3], message, quote=False)
         if secret.text in _SAMPLE_KEYS:
-            findings.warning(
-                secret, f"key {key_id} is the one of the public sample file: everybody knows it", quote=False
-            )
+            findings.warning(secret, f"key {key_id} is from the public sample file: use a secret key", quote=False)
         elif len(secret.text) < _SHORT_KEY:
             findings.warning(secret, f"key {key_id} is short: use at least 16 characters", quote=False)
         return secret.text.encode("ascii")
 
-    def finish(self) -> KeyRing | None:
-        """The keyring, after the checks that need the whole file."""
+    def build_keyring(self) -> KeyRing | None:
+        """Return the keyring, after the checks that need the whole file."""
         findings, active = self.findings, self.active
         if active is None or self.auth_word is None:
             if not findings.failed:
@@ -184,7 +182,7 @@ class _Parser:
         if active not in self.usable:
             findings.error(
                 self.auth_word,
-                f"auth key [{active}] not found: the auth line must stand before the key line that it names "
+                f"auth key [{active}] not found: the auth line must come before the key line that it names "
                 f"(line {self.key_words[active].line})",
                 quote=False,
             )
@@ -205,7 +203,7 @@ class _Parser:
             self.findings.warning(word, message)
 
 
-def _key_id(text: str) -> int | None:
+def _parse_key_id(text: str) -> int | None:
     if not re.fullmatch("[0-9]{1,9}", text) or int(text) > HIGHEST_ID:
         return None
     return int(text)

@@ -51,24 +51,24 @@ REMEDIES = {
 }
 
 
-def parameters(name: str, arguments: Sequence[str]) -> dict[str, str]:
+def build_ocf_parameters(name: str, arguments: Sequence[str]) -> dict[str, str]:
     """The agent's parameters for the arguments in haresources."""
-    values = _values(name, arguments)
+    values = _normalize_arguments(name, arguments)
     is_port = name == "WAS" and "".join(values).isdigit()
     return dict(zip(("port",) if is_port else SCRIPTS[name].keys, values))
 
 
-def instance(name: str, arguments: Sequence[str]) -> str:
-    """``OCF_RESOURCE_INSTANCE``."""
-    script, given = SCRIPTS[name], parameters(name, arguments)
+def build_instance_name(name: str, arguments: Sequence[str]) -> str:
+    """Return the value of ``OCF_RESOURCE_INSTANCE`` that the script would set."""
+    script, parameters = SCRIPTS[name], build_ocf_parameters(name, arguments)
     keys = ("informixserver",) if name == "ids" else script.keys[: script.in_instance]
-    return "_".join([name, *(given.get(key, "10" if name == "Delay" else "") for key in keys)])
+    return "_".join([name, *(parameters.get(key, "10" if name == "Delay" else "") for key in keys)])
 
 
-def wrong_usage(name: str, arguments: Sequence[str]) -> str:
-    """How the resource has to be written; empty if the number of arguments is right."""
+def check_argument_count(name: str, arguments: Sequence[str]) -> str:
+    """Return the script's usage line if the number of arguments is wrong, else an empty string."""
     script = SCRIPTS[name]
-    if script.needed <= len(_values(name, arguments)) <= len(script.keys):
+    if script.needed <= len(_normalize_arguments(name, arguments)) <= len(script.keys):
         return ""
     if name == "SendArp":
         return "SendArp::IP/INTERFACE"
@@ -76,7 +76,7 @@ def wrong_usage(name: str, arguments: Sequence[str]) -> str:
     return "".join([name, *words[: script.needed], *(f"[{word}]" for word in words[script.needed :])])
 
 
-def _values(name: str, arguments: Sequence[str]) -> list[str]:
+def _normalize_arguments(name: str, arguments: Sequence[str]) -> list[str]:
     values = [argument for argument in arguments if argument]
     if name == "SendArp":
         return "/".join(values).split("/")

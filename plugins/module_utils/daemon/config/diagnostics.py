@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is wrong, where, and what was probably meant. Parsers collect these instead of raising."""
+"""Errors and warnings about a configuration file, with their position. Parsers collect them and do not raise."""
 
 from __future__ import annotations
 
@@ -12,16 +12,16 @@ from dataclasses import dataclass
 
 from .text import Word
 
-#: A spot in a file that later checks can point at: (file, line, column), line and column from 1.
-Place = tuple[str, int, int]
-#: What stands at a place, e.g. ``("device", "eth0")`` or ``("resource", group key, resource text)``.
-PlaceKey = tuple[str, ...]
+#: file, line and column; both count from 1
+Position = tuple[str, int, int]
+#: names an item of a file, e.g. ``("device", "eth0")`` or ``("resource", group key, resource text)``
+PositionKey = tuple[str, ...]
 
-_LONGEST_SHOWN = 60
+_MAX_WORD_LENGTH = 60
 
 
 class Severity(enum.Enum):
-    """An error stops the daemon from starting (exit code 6); a warning is only said."""
+    """An error stops the daemon from starting (exit code 6). A warning is only printed."""
 
     ERROR = "error"
     WARNING = "warning"
@@ -45,8 +45,8 @@ class Diagnostic:
 
     def describe(self, prefix: str = "") -> str:
         """Return place and message, with ``prefix`` between them."""
-        meant = f" (did you mean '{self.nearest}'?)" if self.nearest else ""
-        return f"{self.file}:{self.line}:{self.column}: {prefix}{self.message}{meant}"
+        suggestion = f" (did you mean '{self.nearest}'?)" if self.nearest else ""
+        return f"{self.file}:{self.line}:{self.column}: {prefix}{self.message}{suggestion}"
 
     def as_dict(self) -> dict[str, str | int | None]:
         """The finding as plain JSON values."""
@@ -62,12 +62,12 @@ class Diagnostic:
 
 
 class Findings:
-    """Collects the diagnostics of one file, and the places of what was understood."""
+    """Collects the diagnostics of one file, and the positions of its items for later checks."""
 
     def __init__(self, file: str) -> None:
         self.file = file
-        self.places: dict[PlaceKey, Place] = {}
-        self._found: list[Diagnostic] = []
+        self.positions: dict[PositionKey, Position] = {}
+        self._diagnostics: list[Diagnostic] = []
 
     def add(
         self,
@@ -82,7 +82,7 @@ class Findings:
         ``quote=False`` keeps the word itself out of the finding: it may be a secret."""
         line, column = (where.line, where.column) if where is not None else (1, 1)
         word = where.text if where is not None and quote else None
-        self._found.append(Diagnostic(severity, self.file, line, column, message, word, nearest))
+        self._diagnostics.append(Diagnostic(severity, self.file, line, column, message, word, nearest))
 
     def error(self, where: Word | None, message: str, nearest: str | None = None, *, quote: bool = True) -> None:
         """Report an error."""
@@ -92,64 +92,64 @@ class Findings:
         """Report a warning."""
         self.add(Severity.WARNING, where, message, nearest, quote=quote)
 
-    def mark(self, key: PlaceKey, where: Word) -> None:
-        """Remember where ``key`` stands; the first place wins."""
-        self.places.setdefault(key, (self.file, where.line, where.column))
+    def record_position(self, key: PositionKey, where: Word) -> None:
+        """Record the position of an item. The first position counts."""
+        self.positions.setdefault(key, (self.file, where.line, where.column))
 
     @property
     def failed(self) -> bool:
         """Whether an error was reported."""
-        return any(item.severity is Severity.ERROR for item in self._found)
+        return any(item.severity is Severity.ERROR for item in self._diagnostics)
 
-    def result(self) -> tuple[Diagnostic, ...]:
-        """All findings by line and column; findings at one spot keep the order in which they were made."""
-        return tuple(sorted(self._found, key=lambda item: (item.line, item.column)))
+    def list_sorted(self) -> tuple[Diagnostic, ...]:
+        """Return all diagnostics, sorted by line and column."""
+        return tuple(sorted(self._diagnostics, key=lambda item: (item.line, item.column)))
 
 
-def shown(word: str) -> str:
-    """A word as messages quote it: control characters escaped (a file must not steer a terminal), long ones cut."""
-    cut = word if len(word) <= _LONGEST_SHOWN else word[:_LONGEST_SHOWN] + "…"
+def escape_word(word: str) -> str:
+    """Make a word safe for a message: escape control characters, and shorten it if it is long."""
+    cut = word if len(word) <= _MAX_WORD_LENGTH else word[:_MAX_WORD_LENGTH] + "…"
     return "".join(letter if letter.isprintable() else f"\\x{ord(letter):02x}" for letter in cut)
 
 
-def nearest(word: str, candidates: Iterable[str]) -> str | None:
+def find_nearest(word: str, candidates: Iterable[str]) -> str | None:
     """The candidate closest to ``word``: equal but for case, else similar; None when nothing is close."""
-    return _nearest(word, tuple(candidates))
+    return _find_nearest_cached(word, tuple(candidates))
 
 
 @functools.lru_cache(maxsize=64)
-def _nearest(word: str, known: tuple[str, ...]) -> str | None:
-    """Remembered, because a slip is often made in many lines."""
+def _find_nearest_cached(word: str, known: tuple[str, ...]) -> str | None:
+    """Find the most similar candidate. The result is cached, because a typo is often repeated in many lines."""
     folded = word.casefold()
     for candidate in known:
         if candidate.casefold() == folded:
             return candidate
     # The comparison is quadratic in the word's length, and no valid word is long.
-    close = difflib.get_close_matches(word[:_LONGEST_SHOWN], known, n=1, cutoff=0.6)
+    close = difflib.get_close_matches(word[:_MAX_WORD_LENGTH], known, n=1, cutoff=0.6)
     return close[0] if close else None
 
 
-def nearest_node(name: str, nodes: Iterable[str]) -> str | None:
+def find_nearest_node(name: str, nodes: Iterable[str]) -> str | None:
     """The node name closest to ``name``; a host's short and full names count as close."""
     known = list(nodes)
     host = name.split(".", 1)[0]
     for node in known:
         if node.split(".", 1)[0] == host:
             return node
-    return nearest(name, known)
+    return find_nearest(name, known)
 
 
-def together(words: Iterable[str]) -> str:
-    """``'a', 'b' and 'c'``."""
-    return _joined(words, "and")
+def join_with_and(words: Iterable[str]) -> str:
+    """Quote and join words: ``'a', 'b' and 'c'``."""
+    return _join_quoted(words, "and")
 
 
-def listed(words: Iterable[str]) -> str:
-    """``'a', 'b' or 'c'``."""
-    return _joined(words, "or")
+def join_with_or(words: Iterable[str]) -> str:
+    """Quote and join words: ``'a', 'b' or 'c'``."""
+    return _join_quoted(words, "or")
 
 
-def _joined(words: Iterable[str], last: str) -> str:
+def _join_quoted(words: Iterable[str], last: str) -> str:
     quoted = [f"'{word}'" for word in words]
     if len(quoted) < 2:
         return "".join(quoted)

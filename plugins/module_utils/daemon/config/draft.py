@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What was read of ha.cf so far, before the rules between directives are applied."""
+"""The values of ha.cf as they were parsed, before the rules between directives are checked."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from .text import Word
 
 
 @dataclass(frozen=True)
-class Given:
-    """A checked value and the word that gave it."""
+class ParsedValue:
+    """A valid value, and the word in the file that it comes from."""
 
     value: object
     word: Word
@@ -20,21 +20,21 @@ class Given:
 
 @dataclass
 class Draft:
-    """Grows line by line."""
+    """The parser adds each line of ha.cf to this."""
 
     #: the port that a medium parsed now would use
     udpport: int
     nodes: dict[str, Word] = field(default_factory=dict)
     #: option -> the value that counts (the last one)
-    values: dict[str, Given] = field(default_factory=dict)
+    values: dict[str, ParsedValue] = field(default_factory=dict)
     #: options of which a value was rejected; rules between directives leave them out
-    broken: set[str] = field(default_factory=set)
+    invalid_options: set[str] = field(default_factory=set)
     #: directive -> its first line
     lines: dict[str, Word] = field(default_factory=dict)
     media: list[Medium] = field(default_factory=list)
     media_lines: int = 0
     #: media that took the port, and the port they took
-    port_readers: list[tuple[Word, int]] = field(default_factory=list)
+    media_ports: list[tuple[Word, int]] = field(default_factory=list)
     pings: list[PingNode] = field(default_factory=list)
     ping_words: dict[str, Word] = field(default_factory=dict)
     respawns: list[Respawn] = field(default_factory=list)
@@ -46,5 +46,5 @@ class Draft:
     texts: dict[str, list[str]] = field(default_factory=dict)
 
     def add_text(self, name: str, text: str) -> None:
-        """Remember what a line of an adding directive says."""
+        """Record the text of a directive that may be repeated."""
         self.texts.setdefault(name, []).append(text)

@@ -12,7 +12,7 @@ from .diagnostics import Diagnostic, Severity
 from .text import decode
 
 #: More than any real file; keeps a wrong path (a device, a disk image) from filling memory.
-LARGEST_FILE = 4 << 20
+MAX_FILE_BYTES = 4 << 20
 
 
 @dataclass(frozen=True)
@@ -24,13 +24,13 @@ class File:
 
 
 def read_file(path: str) -> Union[File, Diagnostic]:
-    """The file, or a diagnostic that says why not."""
+    """Read a configuration file. Return a diagnostic if it is unreadable or too large."""
     try:
         with open(path, "rb") as file:
             mode = os.fstat(file.fileno()).st_mode
-            data = file.read(LARGEST_FILE + 1)
+            data = file.read(MAX_FILE_BYTES + 1)
     except OSError as problem:
         return Diagnostic(Severity.ERROR, path, 1, 1, f"cannot be read: {problem.strerror or problem}")
-    if len(data) > LARGEST_FILE:
-        return Diagnostic(Severity.ERROR, path, 1, 1, f"is larger than {LARGEST_FILE >> 20} MiB")
+    if len(data) > MAX_FILE_BYTES:
+        return Diagnostic(Severity.ERROR, path, 1, 1, f"is larger than {MAX_FILE_BYTES >> 20} MiB")
     return File(decode(data), mode)

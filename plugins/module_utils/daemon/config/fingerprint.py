@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Digests of a configuration, for "is the daemon running what the files say?" and "do the nodes agree?".
+"""Checksums of a configuration. They show whether the daemon runs what the files say, and whether the nodes agree.
 
-All are SHA-256 (hex) over the configuration's meaning: spelling, comments, order of unrelated lines and secrets are
-left out. Secrets are left out even in digested form, since the digests are shown to whoever may ask for the status.
+All are SHA-256 (hex) of the parsed values, so spelling and comments have no effect. Secrets are left out, because
+the status shows the checksums. The field names of ``model`` enter the checksum: do not rename them.
 """
 
 from __future__ import annotations
@@ -28,41 +28,43 @@ _NEWER = (
 )  # fmt: skip
 
 
-def configuration_hash(configuration: Configuration) -> str:
-    """Digest of everything this node runs with, except secrets."""
-    return _digest(_plain(configuration))
+def hash_configuration(configuration: Configuration) -> str:
+    """Return the checksum of this node's whole configuration, except secrets."""
+    return _hash_json(_normalize_configuration(configuration))
 
 
-def cluster_hash(configuration: Configuration) -> str:
-    """Digest of what must be equal on all nodes: left out are links, logging, clients and scheduling, and the order of
-    the node lines. The ports of the links stay in."""
-    return _digest(_shared(configuration))
+def hash_cluster_settings(configuration: Configuration) -> str:
+    """Return the checksum of the settings that must be equal on all nodes.
+
+    Links, logging, clients, scheduling and the order of the node lines are left out. The ports of the links count.
+    """
+    return _hash_json(_select_cluster_settings(configuration))
 
 
-def file_hashes(configuration: Configuration) -> dict[str, str]:
-    """The same as ``cluster_hash``, for each of the three files."""
-    shared = _shared(configuration)
+def hash_files(configuration: Configuration) -> dict[str, str]:
+    """Return a checksum of the cluster-wide settings for each of the three files."""
+    shared = _select_cluster_settings(configuration)
     parts = {"ha.cf": ("settings", "ports"), "authkeys": ("keys",), "haresources": ("groups",)}
-    return {file: _digest({name: shared[name] for name in names}) for file, names in parts.items()}
+    return {file: _hash_json({name: shared[name] for name in names}) for file, names in parts.items()}
 
 
-def _shared(configuration: Configuration) -> dict[str, Any]:
-    plain = _plain(configuration)
-    settings = plain["settings"]
-    plain["ports"] = sorted({medium["port"] for medium in settings["media"]})
+def _select_cluster_settings(configuration: Configuration) -> dict[str, Any]:
+    normalized = _normalize_configuration(configuration)
+    settings = normalized["settings"]
+    normalized["ports"] = sorted({medium["port"] for medium in settings["media"]})
     for name in _PER_NODE:
         settings.pop(name, None)
     settings["nodes"] = sorted(settings["nodes"])
-    return plain
+    return normalized
 
 
-def _digest(plain: Mapping[str, Any]) -> str:
-    text = json.dumps({"form": FORM, **plain}, sort_keys=True, separators=(",", ":"))
+def _hash_json(normalized: Mapping[str, Any]) -> str:
+    text = json.dumps({"form": FORM, **normalized}, sort_keys=True, separators=(",", ":"))
     return hashlib.sha256(text.encode("utf-8")).hexdigest()
 
 
-def _plain(configuration: Configuration) -> dict[str, Any]:
-    settings = _values(configuration.settings)
+def _normalize_configuration(configuration: Configuration) -> dict[str, Any]:
+    settings = _to_json_value(configuration.settings)
     del settings["parameters"]  # the same values again, as they were spelt
     for name in _NEWER:
         if getattr(configuration.settings, name) == getattr(Settings, name):
@@ -82,19 +84,23 @@ def _plain(configuration: Configuration) -> dict[str, Any]:
             "methods": sorted((key.id, key.method.value) for key in ring.keys if ring.key(key.id) is key),
         },
         "groups": [
-            {"key": group.key, "preferred": group.preferred, "resources": [_values(item) for item in group.resources]}
+            {
+                "key": group.key,
+                "preferred": group.preferred,
+                "resources": [_to_json_value(item) for item in group.resources],
+            }
             for group in configuration.groups
         ],
     }
 
 
-def _values(item: Any) -> Any:
+def _to_json_value(item: Any) -> Any:
     if isinstance(item, enum.Enum):
         return item.value
     if dataclasses.is_dataclass(item) and not isinstance(item, type):
-        return {field.name: _values(getattr(item, field.name)) for field in dataclasses.fields(item)}
+        return {field.name: _to_json_value(getattr(item, field.name)) for field in dataclasses.fields(item)}
     if isinstance(item, (tuple, list)):
-        return [_values(part) for part in item]
+        return [_to_json_value(part) for part in item]
     if isinstance(item, dict):
-        return {str(key): _values(value) for key, value in item.items()}
+        return {str(key): _to_json_value(value) for key, value in item.items()}
     return item

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The three files of a configuration directory together. Every error of all three is found in one go."""
+"""Loads the three files of a configuration directory, and reports the errors of all three at once."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from dataclasses import dataclass, field, replace
 from typing import Callable, Optional
 
 from .authkeys import AuthKeys, parse_authkeys
-from .diagnostics import Diagnostic, Place, PlaceKey, Severity
-from .fence_files import with_fence_files
+from .diagnostics import Diagnostic, Position, PositionKey, Severity
+from .fence_files import load_fence_files
 from .files import File, read_file
 from .ha_cf import DEFAULT_PORT, HaCf, parse_ha_cf
 from .haresources import HaResources, parse_haresources
@@ -21,7 +21,7 @@ from .text import decode
 CONFIG_DIRECTORY = "/etc/ha.d"
 HA_CF, AUTHKEYS, HARESOURCES = "ha.cf", "authkeys", "haresources"
 #: ``services(name)`` is the UDP port of a service, or None.
-Services = Callable[[str], Optional[int]]
+PortLookup = Callable[[str], Optional[int]]
 
 
 @dataclass(frozen=True)
@@ -33,42 +33,42 @@ class LoadResult:
     diagnostics: tuple[Diagnostic, ...]
     settings: Settings | None = None
     groups: tuple[Group, ...] = ()
-    places: dict[PlaceKey, Place] = field(default_factory=dict)
+    positions: dict[PositionKey, Position] = field(default_factory=dict)
 
     def errors(self) -> tuple[Diagnostic, ...]:
-        """The findings that stop the daemon."""
+        """Return the findings that stop the daemon."""
         return tuple(item for item in self.diagnostics if item.severity is Severity.ERROR)
 
     def warnings(self) -> tuple[Diagnostic, ...]:
-        """The findings that do not."""
+        """Return the diagnostics that do not stop the daemon."""
         return tuple(item for item in self.diagnostics if item.severity is Severity.WARNING)
 
-    def with_findings(self, found: tuple[Diagnostic, ...]) -> LoadResult:
-        """With more findings, in the order of the files. An error among them takes the configuration away."""
-        order = {path: index for index, path in enumerate(self._files())}
+    def with_findings(self, added: tuple[Diagnostic, ...]) -> LoadResult:
+        """Return a copy with these diagnostics added. If one is an error, the copy has no configuration."""
+        order = {path: index for index, path in enumerate(self._list_paths())}
         merged = sorted(
-            (*self.diagnostics, *found), key=lambda item: (order.get(item.file, len(order)), item.line, item.column)
+            (*self.diagnostics, *added), key=lambda item: (order.get(item.file, len(order)), item.line, item.column)
         )
-        failed = any(item.severity is Severity.ERROR for item in found)
+        failed = any(item.severity is Severity.ERROR for item in added)
         return replace(self, diagnostics=tuple(merged), configuration=None if failed else self.configuration)
 
-    def _files(self) -> tuple[str, ...]:
+    def _list_paths(self) -> tuple[str, ...]:
         directories = {os.path.dirname(item.file) for item in self.diagnostics}
-        directories.update(os.path.dirname(place[0]) for place in self.places.values())
+        directories.update(os.path.dirname(position[0]) for position in self.positions.values())
         return tuple(
             os.path.join(path, name) for name in (HA_CF, AUTHKEYS, HARESOURCES) for path in sorted(directories)
         )
 
 
-def system_services(name: str) -> int | None:
-    """The UDP port of a service by the machine's own list."""
+def lookup_udp_port(name: str) -> int | None:
+    """Look up the UDP port of a service in /etc/services."""
     try:
         return socket.getservbyname(name, "udp")
     except OSError:
         return None
 
 
-def local_node_name(config_directory: str = CONFIG_DIRECTORY) -> str:
+def read_node_name(config_directory: str = CONFIG_DIRECTORY) -> str:
     """This machine's node name: the first line of ``nodeinfo`` if there is one, else ``uname -n``; lower case."""
     try:
         with open(os.path.join(config_directory, "nodeinfo"), "rb") as file:
@@ -82,7 +82,7 @@ def local_node_name(config_directory: str = CONFIG_DIRECTORY) -> str:
 def load_directory(
     path: str,
     node_name: str | None = None,
-    services: Services = system_services,
+    services: PortLookup = lookup_udp_port,
     *,
     node_severity: Severity = Severity.ERROR,
 ) -> LoadResult:
@@ -100,43 +100,43 @@ def load_directory(
         settings = parse_ha_cf(
             texts[0].text, file=names[0], node_name=node_name, node_severity=node_severity, default_port=port
         )
-        settings = with_fence_files(settings, texts[0].mode, node_name, node_severity)
+        settings = load_fence_files(settings, texts[0].mode, node_name, node_severity)
     if isinstance(texts[1], File):
         keys = parse_authkeys(texts[1].text, file=names[1], mode=texts[1].mode)
     if isinstance(texts[2], File):
         nodes = settings.draft.nodes if settings is not None else ()
         resources = parse_haresources(texts[2].text, nodes, file=names[2])
-    places: dict[PlaceKey, Place] = {}
+    positions: dict[PositionKey, Position] = {}
     for parsed, text in zip((settings, keys, resources), texts):
         if isinstance(text, Diagnostic):
             diagnostics.append(text)
         if parsed is not None:
             diagnostics.extend(parsed.diagnostics)
-            places.update(parsed.places)
+            positions.update(parsed.positions)
     result = LoadResult(
         None,
         tuple(diagnostics),
         settings.draft if settings is not None else None,
         resources.groups if resources is not None else (),
-        places,
+        positions,
     )
     if settings is None or settings.settings is None or keys is None or keys.keyring is None:
         return result
     if resources is None or resources.failed:
         return result
     configuration = Configuration(settings.settings, keys.keyring, resources.groups)
-    return replace(result, configuration=configuration).with_findings(_between_files(configuration, places))
+    return replace(result, configuration=configuration).with_findings(_check_across_files(configuration, positions))
 
 
-def _between_files(configuration: Configuration, places: dict[PlaceKey, Place]) -> tuple[Diagnostic, ...]:
-    """Rules that need more than one file."""
-    found: list[Diagnostic] = []
+def _check_across_files(configuration: Configuration, positions: dict[PositionKey, Position]) -> tuple[Diagnostic, ...]:
+    """Check the rules that need more than one file."""
+    diagnostics: list[Diagnostic] = []
     settings = configuration.settings
-    ours_only = configuration.keyring.signing_key().method is Method.SHA256
-    if ours_only and settings.dialect is DialectChoice.CLASSIC:
-        place = places[("key", str(configuration.keyring.active))]
+    uses_sha256 = configuration.keyring.signing_key().method is Method.SHA256
+    if uses_sha256 and settings.dialect is DialectChoice.CLASSIC:
+        position = positions[("key", str(configuration.keyring.active))]
         message = "a C daemon does not know sha256 ('dialect classic' expects one): use sha1 while there is one"
-        found.append(Diagnostic(Severity.WARNING, *place, message, "sha256", "sha1"))
+        diagnostics.append(Diagnostic(Severity.WARNING, *position, message, "sha256", "sha1"))
     hosts = {medium.address for medium in settings.media if isinstance(medium, Ucast)}
     pings = {member for ping in settings.pings for member in ping.members}
     for group in configuration.groups:
@@ -145,7 +145,7 @@ def _between_files(configuration: Configuration, places: dict[PlaceKey, Place]) 
                 "a heartbeat address (ucast)" if address.ip in hosts else "a ping node" if address.ip in pings else ""
             )
             if role:
-                place = places[("resource", group.key, address.text)]
-                message = f"the VIP {address.ip} is also {role} in ha.cf: it moves, that address must not"
-                found.append(Diagnostic(Severity.WARNING, *place, message, address.text))
-    return tuple(found)
+                position = positions[("resource", group.key, address.text)]
+                message = f"the VIP {address.ip} is also {role} in ha.cf, which needs an address that does not move"
+                diagnostics.append(Diagnostic(Severity.WARNING, *position, message, address.text))
+    return tuple(diagnostics)

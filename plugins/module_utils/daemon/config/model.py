@@ -105,17 +105,17 @@ class FenceDevice:
     lines: tuple[str, ...] = field(repr=False, default=())
 
     def is_agent(self) -> bool:
-        """A fence agent (``fence_…``, or the path of one), or else a plugin of cluster-glue?"""
+        """Return True for a fence agent (``fence_…``), and False for a plugin of cluster-glue."""
         return self.type.rpartition("/")[2].startswith("fence_")
 
     def program(self) -> str:
-        """What has to be installed."""
+        """Return the path of the program that operates this device."""
         if not self.is_agent():
             return "/usr/sbin/stonith"
         return self.type if self.type.startswith("/") else f"/usr/sbin/{self.type}"
 
-    def fences(self, node: str) -> bool:
-        """Is it for this node? An agent's line says so with ``hostlist=``; cluster-glue asks the device."""
+    def can_fence(self, node: str) -> bool:
+        """Return whether this device can fence the node, by its ``hostlist=``. Plugins of cluster-glue decide later."""
         if not self.is_agent():
             return True
         lists = [line.partition("=")[2] for line in self.lines if line.startswith("hostlist=")]
@@ -178,11 +178,11 @@ class Settings:
     parameters: dict[str, str] = field(default_factory=dict)
 
     def ttl(self) -> int:
-        """The ``ttl`` field of every message: hopfudge plus all configured nodes, ping nodes included."""
+        """Return the ``ttl`` field of every message: hopfudge plus all configured nodes, ping nodes included."""
         return self.hopfudge + len(self.nodes) + len(self.pings)
 
-    def fences_of(self, node: str) -> tuple[FenceDevice, ...]:
-        """The fence devices that a node can use, in the order in which it tries them."""
+    def list_usable_fences(self, node: str) -> tuple[FenceDevice, ...]:
+        """Return the fence devices that a node can use, in the order in which it tries them."""
         return tuple(device for device in self.fences if device.node in ("*", node))
 
 
@@ -212,15 +212,15 @@ class KeyRing:
     keys: tuple[Key, ...]
 
     def key(self, key_id: int) -> Optional[Key]:
-        """The key with this id (the last definition wins), or None."""
-        found = None
+        """Return the key with this id (the last definition wins), or None."""
+        last_match = None
         for key in self.keys:
             if key.id == key_id:
-                found = key
-        return found
+                last_match = key
+        return last_match
 
     def signing_key(self) -> Key:
-        """The key of the ``auth`` line."""
+        """Return the key of the ``auth`` line."""
         key = self.key(self.active)
         if key is None:
             raise KeyError(f"auth key [{self.active}] not found")
@@ -270,11 +270,11 @@ class Group:
     resources: tuple[Resource, ...]
 
     def addresses(self) -> tuple[Address, ...]:
-        """The VIPs, in start order."""
+        """Return the VIPs, in start order."""
         return tuple(r for r in self.resources if isinstance(r, Address))
 
     def services(self) -> tuple[Service, ...]:
-        """Everything that is not an address, in start order."""
+        """Return everything that is not an address, in start order."""
         return tuple(r for r in self.resources if isinstance(r, Service))
 
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The reference page of the configuration files, from the tables that the parsers use.
 
-``python3 -m daemon.config.reference`` prints it; a test keeps ``docs/configuration.md`` equal to it.
+``python3 -m daemon.config.reference`` prints it; a test keeps ``docs/daemon/configuration.md`` equal to it.
 """
 
 from __future__ import annotations
@@ -14,8 +14,8 @@ from .authkeys import HIGHEST_ID, METHODS
 from .directives import DIRECTIVES, Directive, Effect
 from .haresources import ADDRESS_AGENTS
 from .resolve import INIT_D, OCF_ROOT
-from .rules import MOST_NODES
-from .text import LONGEST_LINE
+from .rules import MAX_NODES
+from .text import MAX_LINE_BYTES
 from .values import FACILITIES
 
 _METHODS = ", ".join(f"`{method}`" for method in METHODS)
@@ -30,11 +30,11 @@ _HEAD = f"""\
 
 A node reads three files in `/etc/ha.d`: `ha.cf` (the cluster), `authkeys` (its key) and `haresources` (what it keeps
 alive). Their format is that of Linux-HA heartbeat 3.0.6; what is different here is said at each directive and collected
-in [heartbeat-differences.md](heartbeat-differences.md).
+in [differences.md](differences.md).
 
 ```
-python3 -m heartbeat check --config-dir DIR     # valid? on any machine; hbctl check on a node
-python3 -m heartbeat check --live               # and does it fit this machine?
+hbctl check --config-dir DIR     # are the files valid?
+hbctl check --live               # do they also fit this machine?
 ```
 
 `check` prints every error of all three files as `file:line:column: error: …` on standard error, with the nearest valid
@@ -49,7 +49,7 @@ same checks as `check --live`; a reload with an error changes nothing.
 ## ha.cf
 
 * One directive per line: its name, then its values, separated by blanks or tabs; for most directives a comma separates
-  too. Names are case-sensitive. Lines are at most {LONGEST_LINE} bytes long.
+  too. Names are case-sensitive. Lines are at most {MAX_LINE_BYTES} bytes long.
 * `#` starts a comment anywhere in a line. Comments may be in any language and encoding; CRLF line ends are fine. A
   `//comment` behind a value, as tutorials annotate their lines, is taken for one with a warning, except after a command
   (`respawn`); at the beginning of a line it is an error. No-break blanks and full-width characters, which come along
@@ -60,7 +60,7 @@ same checks as `check --live`; a reload with an error changes nothing.
   `1s` is an error, as in Linux-HA. Times are rounded to whole milliseconds.
 * *Boolean*: true, on, yes, y, 1 or false, off, no, n, 0, in any case.
 * Node names are folded to lower case, and so is the local name: the first line of `/etc/ha.d/nodeinfo` if that file
-  exists, else `uname -n`. It must be one of at most {MOST_NODES} `node` names.
+  exists, else `uname -n`. It must be one of at most {MAX_NODES} `node` names.
 * An interface may be given by any of its names (`ip link` shows others as `altname`).
 * At least one `node` and one medium (`bcast`, `ucast`, `mcast`, `ucast6`, `mcast6` or `serial`) are needed. `ucast` and
   `ucast6` need a line for each other node.
@@ -119,13 +119,13 @@ node2  IPaddr2::10.0.0.10/24/eth0  Filesystem::/dev/drbd0::/data::ext4  \\
   `/etc/ha.d/resource.d/NAME`, then as the systemd unit `NAME.service`, then as `{INIT_D}/NAME`. Scripts must be
   executable.
   `ocf:PROVIDER:TYPE` (in `{OCF_ROOT}`), `systemd:UNIT` and `lsb:SCRIPT` name one of them outright.
-  `Filesystem` and the C package's other scripts [work without it](heartbeat-tools.md#resources).
+  `Filesystem` and the C package's other scripts [work without it](linux-ha-tools.md#resources).
 * The init script wins over the unit if the service has arguments, or if the unit only groups other units (Debian's
   `postgresql.service`). If systemd has generated the unit from the script, the script is called and passes `start` and
   `stop` on, as under Linux-HA. What an earlier daemon started through the script is also stopped through it.
 * One address in two groups is an error. A link-local address may stand once for each interface, if each word names
   its interface. Write these words in the same order on all nodes. Messages call the second one `fe80::1%eth1`.
-* One service in two groups gives a warning: whoever stops first takes it from both.
+* One service in two groups gives a warning: if one group stops it, the other loses it too.
 * An IPv6 VIP has a preferred lifetime of 0, so `ip address` shows it as `deprecated`. It answers as usual, but the
   node's own connections do not come from it. Its announcements have the router flag if the interface forwards.
 * A VIP may also be on `lo`, a dummy or a tunnel, as LVS with direct routing needs it. It stays there, and does not
@@ -138,28 +138,28 @@ node2  IPaddr2::10.0.0.10/24/eth0  Filesystem::/dev/drbd0::/data::ext4  \\
 
 
 def render() -> str:
-    """The whole page, as Markdown."""
+    """Return the whole page, as Markdown."""
     parts = [_HEAD]
     for effects, title, text in _SECTIONS:
         rows = [item for item in DIRECTIVES.values() if item.effect in effects]
-        parts.append(f"{title}\n\n{text}\n\n{_table(rows)}")
+        parts.append(f"{title}\n\n{text}\n\n{_format_table(rows)}")
     parts.append(_TAIL)
     return "\n".join(parts)
 
 
-def _table(directives: Iterable[Directive]) -> str:
+def _format_table(directives: Iterable[Directive]) -> str:
     lines = ["| Directive | Value | Default | Meaning | Here |", "| --- | --- | --- | --- | --- |"]
     for item in directives:
         default = "" if item.default is None else item.default
-        cells = (f"`{item.name}`", item.type, default, item.meaning, _here(item))
+        cells = (f"`{item.name}`", item.type, default, item.meaning, _format_remark(item))
         lines.append("| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |")
     return "\n".join(lines) + "\n"
 
 
-def _here(item: Directive) -> str:
-    if not item.here:
+def _format_remark(item: Directive) -> str:
+    if not item.remark:
         return "Our own" if item.name == "dialect" else "As Linux-HA"
-    text = item.here[0].upper() + item.here[1:]
+    text = item.remark[0].upper() + item.remark[1:]
     return text if text.endswith(".") else text + "."
 
 

@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which script or unit a resource of haresources stands for on a machine.
+"""Finds the script or unit for a service of haresources.
 
-The order is ``resource.d``, the systemd unit, ``init.d``. Linux-HA knows no units, but the init scripts that it calls
-pass the call on to systemd. The forms ``ocf:PROVIDER:TYPE``, ``systemd:UNIT`` and ``lsb:SCRIPT`` are our own. Last, the
-name of a script of the C package stands for its OCF agent.
+The order is ``resource.d``, the systemd unit, ``init.d``. Linux-HA knows no units, but its init scripts pass the
+call on to systemd. ``ocf:PROVIDER:TYPE``, ``systemd:UNIT`` and ``lsb:SCRIPT`` are our own forms. Last, the name of a
+script of the C package means its OCF agent.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ import re
 from dataclasses import dataclass
 
 from .classic_scripts import REMEDIES, SCRIPTS
-from .diagnostics import nearest
+from .diagnostics import find_nearest
 from .machine import Machine
 from .model import Service
 
@@ -69,7 +69,7 @@ class Resolution:
     launcher: tuple[str, ...] = ()
 
 
-def unit_name(name: str) -> str:
+def to_unit_name(name: str) -> str:
     """``nginx`` -> ``nginx.service``."""
     return name if name.endswith(".service") else name + ".service"
 
@@ -77,27 +77,31 @@ def unit_name(name: str) -> str:
 def resolve_service(
     name: str, machine: Machine, config_directory: str = "/etc/ha.d", arguments: tuple[str, ...] = ()
 ) -> Resolution | None:
-    """What ``name`` stands for, or None when this machine has nothing by that name. The answer can change when the
-    service stops, so ask again for each call."""
+    """Return the script or unit that runs this service, or None.
+
+    The result can change when the service stops, so do not cache it.
+    """
     form, _colon, rest = name.partition(":")
     if form == "ocf":
         provider, _colon, agent = rest.partition(":")
-        return _script(Kind.OCF, f"{OCF_ROOT}/{provider}/{agent}", machine)
+        return _resolve_script(Kind.OCF, f"{OCF_ROOT}/{provider}/{agent}", machine)
     if form == "systemd" and rest:
-        return _unit(rest, machine)
+        return _resolve_unit(rest, machine)
     if form == "lsb" and rest:
-        return _script(Kind.INIT_D, f"{INIT_D}/{rest}", machine)
+        return _resolve_script(Kind.INIT_D, f"{INIT_D}/{rest}", machine)
     return (
-        _script(Kind.RESOURCE_D, f"{config_directory}/{RESOURCE_D}/{name}", machine)
+        _resolve_script(Kind.RESOURCE_D, f"{config_directory}/{RESOURCE_D}/{name}", machine)
         or _resolve_init_script(name, arguments, machine)
-        or _unit(name, machine)
-        or (_script(Kind.OCF, f"{OCF_ROOT}/heartbeat/{name}", machine) if name in SCRIPTS else None)
+        or _resolve_unit(name, machine)
+        or (_resolve_script(Kind.OCF, f"{OCF_ROOT}/heartbeat/{name}", machine) if name in SCRIPTS else None)
     )
 
 
-def suggest(name: str, machine: Machine, config_directory: str = "/etc/ha.d") -> tuple[str | None, str]:
-    """``(nearest name, remark)`` for a service that does not resolve. The name that another distribution uses comes
-    first, whether it is installed or not: then the remark says which."""
+def suggest_service(name: str, machine: Machine, config_directory: str = "/etc/ha.d") -> tuple[str | None, str]:
+    """Return a similar name and a hint for a service that was not found.
+
+    The name that another distribution uses is preferred, also if it is not installed.
+    """
     base = name.rsplit(":", 1)[-1]
     row: tuple[str, ...] = next((row for row in ALIASES if base in row), ())
     others = [other for other in row if other != base]
@@ -108,14 +112,14 @@ def suggest(name: str, machine: Machine, config_directory: str = "/etc/ha.d") ->
     if name != agent and resolve_service(agent, machine, config_directory) is not None:
         return agent, "there is an OCF agent of that name"
     if others:
-        who = "Debian calls it" if base == row[0] else "elsewhere it is called"
-        return others[0], f"is it installed? {who} '{others[0]}'"
+        phrase = "Debian calls it" if base == row[0] else "elsewhere it is called"
+        return others[0], f"is it installed? {phrase} '{others[0]}'"
     if name in REMEDIES:
         return None, REMEDIES[name]
-    if base in machine.service_names():
+    if base in machine.list_service_names():
         return None, "a file of that name is there: make the script executable, or unmask the unit"
-    close = nearest(name, machine.service_names())
-    return close, "" if close else "is its package installed?"
+    similar = find_nearest(name, machine.list_service_names())
+    return similar, "" if similar else "is its package installed?"
 
 
 def find_boot_unit(service: Service, machine: Machine, config_directory: str) -> str | None:
@@ -126,7 +130,7 @@ def find_boot_unit(service: Service, machine: Machine, config_directory: str) ->
     if resolution.kind is Kind.SYSTEMD:
         return resolution.target
     # With arguments, the script runs one instance. The unit may be needed for others.
-    unit = unit_name(os.path.basename(resolution.target))
+    unit = to_unit_name(os.path.basename(resolution.target))
     return unit if not service.arguments and machine.has_unit(unit) else None
 
 
@@ -135,20 +139,51 @@ def _resolve_init_script(name: str, arguments: tuple[str, ...], machine: Machine
     path = f"{INIT_D}/{name}"
     if not machine.is_executable(path):
         return None
-    unit_file = machine.find_unit_file(unit_name(name)) if machine.runs_systemd() else ""
+    unit_file = machine.find_unit_file(to_unit_name(name)) if machine.runs_systemd() else ""
     # A unit takes no arguments. And it can neither see nor stop what an earlier daemon started through the script.
-    if not unit_file or arguments or machine.runs_outside_unit(path) or _EMPTY_UNIT.search(machine.head(unit_file)):
+    if (
+        not unit_file
+        or arguments
+        or machine.runs_outside_unit(path)
+        or _EMPTY_UNIT.search(machine.read_file_start(unit_file))
+    ):
         return Resolution(Kind.INIT_D, path)
     # A unit that systemd has generated from the script stays active when the service dies. Only the script can tell.
     if unit_file.startswith("/run/systemd/generator.late/"):
         return Resolution(Kind.INIT_D, path, _AS_CHILD)
-    return Resolution(Kind.SYSTEMD, unit_name(name))
+    return Resolution(Kind.SYSTEMD, to_unit_name(name))
 
 
-def _script(kind: Kind, path: str, machine: Machine) -> Resolution | None:
+def _resolve_script(kind: Kind, path: str, machine: Machine) -> Resolution | None:
     return Resolution(kind, path) if machine.is_executable(path) else None
 
 
-def _unit(name: str, machine: Machine) -> Resolution | None:
-    unit = unit_name(name)
+def _resolve_unit(name: str, machine: Machine) -> Resolution | None:
+    unit = to_unit_name(name)
     return Resolution(Kind.SYSTEMD, unit) if machine.has_unit(unit) else None
+
+
+USE_FENCING = (
+    "To protect DRBD's data, add a fence device (stonith in ha.cf, "
+    "see docs/daemon/fencing.md) or use DRBD's quorum, and "
+    "remove drbd-peer-outdater from DRBD's configuration"
+)
+USE_PACEMAKER = "It belongs to pacemaker: use the role steadfast.ha.pacemaker"
+USE_HBCTL = "Use 'hbctl status --json', 'hbctl events --follow' or a hook in notify.d"
+_REPLACEMENTS = {
+    "dopd": USE_FENCING,
+    "pingd": "Use 'ping' lines with 'respawn hacluster /usr/lib/heartbeat/ipfail'",
+    "hbagent": "Use 'hbctl metrics'",
+    **dict.fromkeys(("attrd", "ccm", "cib", "crmd", "mgmtd", "stonithd"), USE_PACEMAKER),
+}
+#: the C library, and the Python module
+_API_MARKERS = (b"libhbclient.so", b"import hb_api", b"from hb_api import")
+
+
+def suggest_replacement(program: str, machine: Machine) -> str:
+    """Return advice on what to use instead of this program; empty if it does not use the C daemon's API."""
+    advice = _REPLACEMENTS.get(program.rpartition("/")[2])
+    if advice:
+        return advice
+    content = machine.read_file_start(program)
+    return USE_HBCTL if any(marker in content for marker in _API_MARKERS) else ""

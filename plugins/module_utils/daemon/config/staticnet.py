@@ -57,26 +57,26 @@ class StaticAddress:
     interface: str
 
 
-def scan(path: str, text: str) -> tuple[StaticAddress, ...]:
-    """The addresses that a file makes the operating system configure."""
+def find_static_addresses(path: str, text: str) -> tuple[StaticAddress, ...]:
+    """Return the addresses that a file makes the operating system configure."""
     if (
         re.search(r"(?im)^\s*(ONBOOT\s*=\s*[\"']?no|autoconnect\s*=\s*false)", text)
         and "/network/interfaces" not in path
     ):
         return ()
-    found = []
-    for number, value, interface in _lines(path, text):
+    addresses = []
+    for number, value, interface in _find_address_lines(path, text):
         for token in _TOKEN.findall(value):
             try:
                 ip = ipaddress.ip_address(token)
             except ValueError:
                 continue
-            found.append(StaticAddress(str(ip), path, number, interface.strip(" \"'\t\r")))
-    return tuple(found)
+            addresses.append(StaticAddress(str(ip), path, number, interface.strip(" \"'\t\r")))
+    return tuple(addresses)
 
 
-def _lines(path: str, text: str) -> Iterator[tuple[int, str, str]]:
-    wanted = next(((line, name) for pattern, line, name in _KEYS if pattern.search(path)), None)
+def _find_address_lines(path: str, text: str) -> Iterator[tuple[int, str, str]]:
+    patterns = next(((line, name) for pattern, line, name in _KEYS if pattern.search(path)), None)
     interface = path.partition("/ifcfg-")[2]
     for number, raw in enumerate(text.splitlines(), start=1):
         content = raw.split("#", 1)[0].rstrip()
@@ -86,12 +86,12 @@ def _lines(path: str, text: str) -> Iterator[tuple[int, str, str]]:
             name = command.group("alias") or (device.group("name") if device else interface)
             yield number, command.group("value").split(" via ")[0], name
             continue
-        if wanted is None:
+        if patterns is None:
             continue
-        named = re.match(wanted[1], content)
+        named = re.match(patterns[1], content)
         if named is not None:
             interface = named.group("name")
             continue
-        line = re.match(wanted[0], content)
+        line = re.match(patterns[0], content)
         if line is not None:
             yield number, line.group("value"), interface

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From bytes to words that know where they stand.
+"""Splits a configuration file into lines and words with their positions.
 
 Rules of Linux-HA heartbeat 3.0.6, as measured: ``#`` starts a comment anywhere in ha.cf and haresources, blanks
 and tabs separate words. A word that begins with ``//`` is a value there; here it starts a comment behind other words,
@@ -16,10 +16,10 @@ from dataclasses import dataclass
 
 #: What separates words; a carriage return is here so that files with CRLF line ends work.
 BLANKS = " \t\r\f\v"
-#: What is said about a ``//comment`` behind a value: tutorials annotate their lines that way, so it is understood.
+#: The warning for a ``//comment`` after a value. It is accepted because tutorials annotate their lines that way.
 PASTED_COMMENT = "taken as a comment, which the C daemon would not do: write '#'"
 #: The C daemon reads lines into a buffer of 5120 bytes.
-LONGEST_LINE = 5119
+MAX_LINE_BYTES = 5119
 
 _WORD = re.compile(f"[^{BLANKS}]+")
 _VALUE = re.compile(f"[^{BLANKS},]+")
@@ -85,28 +85,28 @@ def decode(data: bytes) -> str:
     return data.decode("utf-8-sig", errors="replace")
 
 
-def lines(text: str) -> Iterator[Line]:
-    """The lines that are left when comments are taken away; empty ones are skipped."""
+def split_lines(text: str) -> Iterator[Line]:
+    """Yield the lines without their comments. Empty lines are skipped."""
     for number, raw in enumerate(text.split("\n"), start=1):
-        too_long = len(raw.encode("utf-8", errors="replace")) > LONGEST_LINE
+        too_long = len(raw.encode("utf-8", errors="replace")) > MAX_LINE_BYTES
         content = raw.split("#", 1)[0]
-        found: list[Word] = []
+        lookalikes: list[Word] = []
         if not content.isascii():
-            content, found = _replace_lookalikes(content, number)
+            content, lookalikes = _replace_lookalikes(content, number)
         if content.strip(BLANKS):
-            yield Line(number, content, too_long, tuple(found))
+            yield Line(number, content, too_long, tuple(lookalikes))
 
 
 def _replace_lookalikes(content: str, number: int) -> tuple[str, list[Word]]:
-    found: list[Word] = []
+    lookalikes: list[Word] = []
     letters: list[str] = []
     for index, letter in enumerate(content):
-        meant = LOOKALIKES.get(letter)
-        if meant is None:
+        replacement = LOOKALIKES.get(letter)
+        if replacement is None:
             letters.append(letter)
             continue
-        found.append(Word(letter, number, index + 1))
-        if meant[0] == "#":
+        lookalikes.append(Word(letter, number, index + 1))
+        if replacement[0] == "#":
             break
-        letters.append(meant[0])
-    return "".join(letters), found
+        letters.append(replacement[0])
+    return "".join(letters), lookalikes

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The machine that this program runs on, asked without executing anything."""
+"""Inspects the local machine without starting any program."""
 
 from __future__ import annotations
 
@@ -34,8 +34,8 @@ _CONTROL_SOCKET = "/run/heartbeat/control.sock"
 _SIOCGIFCONF, _SIOCGIFFLAGS = 0x8912, 0x8913  # linux/sockios.h
 _IFF_LOOPBACK, _IFF_NOARP = 0x8, 0x80
 _IFREQ = struct.Struct("16s16s8x") if struct.calcsize("P") == 8 else struct.Struct("16s16s")  # struct ifreq, net/if.h
-_MOST_ADDRESSES = 4096
-_LARGEST_FILE = 1 << 20
+_MAX_ADDRESSES = 4096
+_MAX_FILE_BYTES = 1 << 20
 
 
 class ThisMachine(Machine):
@@ -51,35 +51,35 @@ class ThisMachine(Machine):
         self._networks: tuple[LocalNetwork, ...] | None = None
         self._runs_daemon = runs_daemon
 
-    def interfaces(self) -> tuple[str, ...]:
-        """Interfaces in the order of their index."""
+    def list_interfaces(self) -> tuple[str, ...]:
+        """Return interfaces in the order of their index."""
         try:
             return tuple(name for _index, name in sorted(socket.if_nameindex()))
         except OSError:
             return ()
 
-    def own_name(self, interface: str) -> str:
-        """The kernel finds an interface by any of its names, and tells its first one."""
-        return first_name(interface)
+    def get_primary_name(self, interface: str) -> str:
+        """Return the primary name of an interface, given any of its names."""
+        return lookup_primary_name(interface)
 
-    def addresses(self) -> tuple[LocalAddress, ...]:
+    def list_addresses(self) -> tuple[LocalAddress, ...]:
         """IPv4 with alias labels (SIOCGIFCONF), then IPv6 (/proc/net/if_inet6)."""
         if self._addresses is None:
-            found = [LocalAddress(ip, label) for label, ip in _ipv4_addresses()]
-            for fields in _rows("/proc/net/if_inet6"):
-                found.append(LocalAddress(str(ipaddress.IPv6Address(int(fields[0], 16))), fields[5]))
-            self._addresses = tuple(found)
-            for address in found:
+            local_addresses = [LocalAddress(ip, label) for label, ip in _read_ipv4_addresses()]
+            for fields in _read_table("/proc/net/if_inet6"):
+                local_addresses.append(LocalAddress(str(ipaddress.IPv6Address(int(fields[0], 16))), fields[5]))
+            self._addresses = tuple(local_addresses)
+            for address in local_addresses:
                 self._labels[address.ip] = (*self._labels.get(address.ip, ()), address.label)
         return self._addresses
 
     def list_labels(self, ip: str) -> tuple[str, ...]:
-        """As in ``addresses``."""
-        self.addresses()
+        """Return the interfaces or aliases that have this address."""
+        self.list_addresses()
         return self._labels.get(ip, ())
 
     def is_hidden(self, interface: str) -> bool:
-        """By the flags of the interface."""
+        """Return whether the interface has the flag LOOPBACK or NOARP."""
         with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
             try:
                 answer = fcntl.ioctl(probe.fileno(), _SIOCGIFFLAGS, _IFREQ.pack(os.fsencode(interface), b""))
@@ -88,31 +88,31 @@ class ThisMachine(Machine):
         return bool(struct.unpack_from("H", answer, 16)[0] & (_IFF_LOOPBACK | _IFF_NOARP))
 
     def answers_arp_for_all(self, interface: str) -> bool:
-        """By ``arp_ignore``; the kernel takes the greater of the two values."""
-        rows = [row for name in ("all", interface) for row in _rows(f"/proc/sys/net/ipv4/conf/{name}/arp_ignore")]
+        """Read ``arp_ignore``. The kernel uses the greater one of the values for ``all`` and the interface."""
+        rows = [row for name in ("all", interface) for row in _read_table(f"/proc/sys/net/ipv4/conf/{name}/arp_ignore")]
         return max((int(row[0]) for row in rows), default=0) not in (1, 2, 8)
 
-    def networks(self) -> tuple[LocalNetwork, ...]:
-        """Routes without a gateway, except default routes."""
+    def list_networks(self) -> tuple[LocalNetwork, ...]:
+        """Return routes without a gateway, except default routes."""
         if self._networks is None:
-            self._networks = _connected_networks()
+            self._networks = _read_connected_networks()
         return self._networks
 
-    def network_files(self) -> tuple[NetworkFile, ...]:
+    def read_network_files(self) -> tuple[NetworkFile, ...]:
         """Readable files among ``staticnet.PATTERNS``, without backups of editors."""
-        found = []
+        files = []
         for path in (path for pattern in staticnet.PATTERNS for path in sorted(glob.glob(pattern))):
             if path.endswith(("~", ".bak", ".orig", ".rpmsave", ".rpmnew", ".dpkg-old", ".dpkg-dist")):
                 continue
             try:
                 with open(path, "rb") as file:
-                    found.append(NetworkFile(path, decode(file.read(_LARGEST_FILE))))
+                    files.append(NetworkFile(path, decode(file.read(_MAX_FILE_BYTES))))
             except OSError:
                 continue
-        return tuple(found)
+        return tuple(files)
 
     def user_exists(self, name: str) -> bool:
-        """By the name service, without which the daemon could not start a client either."""
+        """Look the user up in the name service."""
         try:
             pwd.getpwnam(name)
         except KeyError:
@@ -127,18 +127,18 @@ class ThisMachine(Machine):
             return False
         return stat.S_ISREG(mode) and bool(mode & 0o111)
 
-    def head(self, program: str) -> bytes:
-        """The first MiB. Only regular files are opened."""
+    def read_file_start(self, program: str) -> bytes:
+        """Return the first MiB. Only regular files are opened."""
         if not os.path.isfile(program):
             return b""
         try:
             with open(program, "rb") as file:
-                return file.read(_LARGEST_FILE)
+                return file.read(_MAX_FILE_BYTES)
         except OSError:
             return b""
 
     def exists(self, path: str) -> bool:
-        """Devices are not opened: that alone would set a watchdog going."""
+        """Return whether the path exists. It is not opened, because that would start a watchdog."""
         return os.path.exists(path)
 
     def find_unit_file(self, unit: str) -> str:
@@ -146,7 +146,7 @@ class ThisMachine(Machine):
         names = [unit, unit.partition("@")[0] + "@.service"] if "@" in unit else [unit]
         paths = (os.path.join(directory, name) for name in names for directory in _UNIT_DIRECTORIES)
         path = next(filter(os.path.exists, paths), "")
-        return "" if not path or _masked(path) else path
+        return "" if not path or _is_masked(path) else path
 
     def runs_systemd(self) -> bool:
         """See sd_booted(3)."""
@@ -155,26 +155,26 @@ class ThisMachine(Machine):
     def runs_outside_unit(self, script: str) -> bool:
         """The daemon calls a script in a transient unit. systemd keeps its file while it has processes."""
         call = re.compile(rb'^ExecStart="?%s"? "?start"?$' % re.escape(os.fsencode(script)), re.MULTILINE)
-        return any(call.search(self.head(path)) for path in glob.glob(_AGENT_UNITS))
+        return any(call.search(self.read_file_start(path)) for path in glob.glob(_AGENT_UNITS))
 
-    def service_names(self) -> tuple[str, ...]:
-        """Everything that a word of haresources could name here."""
-        names = dict.fromkeys(_listed(os.path.join(self._config_directory, RESOURCE_D)))
-        names.update(dict.fromkeys(_listed(INIT_D)))
+    def list_service_names(self) -> tuple[str, ...]:
+        """Return everything that a word of haresources could name here."""
+        names = dict.fromkeys(_list_directory(os.path.join(self._config_directory, RESOURCE_D)))
+        names.update(dict.fromkeys(_list_directory(INIT_D)))
         for directory in _UNIT_DIRECTORIES:
-            units = (name for name in _listed(directory) if name.endswith(".service"))
+            units = (name for name in _list_directory(directory) if name.endswith(".service"))
             names.update(dict.fromkeys(name[: -len(".service")] for name in units))
         return tuple(names)
 
     def runs_daemon(self) -> bool:
-        """Whether somebody answers at the control socket, or the C daemon's process is there."""
+        """Return whether the control socket accepts connections, or the C daemon's process exists."""
         if self._runs_daemon is None:
             self._runs_daemon = _runs_daemon()
         return self._runs_daemon
 
 
-def first_name(interface: str) -> str:
-    """The name under which the kernel lists an interface that has this name, too; empty if there is none."""
+def lookup_primary_name(interface: str) -> str:
+    """Return the primary name of an interface, given any of its names. Empty if it does not exist."""
     try:
         return socket.if_indextoname(socket.if_nametoindex(interface))
     except OSError:
@@ -197,35 +197,35 @@ def _runs_daemon() -> bool:
         return False
 
 
-def _connected_networks() -> tuple[LocalNetwork, ...]:
-    found = []
-    for fields in _rows("/proc/net/route")[1:]:
+def _read_connected_networks() -> tuple[LocalNetwork, ...]:
+    networks = []
+    for fields in _read_table("/proc/net/route")[1:]:
         target, gateway, mask = (int(fields[index], 16) for index in (1, 2, 7))
         if gateway == 0 and mask != 0:
             bits = bin(mask).count("1")
             # the kernel prints the network byte order as a native integer
             address = ipaddress.IPv4Address(struct.pack("=I", target))
-            found.append(LocalNetwork(f"{address}/{bits}", fields[0]))
-    for fields in _rows("/proc/net/ipv6_route"):
+            networks.append(LocalNetwork(f"{address}/{bits}", fields[0]))
+    for fields in _read_table("/proc/net/ipv6_route"):
         bits, flags = int(fields[1], 16), int(fields[8], 16)
         if int(fields[4], 16) == 0 and 0 < bits < 128 and not flags & 0x80000000:  # RTF_LOCAL
             address6 = ipaddress.IPv6Address(int(fields[0], 16))
-            found.append(LocalNetwork(f"{address6}/{bits}", fields[9]))
-    return tuple(found)
+            networks.append(LocalNetwork(f"{address6}/{bits}", fields[9]))
+    return tuple(networks)
 
 
-def _masked(path: str) -> bool:
+def _is_masked(path: str) -> bool:
     return os.path.realpath(path) == "/dev/null"
 
 
-def _listed(directory: str) -> list[str]:
+def _list_directory(directory: str) -> list[str]:
     try:
         return sorted(os.listdir(directory))
     except OSError:
         return []
 
 
-def _rows(path: str) -> list[list[str]]:
+def _read_table(path: str) -> list[list[str]]:
     try:
         with open(path, encoding="ascii", errors="replace") as file:
             return [line.split() for line in file]
@@ -233,9 +233,9 @@ def _rows(path: str) -> list[list[str]]:
         return []
 
 
-def _ipv4_addresses() -> list[tuple[str, str]]:
+def _read_ipv4_addresses() -> list[tuple[str, str]]:
     """``(label, address)`` of every IPv4 address; the label is the alias where there is one."""
-    buffer = array.array("B", bytes(_IFREQ.size * _MOST_ADDRESSES))
+    buffer = array.array("B", bytes(_IFREQ.size * _MAX_ADDRESSES))
     request = struct.pack("iL", len(buffer), buffer.buffer_info()[0])
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
         try:
@@ -243,8 +243,8 @@ def _ipv4_addresses() -> list[tuple[str, str]]:
         except OSError:
             return []
     used = struct.unpack("iL", answer)[0]
-    found = []
+    addresses = []
     for offset in range(0, used, _IFREQ.size):
         label, address = _IFREQ.unpack_from(buffer, offset)
-        found.append((label.split(b"\0", 1)[0].decode("ascii", "replace"), socket.inet_ntoa(address[4:8])))
-    return found
+        addresses.append((label.split(b"\0", 1)[0].decode("ascii", "replace"), socket.inet_ntoa(address[4:8])))
+    return addresses

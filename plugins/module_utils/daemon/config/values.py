@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checkers of single values. Each turns a word into a value or raises ``Invalid`` with a sentence for the operator."""
+"""Parsers of single values. Each raises ``Invalid`` with a message for the operator."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import re
 from decimal import ROUND_HALF_UP, Decimal
 from typing import Callable
 
-from .diagnostics import listed, nearest, shown
+from .diagnostics import escape_word, find_nearest, join_with_or
 from .model import Failback
 
 TRUE_WORDS = ("true", "on", "yes", "y", "1")
@@ -19,7 +19,7 @@ FACILITIES = (
 )  # fmt: skip
 
 #: About 24 days. The C daemon keeps times in a signed 32-bit field of its messages (``dt``).
-LONGEST_MS = 2**31 - 1
+MAX_TIME_MS = 2**31 - 1
 
 _TIME = re.compile(r"([0-9]+\.?[0-9]*|\.[0-9]+)(.*)", re.DOTALL)
 _INTEGER = re.compile(r"[0-9]{1,10}")
@@ -39,14 +39,14 @@ class Invalid(ValueError):
         self.nearest = nearest
 
 
-def time_ms(text: str) -> int:
+def parse_time_ms(text: str) -> int:
     """A time in whole milliseconds, rounded half up.
 
     No unit means seconds; a unit beginning with ``ms`` milliseconds; ``us`` or ``usec`` microseconds (any case).
     Everything else, ``s`` included, stops the C daemon too."""
     match = _TIME.fullmatch(text)
     if match is None or len(match.group(1)) > 20:
-        raise Invalid(f"'{shown(text)}' is not a time: write seconds as '2' or '0.5', milliseconds as '200ms'")
+        raise Invalid(f"'{escape_word(text)}' is not a time: write seconds as '2' or '0.5', milliseconds as '200ms'")
     number, unit = match.group(1), match.group(2).lower()
     if unit == "":
         factor = Decimal(1000)
@@ -55,25 +55,25 @@ def time_ms(text: str) -> int:
     elif unit in ("us", "usec"):
         factor = Decimal("0.001")
     else:
-        guess = number if unit in ("s", "sec", "secs", "second", "seconds") else nearest(unit, ("ms", "us"))
+        guess = number if unit in ("s", "sec", "secs", "second", "seconds") else find_nearest(unit, ("ms", "us"))
         if guess in ("ms", "us"):
             guess = number + guess
-        raise Invalid(f"'{shown(text)}' has an unknown unit: seconds have none, others are 'ms' and 'us'", guess)
+        raise Invalid(f"'{escape_word(text)}' has an unknown unit: seconds have none, others are 'ms' and 'us'", guess)
     value = int((Decimal(number) * factor).quantize(Decimal(1), rounding=ROUND_HALF_UP))
-    if value > LONGEST_MS:
-        raise Invalid(f"'{shown(text)}' is too long a time: the longest is {LONGEST_MS} ms (24 days)")
+    if value > MAX_TIME_MS:
+        raise Invalid(f"'{escape_word(text)}' is too long a time: the longest is {MAX_TIME_MS} ms (24 days)")
     return value
 
 
-def positive_time_ms(text: str) -> int:
+def parse_positive_time_ms(text: str) -> int:
     """A time greater than zero, in milliseconds."""
-    value = time_ms(text)
+    value = parse_time_ms(text)
     if value <= 0:
-        raise Invalid(f"'{shown(text)}' must be more than zero")
+        raise Invalid(f"'{escape_word(text)}' must be more than zero")
     return value
 
 
-def boolean(text: str) -> bool:
+def parse_boolean(text: str) -> bool:
     """A boolean word in any case."""
     folded = text.lower()
     if folded in TRUE_WORDS:
@@ -81,109 +81,109 @@ def boolean(text: str) -> bool:
     if folded in FALSE_WORDS:
         return False
     raise Invalid(
-        f"'{shown(text)}' is neither yes (true, on, yes, y, 1) nor no (false, off, no, n, 0)",
-        nearest(text, TRUE_WORDS + FALSE_WORDS),
+        f"'{escape_word(text)}' is neither yes (true, on, yes, y, 1) nor no (false, off, no, n, 0)",
+        find_nearest(text, TRUE_WORDS + FALSE_WORDS),
     )
 
 
-def integer(low: int, high: int, unit: str = "") -> Callable[[str], int]:
-    """A checker of whole numbers from ``low`` to ``high``."""
+def make_integer_parser(low: int, high: int, unit: str = "") -> Callable[[str], int]:
+    """Return a checker of whole numbers from ``low`` to ``high``."""
 
     def check(text: str) -> int:
         if _INTEGER.fullmatch(text) is None:
-            raise Invalid(f"'{shown(text)}' is not a whole number{unit}")
+            raise Invalid(f"'{escape_word(text)}' is not a whole number{unit}")
         value = int(text)
         if not low <= value <= high:
-            raise Invalid(f"'{shown(text)}' is out of range: {low} to {high}{unit}")
+            raise Invalid(f"'{escape_word(text)}' is out of range: {low} to {high}{unit}")
         return value
 
     return check
 
 
-def debug_level(text: str) -> int:
+def parse_debug_level(text: str) -> int:
     """0 to 255. Like the C daemon's ``atoi``, the digits at the beginning count (``1x`` is 1, ``x`` is 0)."""
     digits = re.match(r"[0-9]*", text)
-    return integer(0, 255)((digits.group() if digits else "") or "0")
+    return make_integer_parser(0, 255)((digits.group() if digits else "") or "0")
 
 
-def choice(*words: str) -> Callable[[str], str]:
-    """A checker that accepts exactly these words."""
+def make_choice_parser(*words: str) -> Callable[[str], str]:
+    """Return a checker that accepts exactly these words."""
 
     def check(text: str) -> str:
         if text not in words:
-            raise Invalid(f"'{shown(text)}' is not one of {listed(words)}", nearest(text, words))
+            raise Invalid(f"'{escape_word(text)}' is not one of {join_with_or(words)}", find_nearest(text, words))
         return text
 
     return check
 
 
-def failback(text: str) -> Failback:
+def parse_failback(text: str) -> Failback:
     """``auto_failback``: on, off (any boolean word) or legacy."""
     if text.lower() == "legacy":
         return Failback.LEGACY
     try:
-        return Failback.ON if boolean(text) else Failback.OFF
+        return Failback.ON if parse_boolean(text) else Failback.OFF
     except Invalid:
         words = ("on", "off", "legacy")
-        raise Invalid(f"'{shown(text)}' is not one of {listed(words)}", nearest(text, words)) from None
+        raise Invalid(f"'{escape_word(text)}' is not one of {join_with_or(words)}", find_nearest(text, words)) from None
 
 
-def autojoin(text: str) -> str:
+def parse_autojoin(text: str) -> str:
     """Only ``none``: with resources in haresources every node must be written down."""
-    known = choice("none", "other", "any")(text)
-    if known != "none":
-        raise Invalid(f"'autojoin {known}' does not go with haresources: every node needs its node line", "none")
-    return known
+    mode = make_choice_parser("none", "other", "any")(text)
+    if mode != "none":
+        raise Invalid(f"'autojoin {mode}' cannot be used with haresources: every node needs its node line", "none")
+    return mode
 
 
-def crm(text: str) -> bool:
+def parse_crm(text: str) -> bool:
     """``crm``: a boolean, or one of three other words for on."""
-    return text.lower() in ("respawn", "manual", "standby") or boolean(text)
+    return text.lower() in ("respawn", "manual", "standby") or parse_boolean(text)
 
 
-def node_name(text: str) -> str:
-    """A node name, folded to lower case."""
+def parse_node_name(text: str) -> str:
+    """Return a node name, folded to lower case."""
     if _NODE_NAME.fullmatch(text) is None:
         hint = "" if text.isascii() else "; a comment starts with '#'"
-        bare = shown(text.strip("'\""))
-        message = f"'{shown(text)}' is not a node name (letters, digits, '.', '-', '_'; at most 64){hint}"
-        raise Invalid(message, bare if bare != shown(text) else None)
+        bare = escape_word(text.strip("'\""))
+        message = f"'{escape_word(text)}' is not a node name (letters, digits, '.', '-', '_'; at most 64){hint}"
+        raise Invalid(message, bare if bare != escape_word(text) else None)
     return text.lower()
 
 
-def device(text: str) -> str:
-    """A network device name, as the kernel allows it (15 bytes, no slash, no blank)."""
+def parse_interface_name(text: str) -> str:
+    """Return a network device name, as the kernel allows it (15 bytes, no slash, no blank)."""
     if _DEVICE.fullmatch(text) is None or text in (".", ".."):
-        raise Invalid(f"'{shown(text)}' cannot be the name of a network interface")
+        raise Invalid(f"'{escape_word(text)}' cannot be the name of a network interface")
     if "," in text:
-        raise Invalid(f"'{shown(text)}' cannot be the name of a network interface: separate names by blanks")
+        raise Invalid(f"'{escape_word(text)}' cannot be the name of a network interface: separate names by blanks")
     return text
 
 
-def absolute_path(text: str) -> str:
-    """A path that starts at the root."""
+def parse_absolute_path(text: str) -> str:
+    """Return a path that starts at the root."""
     if not text.startswith("/"):
-        raise Invalid(f"'{shown(text)}' is not an absolute path")
+        raise Invalid(f"'{escape_word(text)}' is not an absolute path")
     return text
 
 
-def facility(text: str) -> str | None:
-    """A syslog facility; ``none`` means no syslog."""
+def parse_facility(text: str) -> str | None:
+    """Return a syslog facility; ``none`` means no syslog."""
     if text.lower() == "none":
         return None
     if text.lower() in FACILITIES:
         return text.lower()
-    raise Invalid(f"'{shown(text)}' is not a syslog facility", nearest(text, (*FACILITIES, "none")))
+    raise Invalid(f"'{escape_word(text)}' is not a syslog facility", find_nearest(text, (*FACILITIES, "none")))
 
 
-def variable(text: str) -> tuple[str, str]:
+def parse_variable(text: str) -> tuple[str, str]:
     """``NAME=value``."""
     name, equals, value = text.partition("=")
     if not equals or _VARIABLE.fullmatch(name) is None:
-        raise Invalid(f"'{shown(text)}' is not of the form NAME=value")
+        raise Invalid(f"'{escape_word(text)}' is not of the form NAME=value")
     return name, value
 
 
-def anything(text: str) -> str:
+def keep_text(text: str) -> str:
     """Any word, kept as it is."""
     return text

@@ -1,5 +1,5 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who may ask: the unix control socket, its clients and the commands of operators."""
+"""The interfaces for operators and monitoring: control socket, status socket, FIFO, events and metrics."""
 
 from __future__ import annotations

@@ -14,35 +14,35 @@ Labels = Mapping[str, Any]
 
 
 class Exposition:
-    """Collects families in order; :meth:`text` is the page."""
+    """Collects metric families in order. :meth:`render` returns the page."""
 
     def __init__(self) -> None:
         self._lines: list[str] = []
 
-    def family(self, name: str, kind: str, text: str, samples: Iterable[tuple[Labels, float]]) -> None:
-        """A family of (labels, value). It is announced even when it has no sample yet."""
-        self._head(name, kind, text)
-        self._lines += [f"{name}{_labels(labels)} {_number(value)}" for labels, value in samples]
+    def add_family(self, name: str, kind: str, text: str, samples: Iterable[tuple[Labels, float]]) -> None:
+        """Add a metric family with samples (labels, value). HELP and TYPE are written even without samples."""
+        self._add_header(name, kind, text)
+        self._lines += [f"{name}{_format_labels(labels)} {_format_number(value)}" for labels, value in samples]
 
-    def histograms(self, name: str, text: str, samples: Iterable[tuple[Labels, Mapping[str, Any]]]) -> None:
-        """Histograms as ``{"le": {bound as text: cumulative count, "inf": all}, "sum": …}``, in base units."""
-        self._head(name, HISTOGRAM, text)
-        for labels, found in samples:
-            for bound, count in found["le"].items():
+    def add_histograms(self, name: str, text: str, samples: Iterable[tuple[Labels, Mapping[str, Any]]]) -> None:
+        """Add histograms as ``{"le": {bound as text: cumulative count, "inf": all}, "sum": …}``, in base units."""
+        self._add_header(name, HISTOGRAM, text)
+        for labels, histogram in samples:
+            for bound, count in histogram["le"].items():
                 le = {**labels, "le": "+Inf" if bound == "inf" else bound}
-                self._lines.append(f"{name}_bucket{_labels(le)} {_number(count)}")
-            self._lines.append(f"{name}_sum{_labels(labels)} {_number(found['sum'])}")
-            self._lines.append(f"{name}_count{_labels(labels)} {_number(found['le']['inf'])}")
+                self._lines.append(f"{name}_bucket{_format_labels(le)} {_format_number(count)}")
+            self._lines.append(f"{name}_sum{_format_labels(labels)} {_format_number(histogram['sum'])}")
+            self._lines.append(f"{name}_count{_format_labels(labels)} {_format_number(histogram['le']['inf'])}")
 
-    def text(self) -> str:
-        """The whole page."""
+    def render(self) -> str:
+        """Return the whole page."""
         return "\n".join(self._lines) + "\n"
 
-    def _head(self, name: str, kind: str, text: str) -> None:
+    def _add_header(self, name: str, kind: str, text: str) -> None:
         self._lines += [f"# HELP {name} {_escape(text)}", f"# TYPE {name} {kind}"]
 
 
-def _labels(labels: Labels) -> str:
+def _format_labels(labels: Labels) -> str:
     if not labels:
         return ""
     return "{" + ",".join(f'{name}="{_quote(str(value))}"' for name, value in labels.items()) + "}"
@@ -56,8 +56,8 @@ def _quote(text: str) -> str:
     return _escape(text).replace('"', '\\"')
 
 
-def _number(value: float) -> str:
-    """As short as it can be said; integers without a fraction."""
+def _format_number(value: float) -> str:
+    """Format a number in its shortest form; integers have no fraction."""
     if float(value).is_integer():
         return str(int(value))
     return repr(float(f"{value:.15g}"))

@@ -38,12 +38,12 @@ COMMANDS = (
 
 
 class RequestError(ValueError):
-    """A request that is not understood; the text is for the client."""
+    """An invalid request. The message is sent to the client."""
 
 
 @dataclass(frozen=True)
 class Request:
-    """A request as understood. ``key``: a group, or a node with the scope ``node``."""
+    """A parsed request. ``key``: a group, or a node with the scope ``node``."""
 
     command: str
     scope: str = "all"
@@ -52,32 +52,32 @@ class Request:
 
 
 def parse_request(line: bytes) -> Request:
-    """One line. Raises RequestError."""
+    """Parse one request line. Raises RequestError."""
     try:
-        found = json.loads(line)
+        fields = json.loads(line)
     except (ValueError, RecursionError):
-        raise RequestError("a request is one JSON object on one line") from None
-    if not isinstance(found, dict) or not isinstance(found.get("command"), str):
-        raise RequestError('a request is an object with "command"')
-    command, scope, key = found["command"], found.get("scope", "all"), found.get("key")
+        raise RequestError("a request must be one JSON object on one line") from None
+    if not isinstance(fields, dict) or not isinstance(fields.get("command"), str):
+        raise RequestError('a request must be an object with "command"')
+    command, scope, key = fields["command"], fields.get("scope", "all"), fields.get("key")
     if command not in COMMANDS:
         raise RequestError(f"unknown command {command!r}; known: {', '.join(COMMANDS)}")
     if command == "confirm-off":
-        if not isinstance(found.get("node"), str):
+        if not isinstance(fields.get("node"), str):
             raise RequestError('confirm-off needs "node", the name of a silent node')
-        return Request(command, "node", found["node"].lower())
+        return Request(command, "node", fields["node"].lower())
     if scope not in SCOPES:
         raise RequestError(f"unknown scope {scope!r}; known: {', '.join(SCOPES)}")
     if (scope == "group") != isinstance(key, str):
         raise RequestError('scope "group" needs "key", the group\'s first resource as written; other scopes take none')
-    return Request(command, scope, key, found.get("follow") is True and command == "events")
+    return Request(command, scope, key, fields.get("follow") is True and command == "events")
 
 
-def encode(answer: dict[str, Any]) -> bytes:
-    """One reply or request as a line."""
-    return json.dumps(answer, ensure_ascii=True, separators=(",", ":")).encode() + b"\n"
+def encode_json_line(message: dict[str, Any]) -> bytes:
+    """Encode one reply or request as a line."""
+    return json.dumps(message, ensure_ascii=True, separators=(",", ":")).encode() + b"\n"
 
 
-def verdict(ok: bool, text: str) -> dict[str, Any]:
-    """The reply to a command."""
+def build_reply(ok: bool, text: str) -> dict[str, Any]:
+    """Build the reply to a command."""
     return {"ok": ok, "text": text}

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The socket for ``cl_status``, which every user may call: monitoring does not run as root.
 
-It reads nothing. A client gets one line of JSON, then the connection is closed. After each client the socket rests,
+It reads nothing. A client gets one line of JSON, then the connection is closed. After each client there is a pause,
 so that no user can keep the daemon busy.
 """
 
@@ -16,35 +16,37 @@ from typing import TYPE_CHECKING, Any, Callable
 from ..config.directives import DIRECTIVES
 from ..config.model import Mcast, Medium, Settings, Ucast
 from ..protocol.clock import MS
-from .protocol import encode
+from .protocol import encode_json_line
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
     from ..host.loop import Loop
 
-_LEAST_REST_NS, _MOST_REST_NS = 5 * MS, 1000 * MS
-#: The rest is so many times as long as the answer took.
-_REST_FACTOR = 20
+_MIN_PAUSE_NS, _MAX_PAUSE_NS = 5 * MS, 1000 * MS
+#: The pause is this many times as long as the reply took.
+_PAUSE_FACTOR = 20
 
 
-def view(snapshot: Mapping[str, Any], settings: Settings, own: Collection[str]) -> dict[str, Any]:
-    """Nodes and links in the order of ha.cf. ``own``: this machine's addresses, and its host names in ha.cf.
+def build_public_status(snapshot: Mapping[str, Any], settings: Settings, own: Collection[str]) -> dict[str, Any]:
+    """Build the status for ``cl_status``, with nodes and links in the order of ha.cf.
 
-    Of the parameters only those with one value are told: ``env`` and ``respawn`` may hold passwords."""
+    ``own``: this machine's addresses, and its host names in ha.cf. Only parameters with one value are included,
+    because ``env`` and ``respawn`` may hold passwords.
+    """
     devices = [medium.device for medium in settings.media] + [line.device for line in settings.serials]
     state = snapshot["state"].replace("leaving", "active")
     states = {snapshot["node"]: state}
-    up = {snapshot["node"]: {medium.device for medium in settings.media if _comes_back(medium, own)}}
+    up = {snapshot["node"]: {medium.device for medium in settings.media if _is_looped_back(medium, own)}}
     for peer in snapshot["peers"]:
         states[peer["name"]] = peer["state"]
         up[peer["name"]] = {link["name"] for link in peer["links"] if link["state"] == "up"}
     nodes = [
-        _node(name, "normal", states[name], {device: device in up[name] for device in devices})
+        _build_node_entry(name, "normal", states[name], {device: device in up[name] for device in devices})
         for name in settings.nodes
     ]
     pings = [
-        _node(ping["name"], "ping", ping["state"], {ping["name"]: ping["state"] == "ping"})
+        _build_node_entry(ping["name"], "ping", ping["state"], {ping["name"]: ping["state"] == "ping"})
         for ping in snapshot["pings"]
     ]
     first = next((name for name in settings.parameters if name == "node" or name.startswith("ping")), "node")
@@ -57,44 +59,46 @@ def view(snapshot: Mapping[str, Any], settings: Settings, own: Collection[str]) 
     }
 
 
-def _node(name: str, kind: str, status: str, is_up: Mapping[str, bool]) -> dict[str, Any]:
-    links = {link: "up" if found else "dead" for link, found in is_up.items()}
+def _build_node_entry(name: str, kind: str, status: str, is_up: Mapping[str, bool]) -> dict[str, Any]:
+    links = {link: "up" if up else "dead" for link, up in is_up.items()}
     return {"name": name, "type": kind, "status": status, "links": links}
 
 
-def _comes_back(medium: Medium, own: Collection[str]) -> bool:
-    """The C daemon calls a link to itself up if it hears its own heartbeats there."""
+def _is_looped_back(medium: Medium, own: Collection[str]) -> bool:
+    """Return whether a node receives its own heartbeats on a medium. The C daemon shows such a link as up."""
     if isinstance(medium, Ucast):
         return medium.address in own
     return medium.loop if isinstance(medium, Mcast) else True
 
 
 class PublicSocket:
-    """Listens from its creation on. Raises OSError."""
+    """Creates the status socket and serves its clients. The constructor raises OSError."""
 
-    def __init__(self, loop: Loop, path: str, answer: Callable[[], dict[str, Any]]) -> None:
-        self._loop, self._path, self._answer = loop, path, answer
+    def __init__(self, loop: Loop, path: str, build_status: Callable[[], dict[str, Any]]) -> None:
+        self._loop, self._path, self._build_status = loop, path, build_status
         with contextlib.suppress(FileNotFoundError):
             os.unlink(path)
         self._listener = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM | socket.SOCK_NONBLOCK)
         self._listener.bind(path)
         os.chmod(path, 0o666)
         self._listener.listen(128)
-        self._watch()
+        self._resume_accepting()
 
     def close(self) -> None:
-        """After the loop has ended."""
+        """Close and remove the socket. Call this after the loop has ended."""
         self._listener.close()
         with contextlib.suppress(OSError):
             os.unlink(self._path)
 
-    def _watch(self) -> None:
-        self._loop.add_reader(self._listener, self._serve)
+    def _resume_accepting(self) -> None:
+        self._loop.add_reader(self._listener, self._serve_client)
 
-    def _serve(self) -> None:
-        begin = self._loop.now()
+    def _serve_client(self) -> None:
+        start_ns = self._loop.now()
         with contextlib.suppress(OSError), self._listener.accept()[0] as client:
-            client.send(encode(self._answer()), socket.MSG_DONTWAIT)
+            client.send(encode_json_line(self._build_status()), socket.MSG_DONTWAIT)
         now = self._loop.now()
         self._loop.remove(self._listener)
-        self._loop.call_at(now + min(max(_LEAST_REST_NS, _REST_FACTOR * (now - begin)), _MOST_REST_NS), self._watch)
+        self._loop.call_at(
+            now + min(max(_MIN_PAUSE_NS, _PAUSE_FACTOR * (now - start_ns)), _MAX_PAUSE_NS), self._resume_accepting
+        )

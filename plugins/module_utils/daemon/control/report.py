@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The status reply: what the node knows, completed by what only the host knows. ``schema_version`` 1."""
+"""Builds the status reply (``schema_version`` 1) from the node's snapshot and the facts of the host."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ if TYPE_CHECKING:
 
 
 #: More groups than this are only counted.
-_LISTED = 10
+_MAX_LISTED_GROUPS = 10
 
 
 @dataclass(frozen=True)
 class HostFacts:
-    """The host's share of the report. ``addresses``: per group the VIPs as they are, or would be, configured."""
+    """The host's part of the report. ``addresses``: per group the VIPs as they are, or would be, configured."""
 
     pid: int
     generation: int
@@ -32,8 +32,8 @@ class HostFacts:
     hooks: Sequence[str] = ()
 
 
-def report(node: Mapping[str, Any], host: HostFacts) -> dict[str, Any]:
-    """Both shares as one object."""
+def build_report(node: Mapping[str, Any], host: HostFacts) -> dict[str, Any]:
+    """Merge the node's snapshot and the host's facts into the status reply."""
     groups = [
         {**group, "addresses": list(host.addresses.get(group["key"], ())) or group["addresses"]}
         for group in node["groups"]
@@ -53,8 +53,8 @@ def report(node: Mapping[str, Any], host: HostFacts) -> dict[str, Any]:
     }
 
 
-def one_line(state: str, held: Sequence[str], peers: Mapping[str, str]) -> str:
-    """For ``systemctl status``: our state, what we hold, who is there."""
-    groups = ", ".join(held) if len(held) <= _LISTED else f"{len(held)} groups"
-    there = ", ".join(f"{name} {status}" for name, status in peers.items())
-    return f"{state}; holds {groups or 'nothing'}; peers: {there or 'none'}"
+def format_status_line(state: str, held: Sequence[str], peers: Mapping[str, str]) -> str:
+    """Return the line for ``systemctl status``: this node's state, its groups and its peers."""
+    groups = ", ".join(held) if len(held) <= _MAX_LISTED_GROUPS else f"{len(held)} groups"
+    peer_states = ", ".join(f"{name} {status}" for name, status in peers.items())
+    return f"{state}; holds {groups or 'nothing'}; peers: {peer_states or 'none'}"

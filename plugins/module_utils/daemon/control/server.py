@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The control socket's server side. Root and the group ``haclient`` may use it; the kernel says who asks.
+"""The control socket's server side. Root and the group ``haclient`` may use it. The kernel identifies each client.
 
-Requests wait, heartbeats do not: clients take turns with one request each, and all of them together get half of the
-processor at most. What a client has sent ahead stays in the kernel until its turn comes.
+Heartbeats have priority over requests. Clients are served in turn, one request each, and together they get at most
+half of the processor. Further requests of a client stay in the kernel's buffer until its next turn.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from collections import deque
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Callable
 
-from .protocol import LINE_LIMIT, Request, RequestError, encode, parse_request, verdict
+from .protocol import LINE_LIMIT, Request, RequestError, build_reply, encode_json_line, parse_request
 
 if TYPE_CHECKING:
     from ..host.loop import Loop, Timer
@@ -24,17 +24,19 @@ if TYPE_CHECKING:
 GROUP = "haclient"
 MAX_CLIENTS = 64
 _PENDING_LIMIT = 1 << 22
-#: Requests are served for so long before heartbeats get their turn, then rest for as long as they took.
-_TURN_NS = 2_000_000
-_FULL = {
-    **verdict(False, f"too many clients ({MAX_CLIENTS}) use the control socket of heartbeat; end some, or try again"),
+#: Requests are served for at most this long. Then the server pauses for as long as they took.
+_SLICE_NS = 2_000_000
+_BUSY_REPLY = {
+    **build_reply(
+        False, f"too many clients ({MAX_CLIENTS}) use the control socket of heartbeat; end some, or try again"
+    ),
     "busy": True,
 }
 
 
 @dataclass(frozen=True)
-class Peer:
-    """Who is at the other end (SO_PEERCRED)."""
+class Credentials:
+    """The process and user of a client (SO_PEERCRED)."""
 
     pid: int
     uid: int
@@ -47,31 +49,31 @@ Reply = Callable[[dict[str, Any]], None]
 @dataclass(eq=False)
 class _Connection:
     socket: socket.socket
-    peer: Peer
+    credentials: Credentials
     active_ns: int
-    line: bytearray = field(default_factory=bytearray)  # as far as it has come
+    line: bytearray = field(default_factory=bytearray)  # the part of a request that has arrived
     outbox: bytearray = field(default_factory=bytearray)
-    queued: bool = False  # its turn will come
-    asked: bool = False  # a request is being served
-    ended: bool = False  # it will ask no more, but still reads
+    queued: bool = False  # it waits to be served
+    awaits_reply: bool = False  # a request is being served
+    at_eof: bool = False  # the client sends no more, but may still read
     follows: bool = False  # wants a line for every event
 
-    def idle(self) -> bool:
-        """Does nobody miss anything if it goes?"""
-        return not (self.queued or self.asked)
+    def is_idle(self) -> bool:
+        """Return whether the connection has no queued or running request."""
+        return not (self.queued or self.awaits_reply)
 
 
 class ControlServer:
-    """Accepts clients and hands their requests to ``serve(request, peer, reply)``; ``reply`` may be called later."""
+    """Accepts clients and hands their requests to ``serve(request, credentials, reply)``, which may reply later."""
 
-    def __init__(self, loop: Loop, serve: Callable[[Request, Peer, Reply], None]) -> None:
+    def __init__(self, loop: Loop, serve: Callable[[Request, Credentials, Reply], None]) -> None:
         self._loop, self._serve = loop, serve
         self._path = ""
         self._listener: socket.socket | None = None
         self._connections: set[_Connection] = set()
         self._queue: deque[_Connection] = deque()
-        self._resting: Timer | None = None
-        self._rest_until = 0
+        self._pause_timer: Timer | None = None
+        self._pause_until = 0
 
     def open(self, path: str) -> None:
         """Listen; a socket file that a crashed daemon left behind is replaced (the lock keeps live ones safe)."""
@@ -85,7 +87,7 @@ class ControlServer:
             listener.bind(path)
         finally:
             os.umask(mask)
-        os.chown(path, 0 if os.geteuid() == 0 else -1, _group_id())
+        os.chown(path, 0 if os.geteuid() == 0 else -1, _look_up_group_id())
         os.chmod(path, 0o660)
         listener.listen(16)
         self._listener, self._path = listener, path
@@ -93,10 +95,10 @@ class ControlServer:
 
     def close(self) -> None:
         """Stop listening, drop all clients, remove the socket file."""
-        if self._resting is not None:
-            self._resting.cancel()
+        if self._pause_timer is not None:
+            self._pause_timer.cancel()
         for connection in list(self._connections):
-            self._drop(connection)
+            self._close_connection(connection)
         if self._listener is not None:
             self._loop.remove(self._listener)
             self._listener.close()
@@ -104,13 +106,13 @@ class ControlServer:
             try:
                 os.unlink(self._path)
             except OSError:
-                pass  # somebody tidied up before us
+                pass  # already removed
 
     def publish(self, event: dict[str, Any]) -> None:
-        """Send a line to every client that follows the events; one that does not read is dropped in the end."""
+        """Send an event to every client that follows the events. A client that never reads is dropped."""
         line = b""
-        for connection in [found for found in self._connections if found.follows]:
-            line = line or encode(event)
+        for connection in [client for client in self._connections if client.follows]:
+            line = line or encode_json_line(event)
             connection.outbox += line
             self._flush(connection)
 
@@ -120,96 +122,99 @@ class ControlServer:
         except OSError:
             return  # the client has gone again, or descriptors ran out
         client.setblocking(False)
-        if len(self._connections) >= MAX_CLIENTS and not self._make_room():
-            _turn_away(client, _FULL)
+        if len(self._connections) >= MAX_CLIENTS and not self._evict_idle_client():
+            _reject_client(client, _BUSY_REPLY)
             return
         credentials = client.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, struct.calcsize("3i"))
-        connection = _Connection(client, Peer(*struct.unpack("3i", credentials)), self._loop.now())
+        connection = _Connection(client, Credentials(*struct.unpack("3i", credentials)), self._loop.now())
         self._connections.add(connection)
-        self._watch(connection)
+        self._watch_connection(connection)
 
-    def _make_room(self) -> bool:
+    def _evict_idle_client(self) -> bool:
         """Drop the client that has been idle for longest; one that follows the events only if all others are busy."""
-        idle = [connection for connection in self._connections if connection.idle()]
+        idle = [connection for connection in self._connections if connection.is_idle()]
         if not idle:
             return False
         longest = min(idle, key=lambda connection: (connection.follows, connection.active_ns))
-        self._forget(longest)
-        _turn_away(longest.socket, _FULL)
+        self._unregister(longest)
+        _reject_client(longest.socket, _BUSY_REPLY)
         return True
 
-    # --- taking turns -------------------------------------------------------------------------------------
+    # --- requests -----------------------------------------------------------------------------------------
 
-    def _ready(self, connection: _Connection) -> None:
+    def _on_client_ready(self, connection: _Connection) -> None:
         if connection.outbox:
             self._flush(connection)
             return
         connection.queued = True
         self._queue.append(connection)
-        self._watch(connection)
-        self._take_turns()
+        self._watch_connection(connection)
+        self._serve_queue()
 
-    def _take_turns(self) -> None:
-        begin = now = self._loop.now()
-        if self._resting is not None:
+    def _serve_queue(self) -> None:
+        """Serve the queued clients, one request each, for one time slice. Continue after a pause if some remain."""
+        start_ns = now = self._loop.now()
+        if self._pause_timer is not None:
             return
-        while self._queue and self._rest_until <= now < begin + _TURN_NS:
+        while self._queue and self._pause_until <= now < start_ns + _SLICE_NS:
             connection = self._queue.popleft()
             connection.queued = False
-            if connection in self._connections and self._read(connection):
+            if connection in self._connections and self._read_request(connection):
                 connection.queued = True
                 self._queue.append(connection)
             now = self._loop.now()
-        self._rest_until = max(self._rest_until, now + now - begin)
+        self._pause_until = max(self._pause_until, now + now - start_ns)
         if self._queue:
-            self._resting = self._loop.call_at(self._rest_until, self._rested)
+            self._pause_timer = self._loop.call_at(self._pause_until, self._end_pause)
 
-    def _rested(self) -> None:
-        self._resting = None
-        self._take_turns()
+    def _end_pause(self) -> None:
+        self._pause_timer = None
+        self._serve_queue()
 
-    def _read(self, connection: _Connection) -> bool:
-        """Take one request, and leave what follows it where it is. True: there may be another one to serve now."""
+    def _read_request(self, connection: _Connection) -> bool:
+        """Read and handle at most one request of a client. Return whether the client should be served again now."""
         source, line = connection.socket, connection.line
         try:
             data = source.recv(LINE_LIMIT + 1, socket.MSG_PEEK)
             end = data.find(b"\n") + 1
             line += source.recv(end or len(data)) if data else b""
         except BlockingIOError:
-            self._watch(connection)
+            self._watch_connection(connection)
             return False
         except OSError:
-            self._drop(connection)
+            self._close_connection(connection)
             return False
-        connection.ended = not data
+        connection.at_eof = not data
         if not end and data and len(line) <= LINE_LIMIT:
             return True
         if len(line) > LINE_LIMIT + (end > 0):
-            self._forget(connection)
-            _turn_away(source, verdict(False, f"the line is longer than {LINE_LIMIT} bytes"))
+            self._unregister(connection)
+            _reject_client(source, build_reply(False, f"the line is longer than {LINE_LIMIT} bytes"))
         elif line:  # the last one may lack its newline
             request = bytes(line).rstrip(b"\n")
             line.clear()
-            self._request(connection, request)
+            self._handle_request(connection, request)
         else:
-            self._watch(connection)
-        return connection in self._connections and not (connection.asked or connection.outbox or connection.ended)
+            self._watch_connection(connection)
+        return connection in self._connections and not (
+            connection.awaits_reply or connection.outbox or connection.at_eof
+        )
 
-    def _request(self, connection: _Connection, line: bytes) -> None:
+    def _handle_request(self, connection: _Connection, line: bytes) -> None:
         def reply(answer: dict[str, Any]) -> None:
             if connection in self._connections:
-                connection.asked = False
-                connection.outbox += encode(answer)
+                connection.awaits_reply = False
+                connection.outbox += encode_json_line(answer)
                 self._flush(connection)
 
-        connection.asked, connection.active_ns = True, self._loop.now()
+        connection.awaits_reply, connection.active_ns = True, self._loop.now()
         try:
             request = parse_request(line)
         except RequestError as error:
-            reply(verdict(False, str(error)))
+            reply(build_reply(False, str(error)))
             return
         connection.follows |= request.follow
-        self._serve(request, connection.peer, reply)
+        self._serve(request, connection.credentials, reply)
 
     # --- answers ------------------------------------------------------------------------------------------
 
@@ -220,49 +225,49 @@ class ControlServer:
         except BlockingIOError:
             pass
         except OSError:
-            self._drop(connection)
+            self._close_connection(connection)
             return
         if len(connection.outbox) > _PENDING_LIMIT:  # a client that follows the events and never reads
-            self._drop(connection)
+            self._close_connection(connection)
             return
-        self._watch(connection)
+        self._watch_connection(connection)
 
-    def _watch(self, connection: _Connection) -> None:
-        """Wait for what can come next from this client; it goes when that is nothing."""
+    def _watch_connection(self, connection: _Connection) -> None:
+        """Wait until the client can be read or written. Close the connection if nothing more can happen on it."""
         writes = bool(connection.outbox)
-        if connection.ended and connection.idle() and not writes and not self._still_follows(connection):
-            self._drop(connection)
+        if connection.at_eof and connection.is_idle() and not writes and not self._is_following(connection):
+            self._close_connection(connection)
             return
-        reads = connection.idle() and not writes and not connection.ended
-        self._loop.watch(connection.socket, lambda: self._ready(connection), read=reads, write=writes)
+        reads = connection.is_idle() and not writes and not connection.at_eof
+        self._loop.watch(connection.socket, lambda: self._on_client_ready(connection), read=reads, write=writes)
 
-    def _still_follows(self, connection: _Connection) -> bool:
+    def _is_following(self, connection: _Connection) -> bool:
         if not connection.follows:
             return False
         state = select.poll()
         state.register(connection.socket, 0)
         return not state.poll(0)  # else it has hung up, and does not read either
 
-    def _drop(self, connection: _Connection) -> None:
+    def _close_connection(self, connection: _Connection) -> None:
         if connection in self._connections:
-            self._forget(connection)
+            self._unregister(connection)
             connection.socket.close()
 
-    def _forget(self, connection: _Connection) -> None:
+    def _unregister(self, connection: _Connection) -> None:
         self._connections.discard(connection)
         self._loop.remove(connection.socket)
 
 
-def _turn_away(client: socket.socket, answer: dict[str, Any]) -> None:
-    """Say why, and close."""
+def _reject_client(client: socket.socket, answer: dict[str, Any]) -> None:
+    """Send a last reply with the reason, and close the connection."""
     try:
-        client.send(encode(answer))
+        client.send(encode_json_line(answer))
     except OSError:
         pass  # it does not listen
     client.close()
 
 
-def _group_id() -> int:
+def _look_up_group_id() -> int:
     import grp  # noqa: PLC0415 - looked up once
 
     try:

@@ -1,10 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The desk a dialect works at: the only way in which ownership is changed and effects are produced.
+"""State shared by the node and its dialect. A dialect changes ownership and requests effects only through it.
 
-The node lays the configuration, the membership, the ownership table and the time of the current event on it, and
-collects the effects afterwards. Starts and announcements come first among them, because a client is waiting for
-those; the rest keeps its order.
+The node collects the effects after each event. Starts and announcements come first, because clients wait for them.
+The other effects keep their order.
 """
 
 from __future__ import annotations
@@ -27,23 +26,23 @@ from ..protocol.effects import (
     Log,
     ReleaseGroup,
     Send,
-    Silence,
+    StopAnnouncing,
     TakeGroup,
 )
-from ..protocol.events import Outsider, ServiceState
-from ..protocol.memory import Memory
+from ..protocol.events import ForeignDaemon, ServiceState
 from ..protocol.message import Message, Value
-from ..protocol.reasons import CATALOGUE, sentence
-from .address_conflicts import Sightings
-from .fencing import Fencing
-from .foreign_daemons import Outsiders
-from .membership import INIT, Membership
-from .ownership import Ask, Hold, Order, Ownership, State, ensure
-from .services import OWNED, ServiceTable
-from .silent_peers import SilentPeers
+from ..protocol.persistent_state import PersistentState
+from ..protocol.reasons import CATALOGUE, format_reason
+from .ownership import Action, GroupState, HostEffect, Ownership, State, ensure
+from .peers.address_conflicts import AddressConflicts
+from .peers.fencing import Fencing
+from .peers.foreign_daemons import ForeignDaemons
+from .peers.membership import INIT, Membership
+from .peers.silent_peers import SilentPeers
+from .services.table import OWNED, ServiceTable
 
-#: The timer of the next try to fence somebody.
-FENCING = "fencing"
+#: The timer for the next fencing attempt.
+FENCING_TIMER = "fencing"
 
 
 @dataclass(frozen=True)
@@ -58,51 +57,51 @@ class Move:
     at_ns: int
 
 
-class Desk:
-    """Shared by the node and its steering dialect. ``now``: the time of the event in hand (ns)."""
+class Context:
+    """State shared by the node and its dialect. ``now``: the time of the current event (ns)."""
 
     def __init__(self, name: str, configuration: Configuration, now: int) -> None:
         self.name = name
         self.configuration = configuration
         self.now = now
         self.started_ns = now
-        self.late_ns = 0  # how long after a deadline the event in hand came
+        self.late_ns = 0  # how long after its deadline the current event came
         self.status = INIT  # our own: init, up, active
         self.membership = Membership(name, configuration.settings, now)
         self.table = Ownership(configuration.groups, now)
         self.carrier_lost: frozenset[str] = frozenset()
         self.mute = False  # this machine has no address of its own to send heartbeats from
         self.resetting = False  # this machine is about to reboot, because a service does not stop
-        self.outsiders = Outsiders()
-        self.sightings = Sightings(name, self.outsiders)
+        self.foreign_daemons = ForeignDaemons()
+        self.address_conflicts = AddressConflicts(name, self.foreign_daemons)
         self.fencing = Fencing()
         self.services = ServiceTable(configuration.groups, {})
         self.silent_peers = SilentPeers(self)
-        self.still = False  # the event in hand told nothing new: no need to reconcile
+        self.is_unchanged = False  # the current event changed nothing, so reconciliation can be skipped
         self.last_move: Move | None = None
         #: (origin, target, code) -> how often; a name that is not known is empty
         self.moves: Counter[tuple[str, str, str]] = Counter()
         self._planned: dict[str, Move] = {}  # moves that have begun, and may still be undone
-        self._hush_until: int | None = None
+        self._suppressed_until: int | None = None
         self.report_status: Callable[[], None] = lambda: None  # the node puts its own status sender here
         self._urgent: list[Effect] = []
-        self._rest: list[Effect] = []
+        self._normal: list[Effect] = []
         self._timers: dict[str, int] = {}
 
-    def remember(self, memory: Memory) -> None:
-        """Take in what an earlier daemon has saved."""
+    def restore_state(self, memory: PersistentState) -> None:
+        """Restore the state that the previous run has saved."""
         peers = self.membership.peers
-        self.sightings.remember({peer: macs for peer, macs in memory.macs.items() if peer in peers})
+        self.address_conflicts.restore_macs({peer: macs for peer, macs in memory.macs.items() if peer in peers})
         self.silent_peers.unstopped = set(memory.unstopped.intersection(peers))
         self.silent_peers.stopped = set(memory.stopped.intersection(peers))
         self.silent_peers.doubted = set(memory.doubted.intersection(peers))
         self.services.pause_count = memory.pause_count
 
-    def get_memory(self) -> Memory:
-        """What the next daemon has to know."""
-        left = {peer.name for peer in self.membership.peers.values() if peer.goodbye}
-        return Memory(
-            macs=self.sightings.machines,
+    def get_persistent_state(self) -> PersistentState:
+        """Return the state to save for the next start."""
+        left = {peer.name for peer in self.membership.peers.values() if peer.has_left}
+        return PersistentState(
+            macs=self.address_conflicts.machines,
             unstopped=frozenset(self.silent_peers.unstopped),
             stopped=frozenset(self.silent_peers.stopped | left),
             doubted=frozenset(self.silent_peers.doubted),
@@ -111,214 +110,219 @@ class Desk:
 
     # --- groups -------------------------------------------------------------------------------------------
 
-    def hold(self, key: str) -> Hold:
-        """The table's row of a group (KeyError when it is not known)."""
+    def get_group(self, key: str) -> GroupState:
+        """Return the local state of a group. Raise KeyError if the group is unknown."""
         return self.table[key]
 
-    def preferred(self, key: str) -> str:
-        """The node named in the group's haresources line; empty for a group that has vanished."""
+    def get_preferred_node(self, key: str) -> str:
+        """Return the node in the group's haresources line, or an empty string for a removed group."""
         group = self.table.groups.get(key)
         return group.preferred if group else ""
 
-    def local(self, key: str) -> bool:
-        """Is this node the group's preferred one?"""
-        return self.preferred(key) == self.name
+    def is_preferred_here(self, key: str) -> bool:
+        """Return whether this node is the group's preferred node."""
+        return self.get_preferred_node(key) == self.name
 
-    def in_use(self, key: str, *, served: bool) -> bool:
-        """Does a machine outside of the cluster have an address of the group, so that it must not be taken?
+    def is_address_in_use(self, key: str, *, served: bool) -> bool:
+        """Return whether the group must not be taken because a foreign host has one of its addresses.
 
-        ``served``: the cluster has held it before. Then it is taken over in any case, unless this node has a clone."""
-        if (served or self.configuration.settings.take_used_addresses) and not self.outsiders.has_namesake():
+        ``served``: the cluster has held the group before. It is then taken anyway, unless this node has a clone.
+        """
+        if (served or self.configuration.settings.take_used_addresses) and not self.foreign_daemons.has_clone():
             return False
         ips = [item.ip for item in self.table.groups[key].addresses()]
         # This node may have started deaf. It must not reset a peer that serves.
-        if self.suspect() and any(self.sightings.at_unheard_peer(ip, self.membership) for ip in ips):
+        if self.find_unfenced_peer() and any(
+            self.address_conflicts.is_at_unheard_peer(ip, self.membership) for ip in ips
+        ):
             return True
-        return any(self.sightings.strangers(ip, self.membership) for ip in ips)
+        return any(self.address_conflicts.list_foreign_hosts(ip, self.membership) for ip in ips)
 
-    def stands_back(self) -> bool:
-        """Is a peer gone, whose groups another machine with our name is going to take?"""
+    def must_yield_to_clone(self) -> bool:
+        """Return whether an older machine with our name will take the groups of a missing peer."""
         peers = self.membership.peers.values()
-        return Outsider.OLDER_NAMESAKE in self.outsiders and any(peer.goodbye or not peer.alive() for peer in peers)
+        return ForeignDaemon.OLDER_CLONE in self.foreign_daemons and any(
+            peer.has_left or not peer.is_alive() for peer in peers
+        )
 
     def claim(self, key: str, code: str, **facts: str) -> bool:
-        """Tell the peers that this node is going to take a group; nothing is touched yet."""
-        return self._ask(key, Ask.CLAIM, code, facts)
+        """Inform the peers that this node intends to take a group. No resource starts yet."""
+        return self._apply_action(key, Action.CLAIM, code, facts)
 
     def withdraw(self, key: str, code: str, **facts: str) -> bool:
         """Take a claim back."""
-        return self._ask(key, Ask.WITHDRAW, code, facts)
+        return self._apply_action(key, Action.WITHDRAW, code, facts)
 
     def take(self, key: str, code: str, *, origin: str | None = None, **facts: str) -> bool:
-        """Bring a group up here. ``origin``: whom it comes from."""
-        done = self._ask(key, Ask.TAKE, code, facts)
-        if done:
-            self._moved(Move(key, origin, self.name, code, facts, self.now))
-        return done
+        """Start a group here. ``origin``: its previous holder."""
+        is_applied = self._apply_action(key, Action.TAKE, code, facts)
+        if is_applied:
+            self._record_move(Move(key, origin, self.name, code, facts, self.now))
+        return is_applied
 
     def give(self, key: str, to: str, code: str, **facts: str) -> bool:
         """Begin a planned move: services stop (SERVICES_STOPPED follows), addresses stay."""
-        done = self._ask(key, Ask.GIVE, code, facts, to)
-        if done:
+        is_applied = self._apply_action(key, Action.GIVE, code, facts, to)
+        if is_applied:
             self._planned[key] = Move(key, self.name, to, code, facts, self.now)
-        return done
+        return is_applied
 
     def keep(self, key: str, code: str, **facts: str) -> bool:
-        """Take a group again that was being given, or would not stop: it does not move."""
-        return self._ask(key, Ask.TAKE, code, facts)
+        """Start a group again that stays here, for example after a cancelled hand-over or a failed stop."""
+        return self._apply_action(key, Action.TAKE, code, facts)
 
     def release(self, key: str, code: str, *, to: str | None = None, **facts: str) -> bool:
-        """Take everything of a group down (STOPPED follows). ``to``: who has it now."""
-        hold, move = self.hold(key), self._planned.pop(key, None)
-        if hold.to is None:
-            has_moved = hold.holding() and hold.state is not State.STUCK
+        """Stop all resources of a group (STOPPED follows). ``to``: its new holder."""
+        group, move = self.get_group(key), self._planned.pop(key, None)
+        if group.to is None:
+            has_moved = group.is_held() and group.state is not State.STUCK
             move = Move(key, self.name, to, code, facts, self.now) if has_moved else None
-        done = self._ask(key, Ask.RELEASE, code, facts, to)
-        if done and move is not None:
-            self._moved(move)
-        return done
+        is_applied = self._apply_action(key, Action.RELEASE, code, facts, to)
+        if is_applied and move is not None:
+            self._record_move(move)
+        return is_applied
 
     def abandon(self, key: str, code: str, **facts: str) -> bool:
         """Take down a group whose services cannot run here (START_FAILED follows)."""
-        done = self._ask(key, Ask.ABANDON, code, facts)
-        if done:
-            self._moved(Move(key, self.name, None, code, facts, self.now))
-        return done
+        is_applied = self._apply_action(key, Action.ABANDON, code, facts)
+        if is_applied:
+            self._record_move(Move(key, self.name, None, code, facts, self.now))
+        return is_applied
 
     def list_running_services(self) -> dict[str, ServiceState]:
-        """Label -> state of the services that this daemon has started and not stopped."""
+        """Return label -> state for the services that this daemon has started and not stopped."""
         return {label: state for label, state in self.services.here.items() if state in OWNED}
 
-    def forgive(self, key: str, code: str, **facts: str) -> bool:
-        """Forget that a group would not start here."""
-        return self._ask(key, Ask.FORGIVE, code, facts)
+    def clear_failure(self, key: str, code: str, **facts: str) -> bool:
+        """Clear the failed start of a group, so that this node may take it again."""
+        return self._apply_action(key, Action.CLEAR_FAILURE, code, facts)
 
     def announce(self, key: str) -> None:
-        """Tell the network again where the group's addresses are."""
+        """Announce the group's addresses to the network again."""
         self._urgent.append(Announce(key))
 
-    def silence(self, key: str) -> None:
+    def stop_announcing(self, key: str) -> None:
         """Do not repeat the group's announcements any more."""
-        self._urgent.append(Silence(key))
+        self._urgent.append(StopAnnouncing(key))
 
-    def _moved(self, move: Move) -> None:
+    def _record_move(self, move: Move) -> None:
         self.last_move = move
         self.moves[move.origin or "", move.target or "", move.code] += 1
 
-    def _ask(self, key: str, ask: Ask, code: str, facts: dict[str, str], to: str | None = None) -> bool:
-        """True: the table had a row for it, and it was carried out."""
-        orders = self.table.apply(key, ask, self.now, to)
-        if orders is None:
+    def _apply_action(self, key: str, action: Action, code: str, facts: dict[str, str], to: str | None = None) -> bool:
+        """Apply an action to a group, queue its effects and log it. Return False if its state does not allow it."""
+        effects = self.table.apply(key, action, self.now, to)
+        if effects is None:
             return False
-        if ask in (Ask.GIVE, Ask.RELEASE, Ask.ABANDON):  # clients are to go to the next holder from now on
+        if action in (Action.GIVE, Action.RELEASE, Action.ABANDON):  # clients are to go to the next holder from now on
             self._urgent = [effect for effect in self._urgent if effect != Announce(key)]
-        self.order(_complete(order, code, facts, to) for order in orders)
-        self.log(Level.DEBUG if ask in (Ask.CLAIM, Ask.WITHDRAW) else Level.NOTICE, code, group=key, **facts)
+        self.add_host_effects(_add_effect_details(effect, code, facts, to) for effect in effects)
+        self.log(Level.DEBUG if action in (Action.CLAIM, Action.WITHDRAW) else Level.NOTICE, code, group=key, **facts)
         return True
 
-    def order(self, orders: Iterable[Order]) -> None:
-        """What the table wants done by the host."""
-        for order in orders:
-            (self._urgent if isinstance(order, (TakeGroup, Silence)) else self._rest).append(order)
+    def add_host_effects(self, effects: Iterable[HostEffect]) -> None:
+        """Queue the effects of a state transition."""
+        for effect in effects:
+            (self._urgent if isinstance(effect, (TakeGroup, StopAnnouncing)) else self._normal).append(effect)
 
     # --- fencing ------------------------------------------------------------------------------------------
 
-    def suspect(self) -> str | None:
-        """A silent peer that has to be fenced before anything is taken; None without fence devices."""
-        return self.fencing.suspect(self.membership) if self.configuration.settings.fences else None
+    def find_unfenced_peer(self) -> str | None:
+        """Return a silent peer that must be fenced before any group is taken. None without fence devices."""
+        return self.fencing.find_unfenced_peer(self.membership) if self.configuration.settings.fences else None
 
     def fence(self, name: str) -> None:
-        """Something would be taken, were it not for this peer. Harmless while it is being fenced."""
-        peer, rank = self.membership.peers[name], self.membership.rank
-        duel = bool(self.table.held()) or peer.last_status_ns is None
-        if self.fencing.begin(name, self.now, courtesy=duel and rank(self.name) > rank(name)):
-            self.effect(Fence(name))
-            self.log(Level.WARNING, "fencing", peer=name, tries=str(self.fencing.cases[name].tries))
-        elif not self.fencing.cases[name].is_busy:
-            self.arm(FENCING, self.fencing.cases[name].next_ns)
+        """Fence a peer now, or schedule the next attempt. Do nothing while an attempt is running."""
+        peer, rank = self.membership.peers[name], self.membership.get_rank
+        may_race = bool(self.table.list_held()) or peer.last_status_ns is None
+        if self.fencing.try_start(name, self.now, delay=may_race and rank(self.name) > rank(name)):
+            self.add_effect(Fence(name))
+            self.log(Level.WARNING, "fencing", peer=name, tries=str(self.fencing.pending[name].tries))
+        elif not self.fencing.pending[name].is_busy:
+            self.set_timer(FENCING_TIMER, self.fencing.pending[name].next_ns)
 
     # --- messages, logs, answers --------------------------------------------------------------------------
 
     def send(self, *pairs: tuple[str, Value]) -> None:
         """Send a message of these fields (``t`` and, where directed, ``dest`` among them) to the cluster."""
-        self._rest.append(Send(Message.of(*pairs)))
+        self._normal.append(Send(Message.of(*pairs)))
 
     def send_status(self) -> None:
         """Send our own status now, besides the keepalive."""
         self.report_status()
 
-    def hush(self, until_ns: int) -> None:
-        """Say nothing until then (ns): our own state has to be compared with that of others first."""
-        self._hush_until = until_ns
+    def suppress_until(self, until_ns: int) -> None:
+        """Suppress statuses and announcements until this time (ns), to learn the state of the peers first."""
+        self._suppressed_until = until_ns
 
-    def hushed(self) -> bool:
-        """Are we to say nothing at the moment?"""
-        return self._hush_until is not None and self.now < self._hush_until
+    def is_suppressed(self) -> bool:
+        """Return whether statuses and announcements are suppressed."""
+        return self._suppressed_until is not None and self.now < self._suppressed_until
 
     def log(self, level: Level, code: str, **facts: str) -> None:
         """Log a decision or observation; ``code`` must be in the catalogue of reasons."""
         ensure(code in CATALOGUE, f"unknown reason {code}")
-        self._rest.append(Log(level, code, facts))
+        self._normal.append(Log(level, code, facts))
 
     def answer(self, request: int, ok: bool, text: str) -> None:
         """Answer an operator's command."""
-        self._rest.append(Answer(request, ok, text))
+        self._normal.append(Answer(request, ok, text))
 
     def exit(self, stuck: Iterable[str] = ()) -> None:
-        """End the daemon. ``stuck``: the groups and services that would not stop."""
-        what = ", ".join(stuck)
-        if what:
-            self.log(Level.CRITICAL, "left-unclean", what=what)
+        """End the daemon. ``stuck``: the groups and services that failed to stop."""
+        stuck_names = ", ".join(stuck)
+        if stuck_names:
+            self.log(Level.CRITICAL, "left-unclean", what=stuck_names)
         else:
             self.log(Level.NOTICE, "left")
-        self._rest.append(Exit(clean=not what))
+        self._normal.append(Exit(clean=not stuck_names))
 
-    def effect(self, effect: Effect) -> None:
-        """Any other effect."""
-        self._rest.append(effect)
+    def add_effect(self, add_effect: Effect) -> None:
+        """Queue an effect with normal priority."""
+        self._normal.append(add_effect)
 
     # --- time ---------------------------------------------------------------------------------------------
 
-    def arm(self, name: str, at_ns: int) -> None:
-        """(Re)arm a named timer; the dialect's ``timer(name)`` is called once when it has passed."""
+    def set_timer(self, name: str, at_ns: int) -> None:
+        """Set or move a named timer. The dialect's ``on_timer`` is called once when it expires."""
         self._timers[name] = at_ns
 
-    def disarm(self, name: str) -> None:
-        """Forget a timer; harmless when it is not armed."""
+    def cancel_timer(self, name: str) -> None:
+        """Cancel a timer if it is set."""
         self._timers.pop(name, None)
 
-    def armed(self, name: str) -> int | None:
-        """When a timer will pass (ns), or None."""
+    def get_timer(self, name: str) -> int | None:
+        """Return when a timer expires (ns), or None if it is not set."""
         return self._timers.get(name)
 
     # --- for the node -------------------------------------------------------------------------------------
 
     def next_timer(self) -> int | None:
-        """The first armed timer (ns), or None."""
+        """Return when the first timer expires (ns), or None."""
         return min(self._timers.values()) if self._timers else None
 
-    def due(self) -> tuple[str, ...]:
-        """Disarm and return the timers that have passed, oldest first."""
-        passed = sorted((at, name) for name, at in self._timers.items() if at <= self.now)
-        for _at, name in passed:
+    def pop_expired_timers(self) -> tuple[str, ...]:
+        """Remove the expired timers and return their names, oldest first."""
+        expired = sorted((at, name) for name, at in self._timers.items() if at <= self.now)
+        for _at, name in expired:
             del self._timers[name]
-        return tuple(name for _at, name in passed)
+        return tuple(name for _at, name in expired)
 
     def has_effects(self) -> bool:
-        """Has anything been asked for since the last collection?"""
-        return bool(self._urgent or self._rest)
+        """Return whether any effect is queued."""
+        return bool(self._urgent or self._normal)
 
-    def collect(self) -> Effects:
-        """The effects asked for since the last call: starts and announcements first."""
-        effects = (*self._urgent, *self._rest)
-        self._urgent, self._rest = [], []
+    def collect_effects(self) -> Effects:
+        """Remove and return the queued effects, starts and announcements first."""
+        effects = (*self._urgent, *self._normal)
+        self._urgent, self._normal = [], []
         return effects
 
 
-def _complete(order: Order, code: str, facts: dict[str, str], holder: str | None) -> Order:
-    """Add what the table does not know to an order. ``holder``: the node that has the group now."""
-    if isinstance(order, ReleaseGroup):
-        return replace(order, addresses_first=holder is not None or code == "swept")
-    if isinstance(order, AbandonGroup):
-        return replace(order, reason=facts.get("detail") or sentence(code, {"group": order.key, **facts}))
-    return order
+def _add_effect_details(effect: HostEffect, code: str, facts: dict[str, str], holder: str | None) -> HostEffect:
+    """Add the fields that the ownership table cannot set. ``holder``: the node that has the group now."""
+    if isinstance(effect, ReleaseGroup):
+        return replace(effect, addresses_first=holder is not None or code == "swept")
+    if isinstance(effect, AbandonGroup):
+        return replace(effect, reason=facts.get("detail") or format_reason(code, {"group": effect.key, **facts}))
+    return effect

@@ -1,40 +1,36 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a dialect is: the rules by which groups find their holder, apart from who is alive.
+"""The interface of a dialect: the rules that choose the holder of each group.
 
-The node keeps membership, the keepalive and the start-up sequence; everything about *ownership* it leaves to one
-steering dialect. A dialect acts only through the :class:`~.desk.Desk` it is built with: it takes, gives and releases
-groups in the ownership table, sends messages, arms timers, logs, answers. ``desk.now`` is the time of the event in
-hand (ns), so no hook needs a clock.
+The node handles membership, keepalives and start-up. It leaves ownership to the active dialect. A dialect acts only
+through its :class:`~.context.Context`. ``context.now`` is the time of the current event (ns).
 
-Which one steers: ``classic`` as soon as a peer is known to speak it (its ``status`` has no ``sf`` field) or when the
-configuration asks for it, else ``native``. A dialect may be built in the middle of life, when a peer comes back with
-other software: it then starts from what ``desk.table`` says is held, and from ``desk.status``.
+``classic`` is active if ha.cf selects it, or if the ``status`` of a peer has no ``sf`` field. Otherwise ``native``
+is active. The dialect changes at run time if a peer returns with other software. The new one starts from
+``context.table`` and ``context.status``.
 
-Order of the hooks for one event: membership is updated first, then the specific hook runs, then ``settle``
-(exactly once per event, unless that told nothing new: ``desk.still``). Effects may be asked for in any of them.
+For each event, the node updates the membership, calls the specific hook, and then calls ``reconcile`` once. It skips
+``reconcile`` if ``context.is_unchanged`` is set. Every hook may request effects.
 """
 
 from __future__ import annotations
 
 import enum
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 
 from ..config.model import Configuration
 from ..protocol.events import Command, GroupReport
 from ..protocol.message import Message
-
-if TYPE_CHECKING:
-    from .problems import Problem
+from ..protocol.reasons import Problem
 
 #: Extra (name, value) string fields of our own ``status``, in wire order.
 Pairs = tuple[tuple[str, str], ...]
 
 #: The field of ``status`` that marks one of our own nodes; its value is the version of the native dialect.
-MARK = "sf"
+NATIVE_FIELD = "sf"
 
 
-class Speech(enum.Enum):
+class PeerDialect(enum.Enum):
     """The dialect a peer speaks, as far as we know."""
 
     UNKNOWN = "unknown"
@@ -43,111 +39,114 @@ class Speech(enum.Enum):
 
 
 class Dialect(Protocol):
-    """The hooks of a dialect. None of them raises; none returns effects: the desk collects them."""
+    """The hooks of a dialect. They do not raise, and they pass their effects to the context."""
 
     @property
     def name(self) -> str:
         """``native`` or ``classic``."""
 
-    # --- what our own status says -------------------------------------------------------------------------
+    # --- our status message -------------------------------------------------------------------------------
 
-    def status_fields(self) -> Pairs:
-        """Fields appended to every own ``status`` (after ``protocol``); empty where a C daemon must see its own
-        kind."""
+    def build_status_fields(self) -> Pairs:
+        """Return the fields to append to our ``status``, after ``protocol``."""
 
-    def announced_dt_ms(self) -> int:
-        """The ``dt`` of our own ``status``: how long peers shall bear our silence (ms)."""
+    def get_announced_deadtime_ms(self) -> int:
+        """Return the ``dt`` of our ``status``: the silence after which peers declare this node dead (ms)."""
 
-    # --- life of this node and of its peers ---------------------------------------------------------------
+    # --- membership events --------------------------------------------------------------------------------
 
-    def activated(self) -> None:
-        """This node's status has become ``active`` (already sent)."""
+    def on_activated(self) -> None:
+        """Handle the change of this node to ``active``. The new status has already been sent."""
 
-    def peer_changed(self, peer: str, before: str, after: str) -> None:
-        """A peer's status changed among init, up and active, or from dead to one of them."""
+    def on_peer_changed(self, peer: str, before: str, after: str) -> None:
+        """Handle a change of a peer's status to init, up or active."""
 
-    def peer_died(self, peer: str) -> None:
-        """A peer has been silent for its dead time (or was never heard during initdead)."""
+    def on_peer_died(self, peer: str) -> None:
+        """Handle a peer that was silent for its dead time, or was not heard within initdead."""
 
-    def peer_returned(self, peer: str, *, restarted: bool, after_partition: bool) -> None:
-        """A peer speaks with a new generation (``restarted``), or again after we held it dead (``after_partition``).
-        Comes before ``peer_changed`` and ``heard`` of the same message."""
+    def on_peer_returned(self, peer: str, *, restarted: bool, after_partition: bool) -> None:
+        """Handle a peer that has a new generation (``restarted``) or was considered dead (``after_partition``).
 
-    def heard(self, peer: str, message: Message) -> None:
-        """Any message for us, ``status`` included, after membership took note of it. reqnodes is the node's."""
+        This is called before ``on_peer_changed`` and ``on_message`` for the same message.
+        """
 
-    def link_changed(self, peer: str, link: str, up: bool) -> None:
-        """A (peer, link) pair came up or went dead."""
+    def on_message(self, peer: str, message: Message) -> None:
+        """Handle a message for this node, including ``status``. The node answers ``reqnodes`` itself."""
 
-    def pings_changed(self) -> None:
-        """The number of answering ping nodes (``desk.membership.pings_up()``) changed."""
+    def on_link_changed(self, peer: str, link: str, up: bool) -> None:
+        """Handle a link to a peer that came up or went down."""
 
-    def carrier_changed(self, device: str, up: bool) -> None:
-        """The kernel reported a device's carrier."""
+    def on_pings_changed(self) -> None:
+        """Handle a change in the number of ping nodes that answer."""
 
-    def addresses_seen(self) -> None:
-        """It became known where addresses of groups are: ``desk.sightings`` has changed."""
+    def on_carrier_changed(self, device: str, up: bool) -> None:
+        """Handle an interface that gained or lost its carrier."""
 
-    def fencing_changed(self) -> None:
-        """A silent peer is dead for certain, or it is time to fence it again: look at every group."""
+    def on_addresses_changed(self) -> None:
+        """Handle new information about which machines have the group addresses."""
+
+    def on_fencing_changed(self) -> None:
+        """Check all groups again, because a peer is confirmed off or the next fencing attempt is due."""
 
     # --- groups, operators, configuration -----------------------------------------------------------------
 
-    def reported(self, report: GroupReport) -> None:
-        """The host finished a step; the table has already taken it in."""
+    def on_group_report(self, report: GroupReport) -> None:
+        """Handle a step that the host has finished. The ownership table is already updated."""
 
-    def services_changed(self) -> None:
-        """The state of a service on this machine has changed, or monitoring was paused or resumed."""
+    def on_services_changed(self) -> None:
+        """Handle a state change of a local service, or a pause or resume of monitoring."""
 
     def is_start_acknowledged(self, label: str) -> bool:
-        """Has every peer that hears us seen that this node waits to start a service?"""
+        """Return whether every peer that hears this node has seen that it waits to start the service."""
 
     def has_target(self, key: str) -> bool:
-        """Is another node able to take the group?"""
+        """Return whether another node can take the group."""
 
-    def commanded(self, command: Command) -> None:
-        """An operator asks; exactly one ``desk.answer`` must follow, now or later. SHUTDOWN ends in ``desk.exit``."""
+    def on_command(self, command: Command) -> None:
+        """Handle an operator's command. Call ``context.answer`` exactly once, now or later.
 
-    def reloaded(self, before: Configuration) -> None:
-        """A new configuration is in force (``desk.configuration``); vanished groups are being released by the node."""
+        SHUTDOWN ends with ``context.exit``.
+        """
 
-    def woke(self, gap_ms: int) -> None:
-        """We were not run for so long; peers' deadlines have been restarted."""
+    def on_reload(self, before: Configuration) -> None:
+        """Handle a new ``context.configuration``. The node itself releases the groups that were removed."""
+
+    def on_process_resumed(self, gap_ms: int) -> None:
+        """Handle the end of a pause of this process. The deadlines of the peers have been restarted."""
 
     # --- time ---------------------------------------------------------------------------------------------
 
-    def timer(self, name: str) -> None:
-        """A timer armed with ``desk.arm(name, at_ns)`` has passed (it is disarmed before the call)."""
+    def on_timer(self, name: str) -> None:
+        """Handle an expired timer of ``context.set_timer``. The timer is removed before the call."""
 
-    def settle(self) -> None:
-        """Called once after every event: compare what is with what should be. Must be idempotent."""
+    def reconcile(self) -> None:
+        """Compare the actual state with the desired state after an event. Must be idempotent."""
 
-    def retire(self) -> None:
-        """Another dialect steers from now on: withdraw claims, end or undo moves, answer what is still unanswered."""
+    def deactivate(self) -> None:
+        """Prepare for a change of dialect: withdraw claims, end or cancel moves, and answer open commands."""
 
-    # --- what status reports say --------------------------------------------------------------------------
+    # --- status report ------------------------------------------------------------------------------------
 
-    def leaving(self) -> bool:
-        """Is a shutdown under way?"""
+    def is_leaving(self) -> bool:
+        """Return whether a shutdown is in progress."""
 
-    def holder(self, key: str) -> str | None:
-        """Which live node holds the group, as far as this dialect knows."""
+    def find_holder(self, key: str) -> str | None:
+        """Return the live node that holds the group, or None if no holder is known."""
 
-    def holders(self, key: str) -> tuple[str, ...]:
-        """Every live node that holds the group in its own right, as far as this dialect knows. Whoever is just handing
-        it over does not count, so two are a conflict."""
+    def list_holders(self, key: str) -> tuple[str, ...]:
+        """Return all live holders of the group, except one that is handing it over. Two holders are a conflict."""
 
     def explain_no_holder(self, key: str) -> Problem:
-        """Why no node holds the group."""
+        """Return the reason why no node holds the group."""
 
     def list_problems(self) -> list[Problem]:
-        """What is wrong with peers and their files, as far as this dialect tells."""
+        """Return the known problems of peers and their configuration files."""
 
-    def claim(self, key: str) -> int:
-        """The claim number of our own hold, 0 where the dialect has none."""
+    def get_claim(self, key: str) -> int:
+        """Return this node's claim number for the group, or 0 if the dialect has no claims."""
 
-    def rscstatus(self) -> str:
-        """all, local, foreign, none or transition, as the C daemon counts them."""
+    def compute_rscstatus(self) -> str:
+        """Return all, local, foreign, none or transition, by the rules of the C daemon."""
 
-    def facts(self) -> dict[str, object]:
-        """More for the status report (JSON values); may be empty."""
+    def build_status_details(self) -> dict[str, object]:
+        """Return additional JSON fields for the status report."""

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which dialect steers: the one place in the core that tells them apart."""
+"""Select the active dialect, and switch it at run time."""
 
 from __future__ import annotations
 
@@ -9,45 +9,44 @@ from ..protocol.effects import Level
 from ..protocol.events import Command, Verb
 from ..protocol.message import Message
 from .classic.dialect import ClassicDialect
-from .context import Desk
-from .dialect import MARK, Dialect, Speech
+from .context import Context
+from .dialect import NATIVE_FIELD, Dialect, PeerDialect
 from .native.dialect import NativeDialect
 
 
-def steering(desk: Desk) -> str:
-    """Classic as soon as one peer is known to be, or when the configuration asks for it; else native."""
-    speeches = [peer.speech for peer in desk.membership.peers.values()]
-    classic = desk.configuration.settings.dialect is DialectChoice.CLASSIC or Speech.CLASSIC in speeches
-    return Speech.CLASSIC.value if classic else Speech.NATIVE.value
+def select_dialect_name(context: Context) -> str:
+    """Return ``classic`` if ha.cf selects it or a peer uses it, otherwise ``native``."""
+    dialects = [peer.dialect for peer in context.membership.peers.values()]
+    classic = context.configuration.settings.dialect is DialectChoice.CLASSIC or PeerDialect.CLASSIC in dialects
+    return PeerDialect.CLASSIC.value if classic else PeerDialect.NATIVE.value
 
 
-def choose_dialect(name: str, desk: Desk) -> Dialect:
+def create_dialect(name: str, context: Context) -> Dialect:
     """Build a dialect by name."""
-    return NativeDialect(desk) if name == Speech.NATIVE.value else ClassicDialect(desk)
+    return NativeDialect(context) if name == PeerDialect.NATIVE.value else ClassicDialect(context)
 
 
-def learn_speech(desk: Desk, name: str, message: Message) -> bool:
-    """By its status we know our kind. True: this is news about the peer."""
-    peer = desk.membership.peers[name]
-    classic = desk.configuration.settings.dialect is DialectChoice.CLASSIC or not message.has(MARK)
-    speech = Speech.CLASSIC if classic else Speech.NATIVE
-    if speech is peer.speech:
+def detect_peer_dialect(context: Context, name: str, message: Message) -> bool:
+    """Set a peer's dialect from its status. Return True if it has changed."""
+    peer = context.membership.peers[name]
+    classic = context.configuration.settings.dialect is DialectChoice.CLASSIC or not message.has(NATIVE_FIELD)
+    dialect = PeerDialect.CLASSIC if classic else PeerDialect.NATIVE
+    if dialect is peer.dialect:
         return False
-    peer.speech = speech
-    desk.log(Level.INFO, "peer-speaks", peer=name, dialect=speech.value)
+    peer.dialect = dialect
+    context.log(Level.INFO, "peer-speaks", peer=name, dialect=dialect.value)
     return True
 
 
-def steer(desk: Desk, dialect: Dialect) -> Dialect:
-    """The dialect that steers from now on: the present one, or a new one that starts from what is held. A shutdown
-    that is under way goes on under the new rules."""
-    name = steering(desk)
+def switch_dialect_if_needed(context: Context, dialect: Dialect) -> Dialect:
+    """Return the dialect to use from now on. A new one inherits the held groups and a shutdown in progress."""
+    name = select_dialect_name(context)
     if name == dialect.name:
         return dialect
-    leaving = dialect.leaving()
-    dialect.retire()
-    successor = choose_dialect(name, desk)
-    desk.log(Level.NOTICE, "dialect", dialect=name)
+    leaving = dialect.is_leaving()
+    dialect.deactivate()
+    successor = create_dialect(name, context)
+    context.log(Level.NOTICE, "dialect", dialect=name)
     if leaving:
-        successor.commanded(Command(Verb.SHUTDOWN))
+        successor.on_command(Command(Verb.SHUTDOWN))
     return successor

@@ -1,13 +1,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One node of the cluster: events in, effects out. Total, deterministic, without side effects.
+"""One cluster node as a deterministic state machine: events in, effects out.
 
-Invariant: the effects of a run depend on nothing but the constructor's arguments and the sequence of (event, now).
-For one event: it is taken in, deadlines are looked at, the start-up sequence moves on, the steering dialect
-reconciles, the keepalive goes out.
-
-Source of the start-up sequence: Linux-HA heartbeat 3.0.6, as measured (status init, up; everybody heard or dead;
-reqnodes; active).
+The effects depend only on the constructor's arguments and the sequence of (event, now). For each event, the node
+runs its handler, checks deadlines, advances the start-up, lets the dialect reconcile, and sends a due keepalive.
+Source of the start-up sequence (init, up, all peers heard or dead, reqnodes, active): Linux-HA 3.0.6, as measured.
 """
 
 from __future__ import annotations
@@ -16,431 +13,437 @@ from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, replace
 from typing import Any, Callable
 
-from ..config.identity import successors
+from ..config.identity import find_renamed_groups
 from ..config.model import Configuration
-from ..protocol.clock import MS, earliest, to_ms
-from ..protocol.effects import AskAgain, Avoid, BecameActive, Effects, Level, PeerStatusChanged
+from ..protocol.clock import MS, find_earliest, to_ms
+from ..protocol.effects import BecameActive, Effects, ExcludeAddresses, Level, PeerStatusChanged, RepeatAddressProbes
 from ..protocol.events import (
-    AddressesSeen,
+    AddressReport,
     CarrierChanged,
     Command,
     Event,
-    Fenced,
+    FenceResult,
+    ForeignDaemon,
     GroupReport,
-    Heard,
     HeartbeatsDropped,
     LinkAlive,
     MachineAnswered,
-    Outsider,
+    MessageReceived,
     PingAnswered,
-    ServicesSeen,
+    ProcessResumed,
+    ServiceReport,
     Stage,
     Verb,
-    Woke,
 )
-from ..protocol.memory import Memory
-from .address_conflicts import OVER
-from .commands import by_key
-from .context import FENCING, Desk
-from .dialect_selection import choose_dialect, learn_speech, steer, steering
-from .fence_results import confirm_off, note_fence_result
-from .membership import ACTIVE, ANNOUNCED, DEAD, INIT, PING, UP, parse_deadtime
-from .ownership import LOGGED, State, ensure
-from .problems import find_problems
-from .recovery import TIMER as RECOVERY
-from .recovery import Recovery
-from .snapshot import snapshot
+from ..protocol.persistent_state import PersistentState
+from .commands import resolve_group_key
+from .context import FENCING_TIMER, Context
+from .dialect_selection import create_dialect, detect_peer_dialect, select_dialect_name, switch_dialect_if_needed
+from .ownership import STAGE_LOG_CODES, State, ensure
+from .peers.address_conflicts import RESOLVED_CODE
+from .peers.fence_results import confirm_off, handle_fence_result
+from .peers.membership import ACTIVE, ANNOUNCED, DEAD, INIT, PING, UP, parse_deadtime
+from .services.recovery import RECOVERY_TIMER, Recovery
 from .startup import StartUp
+from .status.problems import find_problems
+from .status.snapshot import build_snapshot
 
 
 @dataclass(frozen=True)
 class Reloaded:
-    """A new, valid configuration is in force. Nothing that is still configured moves.
+    """A new, valid configuration applies. Groups that are still configured do not move.
 
-    The one event that :mod:`..protocol` does not have, because no other room knows what a configuration is."""
+    This event is defined here because :mod:`..protocol` does not import the configuration.
+    """
 
     configuration: Configuration
 
 
 class Node:
-    """The decisions of one node. ``found``: keys of groups whose addresses are on this machine already; ``memory``:
-    what :meth:`get_memory` said last; ``services``: their states before the first status call; ``now``: ns."""
+    """The decision logic of one node.
+
+    ``leftover_keys``: groups whose addresses are already on this machine. ``memory``: the last result of
+    :meth:`get_persistent_state`. ``services``: their states before the first status call. ``now``: ns.
+    """
 
     def __init__(
         self,
         name: str,
         configuration: Configuration,
         *,
-        found: AbstractSet[str] = frozenset(),
-        memory: Memory | None = None,
-        services: ServicesSeen | None = None,
+        leftover_keys: AbstractSet[str] = frozenset(),
+        memory: PersistentState | None = None,
+        services: ServiceReport | None = None,
         now: int,
     ) -> None:
         ensure(name in configuration.settings.nodes, f"{name} is not among the configured nodes")
         self.name = name
-        self._desk = Desk(name, configuration, now)
-        self._desk.remember(memory or Memory())
-        self._desk.report_status = self._send_status
+        self._context = Context(name, configuration, now)
+        self._context.restore_state(memory or PersistentState())
+        self._context.report_status = self._send_status
         self._next_status = now
-        self._startup = StartUp(self._desk)
-        self._recovery = Recovery(self._desk)
-        self._desk.services.here.update(services.states if services else {})
-        self._promised = now
-        self._handlers = self._ways_in()
-        for key in sorted(found):
-            self._desk.table.apply(key, Stage.FOUND, now)
-        self._dialect = choose_dialect(steering(self._desk), self._desk)
-
-    # --- the way in ---------------------------------------------------------------------------------------
+        self._startup = StartUp(self._context)
+        self._recovery = Recovery(self._context)
+        self._context.services.here.update(services.states if services else {})
+        self._deadline_ns = now
+        self._handlers = self._build_handlers()
+        for key in sorted(leftover_keys):
+            self._context.table.apply(key, Stage.FOUND, now)
+        self._dialect = create_dialect(select_dialect_name(self._context), self._context)
 
     def start(self, now: int) -> Effects:
-        """Announce ourselves: ``status init`` and ``status up``, both at once."""
-        desk = self._desk
-        ensure(desk.status == INIT, "started twice")
-        desk.now = now
-        for key in desk.table.present():
-            desk.log(Level.NOTICE, "group-found", group=key)
-        desk.log(Level.INFO, "dialect", dialect=self._dialect.name)
+        """Send ``status init`` and ``status up``, and return the first effects."""
+        context = self._context
+        ensure(context.status == INIT, "started twice")
+        context.now = now
+        for key in context.table.list_present():
+            context.log(Level.NOTICE, "group-found", group=key)
+        context.log(Level.INFO, "dialect", dialect=self._dialect.name)
         self._send_status()
         self._set_status(UP)
-        return self._finish()
+        return self._finish_event()
 
     def handle(self, event: Event | Reloaded, now: int) -> Effects:
-        """Take in one event at ``now`` (ns, never smaller than before); returns what is to be done, in order."""
-        desk = self._desk
-        ensure(now >= desk.now, "time runs backwards")
-        desk.now, desk.still, desk.late_ns = now, False, max(0, now - self._promised)
-        if not isinstance(event, Woke):
-            self._notice_lateness()
+        """Process one event and return its effects in order. ``now`` is in ns and must never decrease."""
+        context = self._context
+        ensure(now >= context.now, "time runs backwards")
+        context.now, context.is_unchanged, context.late_ns = now, False, max(0, now - self._deadline_ns)
+        if not isinstance(event, ProcessResumed):
+            self._detect_process_pause()
         handler = self._handlers.get(type(event))
         if handler is not None:
             handler(event)
-        if desk.still and not desk.has_effects() and now < self._promised:
-            self._promised = self.next_deadline() or desk.now
+        if context.is_unchanged and not context.has_effects() and now < self._deadline_ns:
+            self._deadline_ns = self.next_deadline() or context.now
             return ()
-        return self._finish()
+        return self._finish_event()
 
     def next_deadline(self) -> int | None:
-        """When :class:`~.events.Tick` is wanted at the latest (ns)."""
-        return earliest(
+        """Return when the node needs the next ``Tick`` at the latest (ns)."""
+        return find_earliest(
             (
                 self._next_status,
                 self._startup.next_deadline(),
-                self._desk.membership.next_deadline(),
-                self._desk.outsiders.next_deadline(),
-                self._desk.silent_peers.next_deadline(),
-                self._desk.next_timer(),
+                self._context.membership.next_deadline(),
+                self._context.foreign_daemons.next_deadline(),
+                self._context.silent_peers.next_deadline(),
+                self._context.next_timer(),
             )
         )
 
-    # --- what others may ask ------------------------------------------------------------------------------
+    # --- queries ------------------------------------------------------------------------------------------
 
-    def state_of(self, key: str) -> State | None:
-        """What this node is doing with a group; None when it knows no such group."""
-        return self._desk.hold(key).state if key in self._desk.table else None
+    def get_group_state(self, key: str) -> State | None:
+        """Return the local state of a group, or None if the group is unknown."""
+        return self._context.get_group(key).state if key in self._context.table else None
 
-    def ready(self) -> bool:
-        """Is the start-up over, and no shutdown under way?"""
-        return self._desk.status == ACTIVE and not self._dialect.leaving()
+    def is_ready(self) -> bool:
+        """Return whether the start-up is complete and no shutdown is in progress."""
+        return self._context.status == ACTIVE and not self._dialect.is_leaving()
 
-    def get_memory(self) -> Memory:
-        """What has to be saved for the next start, without the source addresses: only the host knows those."""
-        return self._desk.get_memory()
+    def get_persistent_state(self) -> PersistentState:
+        """Return the state to save for the next start. The host adds the source addresses."""
+        return self._context.get_persistent_state()
 
-    def outline(self) -> tuple[str, tuple[str, ...], dict[str, str]]:
-        """Our state, the groups we hold, and the state of each peer: cheap enough for each keepalive."""
-        peers = {peer.name: peer.status for peer in self._desk.membership.peers.values()}
-        state = "leaving" if self._dialect.leaving() else self._desk.status
-        return state, self._desk.table.held(), peers
+    def summarize(self) -> tuple[str, tuple[str, ...], dict[str, str]]:
+        """Return our status, the held groups and the status of each peer. Fast enough for each keepalive."""
+        peers = {peer.name: peer.status for peer in self._context.membership.peers.values()}
+        state = "leaving" if self._dialect.is_leaving() else self._context.status
+        return state, self._context.table.list_held(), peers
 
     def snapshot(self, now: int) -> dict[str, object]:
-        """The status report, without what only the host knows (pid, generation, counters, warnings)."""
-        problems = find_problems(self._desk, self._dialect, self._recovery)
-        return snapshot(self._desk, self._dialect, problems, max(now, self._desk.now))
+        """Return the status report. The host adds pid, generation, counters and warnings."""
+        problems = find_problems(self._context, self._dialect, self._recovery)
+        return build_snapshot(self._context, self._dialect, problems, max(now, self._context.now))
 
     def check_invariants(self) -> None:
-        """AssertionError: a defect of this program."""
-        desk = self._desk
-        ensure(desk.name not in desk.membership.peers, "we are our own peer")
-        for peer in desk.membership.peers.values():
-            ensure(peer.dt_ns >= 0, f"{peer.name}: negative dead time")
+        """Raise an AssertionError if the membership is inconsistent."""
+        context = self._context
+        ensure(context.name not in context.membership.peers, "this node is listed as its own peer")
+        for peer in context.membership.peers.values():
+            ensure(peer.dead_time_ns >= 0, f"{peer.name}: negative dead time")
             ensure(peer.status in ANNOUNCED or peer.status == DEAD, f"{peer.name} is {peer.status}")
 
-    def _ways_in(self) -> dict[type, Callable[[Any], None]]:
-        """Who takes in which event; a Tick has nobody, because every event is followed by a look at the clock."""
+    def _build_handlers(self) -> dict[type, Callable[[Any], None]]:
+        """Return event type -> handler. ``Tick`` needs none, because deadlines are checked after every event."""
         return {
-            Heard: self._heard,
-            LinkAlive: self._link_alive,
-            PingAnswered: self._ping_answered,
-            CarrierChanged: self._carrier,
-            GroupReport: self._report,
-            AddressesSeen: self._seen,
-            ServicesSeen: self._services_seen,
-            MachineAnswered: self._sign_of_life,
-            HeartbeatsDropped: self._sign_of_life,
-            Outsider: self._outsider,
-            Fenced: self._fenced,
-            Command: self._command,
-            Reloaded: self._reloaded,
-            Woke: self._woke,
+            MessageReceived: self._on_message,
+            LinkAlive: self._on_link_alive,
+            PingAnswered: self._on_ping_answered,
+            CarrierChanged: self._on_carrier_changed,
+            GroupReport: self._on_group_report,
+            AddressReport: self._on_address_report,
+            ServiceReport: self._on_service_report,
+            MachineAnswered: self._on_sign_of_life,
+            HeartbeatsDropped: self._on_sign_of_life,
+            ForeignDaemon: self._on_foreign_daemon,
+            FenceResult: self._on_fence_result,
+            Command: self._on_command,
+            Reloaded: self._on_reload,
+            ProcessResumed: self._on_process_resumed,
         }
 
-    # --- one event ----------------------------------------------------------------------------------------
+    # --- event handlers -----------------------------------------------------------------------------------
 
-    def _finish(self) -> Effects:
-        desk = self._desk
-        self._judge()
-        for name in desk.due():
-            if name == FENCING:
-                self._dialect.fencing_changed()
-            elif name != RECOVERY:
-                self._dialect.timer(name)
-        self._progress()
-        self._recovery.settle(self._dialect)
-        self._dialect.settle()
-        self._tell_findings()
-        if desk.now >= self._next_status:
+    def _finish_event(self) -> Effects:
+        """Run the steps that follow every event, and return the collected effects."""
+        context = self._context
+        self._handle_timeouts()
+        for name in context.pop_expired_timers():
+            if name == FENCING_TIMER:
+                self._dialect.on_fencing_changed()
+            elif name != RECOVERY_TIMER:
+                self._dialect.on_timer(name)
+        self._advance_startup()
+        self._recovery.reconcile(self._dialect)
+        self._dialect.reconcile()
+        self._log_address_conflicts()
+        if context.now >= self._next_status:
             self._send_status()
         self.check_invariants()
-        self._promised = self.next_deadline() or desk.now
-        return desk.collect()
+        self._deadline_ns = self.next_deadline() or context.now
+        return context.collect_effects()
 
-    def _notice_lateness(self) -> None:
-        """A deadline passed long ago and nobody called: we were not run, even if nobody noticed."""
-        if self._desk.late_ns > self._desk.membership.deadtime_ns() // 2:
-            self._woke(Woke(to_ms(self._desk.late_ns)))
+    def _detect_process_pause(self) -> None:
+        """Treat an event that comes long after its deadline as the end of a pause of this process."""
+        if self._context.late_ns > self._context.membership.get_deadtime_ns() // 2:
+            self._on_process_resumed(ProcessResumed(to_ms(self._context.late_ns)))
 
-    def _heard(self, event: Heard) -> None:
-        desk, message = self._desk, event.message
-        peer = desk.membership.peers.get(event.peer)
+    def _on_message(self, event: MessageReceived) -> None:
+        context, message = self._context, event.message
+        peer = context.membership.peers.get(event.peer)
         if peer is None:
             return
-        self._link(event.peer, event.link)
-        desk.still = False
+        self._refresh_link(event.peer, event.link)
+        context.is_unchanged = False
         if message.kind == "status":
-            self._heard_status(event)
+            self._on_peer_status(event)
         elif not event.for_us:
             return
         elif message.kind == "reqnodes":
-            names = "".join(f"{name} " for name in desk.configuration.settings.nodes)
-            desk.send(("dest", event.peer), ("t", "repnodes"), ("nodelist", names), ("delnodelist", " "))
+            names = "".join(f"{name} " for name in context.configuration.settings.nodes)
+            context.send(("dest", event.peer), ("t", "repnodes"), ("nodelist", names), ("delnodelist", " "))
         else:
             if message.kind == "repnodes":
-                self._startup.answered()
+                self._startup.on_node_list()
             elif message.kind == "shutdone":
-                peer.goodbye = True
-                desk.log(Level.NOTICE, "peer-left", peer=event.peer)
-            self._dialect.heard(event.peer, message)
+                peer.has_left = True
+                context.log(Level.NOTICE, "peer-left", peer=event.peer)
+            self._dialect.on_message(event.peer, message)
 
-    def _heard_status(self, event: Heard) -> None:
-        desk, message, name = self._desk, event.message, event.peer
-        peer = desk.membership.peers[name]
+    def _on_peer_status(self, event: MessageReceived) -> None:
+        context, message, name = self._context, event.message, event.peer
+        peer = context.membership.peers[name]
         status = message.get("st")
         if status not in ANNOUNCED:
             return
         first, was_dead = peer.last_status_ns is None, peer.status == DEAD
-        desk.fencing.heard(name)
-        desk.silent_peers.note_heard(name)
-        before, silence = desk.membership.status(
-            name, status, parse_deadtime(message.get("dt")), desk.now, event.restarted
+        context.fencing.on_peer_status(name)
+        context.silent_peers.on_peer_status(name)
+        before, silence = context.membership.record_status(
+            name, status, parse_deadtime(message.get("dt")), context.now, event.restarted
         )
-        if learn_speech(desk, name, message):
-            self._dialect = steer(desk, self._dialect)
+        if detect_peer_dialect(context, name, message):
+            self._dialect = switch_dialect_if_needed(context, self._dialect)
         if event.restarted or was_dead:
             if not first:
-                desk.log(Level.NOTICE, "peer-restarted" if event.restarted else "peer-returned", peer=name)
+                context.log(Level.NOTICE, "peer-restarted" if event.restarted else "peer-returned", peer=name)
             after_partition = event.after_partition or (was_dead and not event.restarted and not first)
-            self._dialect.peer_returned(name, restarted=event.restarted, after_partition=after_partition)
-        if silence > desk.configuration.settings.warntime_ms * MS:
-            desk.log(Level.WARNING, "late-heartbeat", peer=name, silence_ms=str(to_ms(silence)))
+            self._dialect.on_peer_returned(name, restarted=event.restarted, after_partition=after_partition)
+        if silence > context.configuration.settings.warntime_ms * MS:
+            context.log(Level.WARNING, "late-heartbeat", peer=name, silence_ms=str(to_ms(silence)))
         if first or before != status:
-            self._peer_changed(name, before, status, "peer-status")
-            self._dialect.peer_changed(name, before, status)
-        self._dialect.heard(name, message)
-        others_own = desk.sightings.others_own()
-        if desk.sightings.heard(name, message):
-            desk.still = False
-            self._dialect.addresses_seen()
-            if desk.sightings.others_own() != others_own:
-                desk.effect(Avoid(desk.sightings.others_own()))
+            self._report_peer_status(name, before, status, "peer-status")
+            self._dialect.on_peer_changed(name, before, status)
+        self._dialect.on_message(name, message)
+        peer_owned = context.address_conflicts.get_peer_owned_addresses()
+        if context.address_conflicts.on_peer_status(name, message):
+            context.is_unchanged = False
+            self._dialect.on_addresses_changed()
+            if context.address_conflicts.get_peer_owned_addresses() != peer_owned:
+                context.add_effect(ExcludeAddresses(context.address_conflicts.get_peer_owned_addresses()))
 
-    def _link_alive(self, event: LinkAlive) -> None:
-        if event.peer in self._desk.membership.peers:
-            self._link(event.peer, event.link)
+    def _on_link_alive(self, event: LinkAlive) -> None:
+        if event.peer in self._context.membership.peers:
+            self._refresh_link(event.peer, event.link)
 
-    def _link(self, peer: str, link: str) -> None:
-        came_up = self._desk.membership.packet(peer, link, self._desk.now)
-        self._desk.still = not came_up
+    def _refresh_link(self, peer: str, link: str) -> None:
+        came_up = self._context.membership.record_packet(peer, link, self._context.now)
+        self._context.is_unchanged = not came_up
         if came_up:
-            self._desk.log(Level.INFO, "link-up", peer=peer, link=link)
-            self._dialect.link_changed(peer, link, True)
+            self._context.log(Level.INFO, "link-up", peer=peer, link=link)
+            self._dialect.on_link_changed(peer, link, True)
 
-    def _ping_answered(self, event: PingAnswered) -> None:
-        came_up = self._desk.membership.answered(event.name, self._desk.now)
-        self._desk.still = not came_up
+    def _on_ping_answered(self, event: PingAnswered) -> None:
+        came_up = self._context.membership.record_ping_reply(event.name, self._context.now)
+        self._context.is_unchanged = not came_up
         if came_up:
-            self._desk.log(Level.INFO, "ping-up", ping=event.name)
-            self._desk.effect(PeerStatusChanged(event.name, PING))
-            self._dialect.pings_changed()
+            self._context.log(Level.INFO, "ping-up", ping=event.name)
+            self._context.add_effect(PeerStatusChanged(event.name, PING))
+            self._dialect.on_pings_changed()
 
-    def _carrier(self, event: CarrierChanged) -> None:
-        desk = self._desk
-        if event.up is (event.device not in desk.carrier_lost):
+    def _on_carrier_changed(self, event: CarrierChanged) -> None:
+        context = self._context
+        if event.up is (event.device not in context.carrier_lost):
             return
-        desk.carrier_lost = desk.carrier_lost ^ {event.device}
-        desk.log(Level.NOTICE, "carrier-up" if event.up else "carrier-down", device=event.device)
-        self._dialect.carrier_changed(event.device, event.up)
+        context.carrier_lost = context.carrier_lost ^ {event.device}
+        context.log(Level.NOTICE, "carrier-up" if event.up else "carrier-down", device=event.device)
+        self._dialect.on_carrier_changed(event.device, event.up)
 
-    def _report(self, event: GroupReport) -> None:
-        desk = self._desk
-        key = desk.table.find_key(event.key)
+    def _on_group_report(self, event: GroupReport) -> None:
+        context = self._context
+        key = context.table.find_key(event.key)
         if key is None:
             return
         event = replace(event, key=key)
-        state = desk.hold(event.key).state
-        orders = desk.table.apply(event.key, event.stage, desk.now)
-        level, code = LOGGED[event.stage]
-        if orders is None:
+        state = context.get_group(event.key).state
+        effects = context.table.apply(event.key, event.stage, context.now)
+        level, code = STAGE_LOG_CODES[event.stage]
+        if effects is None:
             level, code = Level.DEBUG, "report-ignored"
         else:
-            desk.order(orders)
+            context.add_host_effects(effects)
         facts = {"group": event.key, "detail": event.detail, "stage": event.stage.value, "state": state.value}
-        desk.log(level, code, **facts)
-        self._recovery.note_report(event)
-        self._dialect.reported(event)
+        context.log(level, code, **facts)
+        self._recovery.on_group_report(event)
+        self._dialect.on_group_report(event)
 
-    def _services_seen(self, event: ServicesSeen) -> None:
-        self._recovery.note_states(event)
-        self._dialect.services_changed()
+    def _on_service_report(self, event: ServiceReport) -> None:
+        self._recovery.on_service_report(event)
+        self._dialect.on_services_changed()
 
-    def _sign_of_life(self, event: MachineAnswered | HeartbeatsDropped) -> None:
-        self._desk.still = not self._desk.silent_peers.note_sign(event)
-        if not self._desk.still:
-            self._dialect.addresses_seen()
+    def _on_sign_of_life(self, event: MachineAnswered | HeartbeatsDropped) -> None:
+        self._context.is_unchanged = not self._context.silent_peers.record_sign_of_life(event)
+        if not self._context.is_unchanged:
+            self._dialect.on_addresses_changed()
 
-    def _seen(self, event: AddressesSeen) -> None:
-        desk = self._desk
-        desk.sightings.seen(event)
-        if event.mute is not desk.mute:
-            desk.mute = event.mute
-            desk.log(Level.WARNING if event.mute else Level.NOTICE, "mute" if event.mute else "mute-over")
-        self._dialect.addresses_seen()
-        self._next_status = desk.now  # peers hear of it at once
+    def _on_address_report(self, event: AddressReport) -> None:
+        context = self._context
+        context.address_conflicts.on_address_report(event)
+        if event.mute is not context.mute:
+            context.mute = event.mute
+            context.log(Level.WARNING if event.mute else Level.NOTICE, "mute" if event.mute else "mute-over")
+        self._dialect.on_addresses_changed()
+        self._next_status = context.now  # peers hear of it at once
 
-    def _outsider(self, kind: Outsider) -> None:
-        desk = self._desk
-        desk.still = not desk.outsiders.heard(kind, desk.now + desk.configuration.settings.deadtime_ms * MS)
-        if not desk.still:
-            self._dialect.addresses_seen()
+    def _on_foreign_daemon(self, kind: ForeignDaemon) -> None:
+        context = self._context
+        until_ns = context.now + context.configuration.settings.deadtime_ms * MS
+        context.is_unchanged = not context.foreign_daemons.record(kind, until_ns)
+        if not context.is_unchanged:
+            self._dialect.on_addresses_changed()
 
-    def _tell_findings(self) -> None:
-        desk = self._desk
-        found, over = desk.sightings.news(desk.table.groups.values(), self._dialect, desk.membership)
-        for finding in found:
-            desk.log(Level.WARNING, finding.code, **finding.facts())
-        for finding in over:
-            desk.log(Level.NOTICE, OVER, **finding.facts())
+    def _log_address_conflicts(self) -> None:
+        context = self._context
+        new_findings, resolved = context.address_conflicts.update_findings(
+            context.table.groups.values(), self._dialect, context.membership
+        )
+        for finding in new_findings:
+            context.log(Level.WARNING, finding.code, **finding.to_facts())
+        for finding in resolved:
+            context.log(Level.NOTICE, RESOLVED_CODE, **finding.to_facts())
 
-    def _fenced(self, event: Fenced) -> None:
-        if note_fence_result(self._desk, event):
-            self._dialect.fencing_changed()
+    def _on_fence_result(self, event: FenceResult) -> None:
+        if handle_fence_result(self._context, event):
+            self._dialect.on_fencing_changed()
 
-    def _command(self, event: Command) -> None:
+    def _on_command(self, event: Command) -> None:
         if event.verb is Verb.CONFIRM_OFF:
-            confirm_off(self._desk, event)
-            self._dialect.fencing_changed()
+            confirm_off(self._context, event)
+            self._dialect.on_fencing_changed()
         elif event.verb in (Verb.PAUSE, Verb.RESUME, Verb.CLEANUP):
             self._recovery.run_command(event)
-            self._dialect.services_changed()
+            self._dialect.on_services_changed()
         else:
-            self._dialect.commanded(by_key(event, self._desk.configuration.groups))
+            self._dialect.on_command(resolve_group_key(event, self._context.configuration.groups))
 
-    def _reloaded(self, event: Reloaded) -> None:
-        desk, before = self._desk, self._desk.configuration
+    def _on_reload(self, event: Reloaded) -> None:
+        context, before = self._context, self._context.configuration
         ensure(self.name in event.configuration.settings.nodes, "a reload must keep this node")
-        desk.configuration = event.configuration
-        desk.services.configure(event.configuration.groups)
-        desk.membership.reconfigure(event.configuration.settings, desk.now)
-        names = successors(before.groups, event.configuration.groups)
-        renamed = desk.table.rename(names)
-        added = [group.key for group in event.configuration.groups if group.key not in desk.table]
-        vanished = desk.table.reconfigure(event.configuration.groups, desk.now)
-        desk.log(Level.NOTICE, "reloaded", added=str(len(added)), removed=str(len(vanished)))
+        context.configuration = event.configuration
+        context.services.configure(event.configuration.groups)
+        context.membership.reconfigure(event.configuration.settings, context.now)
+        names = find_renamed_groups(before.groups, event.configuration.groups)
+        renamed = context.table.rename(names)
+        added = [group.key for group in event.configuration.groups if group.key not in context.table]
+        removed = context.table.reconfigure(event.configuration.groups, context.now)
+        context.log(Level.NOTICE, "reloaded", added=str(len(added)), removed=str(len(removed)))
         for key in renamed:
-            desk.take(key, "changed", origin=desk.name)
-        for key in vanished:
-            desk.release(key, "vanished")
-        self._next_status = min(self._next_status, desk.now + event.configuration.settings.keepalive_ms * MS)
-        self._dialect.reloaded(before)
-        self._dialect = steer(desk, self._dialect)
+            context.take(key, "changed", origin=context.name)
+        for key in removed:
+            context.release(key, "vanished")
+        self._next_status = min(self._next_status, context.now + event.configuration.settings.keepalive_ms * MS)
+        self._dialect.on_reload(before)
+        self._dialect = switch_dialect_if_needed(context, self._dialect)
 
-    def _woke(self, event: Woke) -> None:
-        desk = self._desk
-        if desk.membership.given_up(event.gap_ms):
-            for key in desk.table.held():  # a peer may hold it by now
-                desk.silence(key)
-        desk.membership.restart_clocks(desk.now)
-        desk.silent_peers.restart_clocks()
-        desk.log(Level.WARNING, "woke", gap_ms=str(event.gap_ms))
-        self._dialect.woke(event.gap_ms)
+    def _on_process_resumed(self, event: ProcessResumed) -> None:
+        context = self._context
+        if context.membership.may_be_declared_dead(event.gap_ms):
+            for key in context.table.list_held():  # a peer may hold it by now
+                context.stop_announcing(key)
+        context.membership.restart_clocks(context.now)
+        context.silent_peers.restart_clocks()
+        context.log(Level.WARNING, "woke", gap_ms=str(event.gap_ms))
+        self._dialect.on_process_resumed(event.gap_ms)
 
     # --- deadlines and start-up ---------------------------------------------------------------------------
 
-    def _judge(self) -> None:
-        desk = self._desk
-        if desk.outsiders.expire(desk.now) | desk.silent_peers.probe():
-            self._dialect.addresses_seen()
-        judged = desk.membership.judge(desk.now)
-        for owner, link in judged.links:
-            desk.log(Level.WARNING, "link-dead", peer=owner, link=link)
-            self._dialect.link_changed(owner, link, False)
-        for name in judged.peers:
-            peer = desk.membership.peers[name]
-            never, left = peer.last_status_ns is None, peer.goodbye
-            code = "peer-never-heard" if never else "peer-gone" if left else "peer-dead"
-            silent_ms = str(to_ms(desk.now - peer.base_ns))
-            self._peer_changed(name, "", DEAD, code, dead_ms=str(to_ms(peer.dt_ns)), silent_ms=silent_ms)
-            self._dialect.peer_died(name)
+    def _handle_timeouts(self) -> None:
+        context = self._context
+        if context.foreign_daemons.expire(context.now) | context.silent_peers.probe_if_due():
+            self._dialect.on_addresses_changed()
+        timeouts = context.membership.apply_timeouts(context.now)
+        for owner, link in timeouts.links:
+            context.log(Level.WARNING, "link-dead", peer=owner, link=link)
+            self._dialect.on_link_changed(owner, link, False)
+        for name in timeouts.peers:
+            peer = context.membership.peers[name]
+            never_heard, left = peer.last_status_ns is None, peer.has_left
+            code = "peer-never-heard" if never_heard else "peer-gone" if left else "peer-dead"
+            silent_ms = str(to_ms(context.now - peer.silent_since_ns))
+            self._report_peer_status(name, "", DEAD, code, dead_ms=str(to_ms(peer.dead_time_ns)), silent_ms=silent_ms)
+            self._dialect.on_peer_died(name)
             # The answers of a peer that was never heard still count if it has another key, or would be reset.
-            may_serve = never and (Outsider.OTHER_KEY in desk.outsiders or desk.suspect())
-            macs = None if may_serve else desk.sightings.fell_silent(name)
+            has_other_key = ForeignDaemon.OTHER_KEY in context.foreign_daemons
+            may_serve = never_heard and (has_other_key or context.find_unfenced_peer())
+            macs = None if may_serve else context.address_conflicts.discard_answers(name)
             if macs:
-                desk.effect(AskAgain(macs))
-        for name in judged.pings:
-            desk.log(Level.WARNING, "ping-dead", ping=name)
-            desk.effect(PeerStatusChanged(name, DEAD))
-        if judged.pings:
-            self._dialect.pings_changed()
+                context.add_effect(RepeatAddressProbes(macs))
+        for name in timeouts.pings:
+            context.log(Level.WARNING, "ping-dead", ping=name)
+            context.add_effect(PeerStatusChanged(name, DEAD))
+        if timeouts.pings:
+            self._dialect.on_pings_changed()
 
-    def _progress(self) -> None:
-        """The last step of the start-up."""
-        if not self._startup.complete(leaving=self._dialect.leaving()):
+    def _advance_startup(self) -> None:
+        """Become active when the start-up is complete."""
+        if not self._startup.advance(leaving=self._dialect.is_leaving()):
             return
         self._set_status(ACTIVE)
-        self._desk.effect(BecameActive())
-        self._dialect.activated()
+        self._context.add_effect(BecameActive())
+        self._dialect.on_activated()
 
     def _set_status(self, status: str) -> None:
-        self._desk.status = status
-        self._desk.log(Level.INFO, "status-own", status=status)
+        self._context.status = status
+        self._context.log(Level.INFO, "status-own", status=status)
         self._send_status()
 
     def _send_status(self) -> None:
-        """Our status with everything the dialect adds; the keepalive counts from here."""
-        desk = self._desk
-        self._next_status = desk.now + desk.configuration.settings.keepalive_ms * MS
-        if not desk.hushed():
-            desk.send(
+        """Send our status with the fields of the dialect, and schedule the next keepalive."""
+        context = self._context
+        self._next_status = context.now + context.configuration.settings.keepalive_ms * MS
+        if not context.is_suppressed():
+            context.send(
                 ("t", "status"),
-                ("st", desk.status),
-                ("dt", f"{self._dialect.announced_dt_ms():x}"),
+                ("st", context.status),
+                ("dt", f"{self._dialect.get_announced_deadtime_ms():x}"),
                 ("protocol", "1"),
-                *self._dialect.status_fields(),
-                *(desk.sightings.fields() if self._dialect.name == "native" else ()),
+                *self._dialect.build_status_fields(),
+                *(context.address_conflicts.build_status_fields() if self._dialect.name == "native" else ()),
             )
 
-    def _peer_changed(self, name: str, before: str, after: str, code: str, **facts: str) -> None:
-        desk = self._desk
+    def _report_peer_status(self, name: str, before: str, after: str, code: str, **facts: str) -> None:
+        context = self._context
         level = Level.WARNING if code == "peer-dead" else Level.INFO
-        desk.log(level, code, peer=name, before=before, status=after, **facts)
-        desk.effect(PeerStatusChanged(name, after))
+        context.log(level, code, peer=name, before=before, status=after, **facts)
+        context.add_effect(PeerStatusChanged(name, after))

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Being run in time: real-time scheduling, locked memory, a quiet garbage collector, and a limit against spinning.
+"""Real-time operation: scheduling, locked memory, less garbage collection, and a CPU limit against endless loops.
 
-What cannot be had is reported, never fatal (as in Linux-HA heartbeat 3.0.6).
+A setting that fails is reported and is never fatal, as in Linux-HA heartbeat 3.0.6.
 """
 
 from __future__ import annotations
@@ -18,11 +18,11 @@ _RLIMIT_RTTIME = 15
 _RTTIME_SOFT_US, _RTTIME_HARD_US = 1_000_000, 2_000_000
 
 
-def engage(priority: int) -> list[str]:
-    """Turn everything on; returns one sentence per thing that could not be had."""
+def enable_realtime(priority: int) -> list[str]:
+    """Enable all real-time settings. Return a message for each one that failed."""
     problems: list[str] = []
     gc.collect()
-    gc.freeze()  # what lives now lives on: later collections look at young objects only
+    gc.freeze()  # later collections skip all objects that exist now
     try:
         _lock_memory()
     except OSError as error:
@@ -40,8 +40,8 @@ def engage(priority: int) -> list[str]:
     return problems
 
 
-def scheduling() -> str:
-    """The class this process runs in, for the status report."""
+def get_scheduling_policy() -> str:
+    """Return the name of this process's scheduling policy, for the status report."""
     policy = os.sched_getscheduler(0) & ~os.SCHED_RESET_ON_FORK
     names = {os.SCHED_FIFO: "fifo", os.SCHED_RR: "rr", os.SCHED_OTHER: "other"}
     return names.get(policy, str(policy))

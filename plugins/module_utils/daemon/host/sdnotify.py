@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Talking to systemd without a library: sd_notify(3). Harmless where there is no systemd."""
+"""Sends notifications to systemd, see sd_notify(3). Does nothing without systemd."""
 
 from __future__ import annotations
 
@@ -11,10 +11,12 @@ from .clock import now_ns
 
 
 class Notifier:
-    """Readiness, status, watchdog. A failing notification is ignored: the service manager has time-outs."""
+    """Sends readiness, status and watchdog messages. Errors are ignored, because systemd has its own timeouts."""
 
     def __init__(self) -> None:
-        """Takes NOTIFY_SOCKET and WATCHDOG_USEC out of the environment, so that no script inherits them."""
+        """Read NOTIFY_SOCKET and WATCHDOG_USEC and remove them from the environment, so that no script inherits
+        them.
+        """
         path = os.environ.pop("NOTIFY_SOCKET", "")
         watchdog = os.environ.pop("WATCHDOG_USEC", "")
         pid = os.environ.pop("WATCHDOG_PID", "")
@@ -29,12 +31,12 @@ class Notifier:
         self._is_stopping = False
 
     @property
-    def wanted(self) -> bool:
-        """Is anybody listening?"""
+    def is_enabled(self) -> bool:
+        """Whether systemd has provided a notification socket."""
         return self._socket is not None
 
     def send(self, *assignments: str) -> None:
-        """E.g. ``send("READY=1", "STATUS=…")``."""
+        """Send assignments to systemd, for example ``send("READY=1", "STATUS=…")``."""
         if self._socket is None:
             return
         try:
@@ -42,33 +44,33 @@ class Notifier:
         except OSError:
             pass  # systemd restarting, or its queue full
 
-    def ready(self, status: str) -> None:
-        """Start-up, or a reload, is complete."""
+    def send_ready(self, status: str) -> None:
+        """Report that start-up, or a reload, is complete."""
         self.send("READY=1", f"STATUS={status}", f"MAINPID={os.getpid()}")
 
-    def reloading(self) -> None:
-        """A reload begins (Type=notify-reload wants the time on CLOCK_MONOTONIC)."""
+    def send_reloading(self) -> None:
+        """Report that a reload begins (Type=notify-reload wants the time on CLOCK_MONOTONIC)."""
         import time  # noqa: PLC0415 - the only use of that clock
 
         self.send("RELOADING=1", f"MONOTONIC_USEC={time.monotonic_ns() // 1000}")
 
-    def status(self, text: str) -> None:
-        """One line for ``systemctl status``."""
+    def send_status(self, text: str) -> None:
+        """Set the line that ``systemctl status`` shows."""
         self.send(f"STATUS={text}")
 
-    def stopping(self, status: str) -> None:
-        """The shutdown begins."""
+    def send_stopping(self, status: str) -> None:
+        """Report that the shutdown begins."""
         self._is_stopping = True
         self.send("STOPPING=1", f"STATUS={status}")
 
     def close(self) -> None:
-        """Say nothing any more."""
+        """Close the socket. Later notifications are dropped."""
         if self._socket is not None:
             self._socket.close()
             self._socket = None
 
-    def alive(self) -> None:
-        """Pet the watchdog when it is time. To be called from the decision loop only.
+    def send_watchdog(self) -> None:
+        """Send systemd's watchdog message if it is due. Call this only from the main loop.
 
         During the shutdown this also extends systemd's stop timeout. A daemon that waits for a slow service must not
         be killed, because the peer would then start the service. A daemon that hangs is still killed.

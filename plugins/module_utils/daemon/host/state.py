@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What must survive a restart: the node's uuid and its generation; and the lock that keeps a second daemon out.
+"""State files that survive a restart (uuid, generation, peers, services), and the lock against a second daemon.
 
-Formats as Linux-HA heartbeat 3.0.6 has them, so that either program can take over the other's files:
+The formats are those of Linux-HA heartbeat 3.0.6, so that either program can take over the other's files:
 ``hb_uuid`` is 16 raw bytes; ``hb_generation`` is a decimal number right-aligned in 15 columns, and a newline.
-A node must never come back with a smaller generation than its peers remember: they would drop all it says.
+A node must never come back with a smaller generation than its peers remember: they would drop all its messages.
 """
 
 from __future__ import annotations
@@ -19,24 +19,25 @@ import time
 from dataclasses import asdict, dataclass
 
 from ..config.model import Service
-from ..protocol.memory import Memory
+from ..protocol.persistent_state import PersistentState
 
-#: A file with a larger number is damaged: on the wire there is place for 16 hexadecimal digits.
-_LARGEST = 1 << 62
-#: In the state directory: see :class:`~..protocol.memory.Memory`.
+#: A file with a larger number is damaged: on the wire there is room for 16 hexadecimal digits.
+_MAX_GENERATION = 1 << 62
+#: In the state directory: see :class:`~..protocol.persistent_state.PersistentState`.
 MEMORY = "memory.json"
 #: In the runtime directory, which a reboot empties: the services that the daemon has started and not stopped.
 SERVICES = "services.json"
 
 
 class AlreadyRunning(RuntimeError):
-    """Another daemon holds the lock; the text says which."""
+    """Another daemon holds the lock. The message names it."""
 
 
-def node_uuid(directory: str, source: str, node_name: str, fresh: bytes) -> tuple[bytes, str | None]:
-    """The node's 16 bytes and, if they cannot be kept, a sentence.
+def load_or_create_uuid(directory: str, source: str, node_name: str, random_uuid: bytes) -> tuple[bytes, str | None]:
+    """Return the node's uuid (16 bytes), and an error message if its file cannot be read or written.
 
-    ``source`` is ``uuidfrom``: with ``nodename`` they follow from the name. ``fresh``: random bytes for a first start.
+    ``source`` is the value of ``uuidfrom``: with ``nodename``, the uuid is derived from the name. ``random_uuid`` is
+    used at the first start.
     """
     from_name = hashlib.md5(node_name.encode(), usedforsecurity=False).digest()
     if source == "nodename":
@@ -44,25 +45,26 @@ def node_uuid(directory: str, source: str, node_name: str, fresh: bytes) -> tupl
     path = os.path.join(directory, "hb_uuid")
     try:
         with open(path, "rb") as stream:
-            found = stream.read()
-        if len(found) == 16 and any(found):
-            return found, None
+            stored = stream.read()
+        if len(stored) == 16 and any(stored):
+            return stored, None
     except FileNotFoundError:
         pass
     except OSError as error:
         return from_name, f"cannot read {path} ({error.strerror}): a uuid made from the node name is used"
     try:
-        _replace(path, fresh, 0o644)
+        _write_atomically(path, random_uuid, 0o644)
     except OSError as error:
         return from_name, f"cannot write {path} ({error.strerror}): a uuid made from the node name is used"
-    return fresh, None
+    return random_uuid, None
 
 
-def next_generation(directory: str, method: str, wall_s: int, leap: int = 1) -> tuple[int, str | None]:
-    """The generation of this start, already saved, and, if it could not be saved, a sentence.
+def advance_generation(directory: str, method: str, wall_s: int, fallback_step: int = 1) -> tuple[int, str | None]:
+    """Save and return the generation of this start, and an error message if it could not be saved.
 
-    ``max(saved + 1, now)``: counts on where a file is, and still rises where it was lost. Peers take two starts with
-    one generation for one: where it cannot be saved, wait for a second before you use it, and give a random ``leap``.
+    The generation is ``max(saved + 1, now)``, so it also rises if the file was lost. Peers cannot distinguish two
+    starts with the same generation. So pass a random ``fallback_step``, and after an error wait a second before you
+    use the result.
     """
     if method == "time":
         return wall_s, None
@@ -70,30 +72,32 @@ def next_generation(directory: str, method: str, wall_s: int, leap: int = 1) -> 
     saved = 0
     try:
         with open(path, "rb") as stream:
-            found = int(stream.read(64).split()[0])
-            saved = found if found < _LARGEST else 0
+            stored = int(stream.read(64).split()[0])
+            saved = stored if stored < _MAX_GENERATION else 0
     except (FileNotFoundError, ValueError, IndexError):
         pass  # first start, or a damaged file: the clock is used
     except OSError as error:
         return wall_s, f"cannot read {path} ({error.strerror}): the generation is taken from the clock"
     generation = max(saved + 1, wall_s)
     try:
-        _replace(path, b"%15d\n" % generation, 0o644)
+        _write_atomically(path, b"%15d\n" % generation, 0o644)
     except OSError as error:
-        unsaved = f"cannot write {path} ({error.strerror}): the next start relies on the clock"
-        return max(saved + leap, wall_s), unsaved
+        message = f"cannot write {path} ({error.strerror}): the next start relies on the clock"
+        return max(saved + fallback_step, wall_s), message
     return generation, None
 
 
-def load_memory(directory: str, initdead_ms: int) -> Memory:
-    """What an earlier daemon has saved; empty if the file is missing or damaged.
+def load_memory(directory: str, initdead_ms: int) -> PersistentState:
+    """Load the state that an earlier daemon has saved. It is empty if the file is missing or damaged.
 
-    A peer that starts alone takes nothing for ``initdead_ms``. A file that is older says less about it."""
+    A peer that starts alone takes no group for ``initdead_ms``. If the file is older, a peer that is saved as
+    stopped may be active again.
+    """
     try:
         with open(os.path.join(directory, MEMORY), encoding="utf-8") as stream:
             saved = json.load(stream)
             is_recent = -1 <= time.time() - os.fstat(stream.fileno()).st_mtime < initdead_ms / 1000
-        return Memory(
+        return PersistentState(
             macs={str(peer): frozenset(map(str, macs)) for peer, macs in saved["macs"].items()},
             sources={str(peer): frozenset(map(str, ips)) for peer, ips in saved["sources"].items()},
             unstopped=frozenset(map(str, saved["unstopped"])),
@@ -102,14 +106,14 @@ def load_memory(directory: str, initdead_ms: int) -> Memory:
             pause_count=max(0, int(saved["pause_count"])),
         )
     except (OSError, ValueError, AttributeError, TypeError, KeyError, OverflowError):
-        return Memory()
+        return PersistentState()
 
 
-def save_memory(directory: str, memory: Memory) -> None:
-    """Write it. Without the file, the next daemon knows its peers only once it has heard them."""
+def save_memory(directory: str, memory: PersistentState) -> None:
+    """Save the state for the next daemon. Errors are ignored: it then knows its peers only when it hears them."""
     text = json.dumps(asdict(memory), default=sorted, sort_keys=True)
     with contextlib.suppress(OSError):
-        _replace(os.path.join(directory, MEMORY), f"{text}\n".encode())
+        _write_atomically(os.path.join(directory, MEMORY), f"{text}\n".encode())
 
 
 @dataclass(frozen=True)
@@ -121,7 +125,7 @@ class SavedServices:
 
 
 def load_services(directory: str) -> SavedServices:
-    """What an earlier daemon has left running since the last boot; empty if that is not known."""
+    """Return the services that an earlier daemon has left running since the last boot; empty if unknown."""
     try:
         with open(os.path.join(directory, SERVICES), encoding="utf-8") as stream:
             rows, addresses = json.load(stream)
@@ -132,7 +136,10 @@ def load_services(directory: str) -> SavedServices:
 
 
 def save_services(directory: str, saved: SavedServices) -> None:
-    """Write them. Without the file, the next daemon knows only the services of groups whose addresses are here."""
+    """Save the started services for the next daemon.
+
+    Errors are ignored: it then knows only the services of groups whose addresses are here.
+    """
     path = os.path.join(directory, SERVICES)
     with contextlib.suppress(OSError):
         # The arguments of a service may have a password.
@@ -142,7 +149,7 @@ def save_services(directory: str, saved: SavedServices) -> None:
         os.replace(f"{path}.new", path)
 
 
-def _replace(path: str, data: bytes, mode: int = 0o600) -> None:
+def _write_atomically(path: str, data: bytes, mode: int = 0o600) -> None:
     """Write a file so that after a crash it has either the old or the new content."""
     temporary = f"{path}.new"
     descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
@@ -153,20 +160,22 @@ def _replace(path: str, data: bytes, mode: int = 0o600) -> None:
     finally:
         os.close(descriptor)
     os.replace(temporary, path)
-    folder = os.open(os.path.dirname(path), os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
+    directory_fd = os.open(os.path.dirname(path), os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
     try:
-        os.fsync(folder)
+        os.fsync(directory_fd)
     finally:
-        os.close(folder)
+        os.close(directory_fd)
 
 
 class Lock:
-    """An advisory lock on a file that holds our pid; the kernel frees it however we end. The file may be removed by
-    somebody who tidies up, or a second daemon be started with other directories. So a name that is in no folder
-    (unix(7), abstract) is taken as well: one node of a name for each network namespace."""
+    """Prevents a second daemon for the same node. The kernel frees the lock when the process ends.
+
+    The first lock is on a file that holds our pid. That file may be removed, or a second daemon may use other
+    directories. So an abstract socket name (unix(7)) is bound too: one for each node name and network namespace.
+    """
 
     def __init__(self, path: str, node: str) -> None:
-        """Raises AlreadyRunning, or OSError when the file cannot be had at all."""
+        """Take the lock. Raises AlreadyRunning, or OSError if the file cannot be opened."""
         self._descriptor = os.open(path, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o644)
         try:
             fcntl.flock(self._descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -174,25 +183,25 @@ class Lock:
             holder = os.read(self._descriptor, 32).decode("ascii", "replace").strip()
             os.close(self._descriptor)
             raise AlreadyRunning(f"heartbeat is already running here, as process {holder or 'unknown'}") from None
-        self._name = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM | socket.SOCK_CLOEXEC)
+        self._name_socket = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM | socket.SOCK_CLOEXEC)
         try:
-            self._name.bind(b"\0heartbeat " + hashlib.sha256(os.fsencode(node)).digest())
+            self._name_socket.bind(b"\0heartbeat " + hashlib.sha256(os.fsencode(node)).digest())
         except OSError:
             self.release()
             raise AlreadyRunning(
                 f"heartbeat is already running here as {node}, but not with {os.path.dirname(path)}: it has another "
-                "runtime directory, or somebody has removed this one. End it first"
+                "runtime directory, or this one was removed. Stop that daemon first"
             ) from None
         os.ftruncate(self._descriptor, 0)
         os.pwrite(self._descriptor, f"{os.getpid()}\n".encode(), 0)
 
     def release(self) -> None:
-        """Let another daemon in."""
-        self._name.close()
+        """Release the lock."""
+        self._name_socket.close()
         os.close(self._descriptor)
 
 
 def make_directories(paths: list[str]) -> None:
-    """Create what is missing, readable for all (the control socket in it has its own permissions)."""
+    """Create missing directories, readable for all. The control socket has its own permissions."""
     for path in paths:
         os.makedirs(path, mode=0o755, exist_ok=True)

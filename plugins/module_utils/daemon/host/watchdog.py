@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The watchdog device of ha.cf: it resets the machine when it is not fed in time (Linux, watchdog-api.rst).
+"""The watchdog device of ha.cf. It resets the machine if it is not fed in time (Linux, watchdog-api.rst).
 
-Only the loop that decides feeds it. So a loop that hangs, or a daemon that has died and does not come back, costs the
-machine, and nothing of a group stays on it when a peer takes over. The device is told to stop (with the letter V) only
-at the end of a daemon that has left nothing here.
+Only the main loop feeds it. If the loop hangs, or the daemon dies and is not restarted, the machine is reset. So no
+resource stays on it when a peer takes over. The daemon disarms the device (with the letter V) only when it exits and
+has stopped all groups.
 """
 
 from __future__ import annotations
@@ -17,46 +17,48 @@ import struct
 from ..protocol.clock import SECOND
 
 _SET_TIMEOUT, _GET_TIMEOUT = 0xC0045706, 0x80045707  # WDIOC_SETTIMEOUT, WDIOC_GETTIMEOUT
-#: A daemon that has crashed is back within this time: it must not cost the machine.
-LEAST_S = 2
+#: A crashed daemon is restarted within this time, so a crash does not reset the machine.
+MIN_TIMEOUT_S = 2
 _STOP = b"V"
 
 
 class Watchdog:
-    """At most one open device. ``due_ns``: when it wants to be fed; None: there is none."""
+    """At most one open watchdog device. ``due_ns``: when it must be fed next; None without a device."""
 
     def __init__(self) -> None:
         self._path = ""
         self._device: int | None = None
-        self._pause_ns = 0
+        self._interval_ns = 0
         self.due_ns: int | None = None
         self.timeout_s = 0
 
     def configure(self, path: str, deadtime_ms: int, now: int) -> str:
-        """Feed this device from now on, and none if ``path`` is empty. Returns what stands in the way, as a sentence;
-        then all is as before."""
+        """Open the device at ``path``, or use none if ``path`` is empty.
+
+        Return an error message, or an empty string. After an error, nothing has changed.
+        """
         if path != self._path:
-            opened = None
+            descriptor = None
             if path:
                 try:
-                    opened = os.open(path, os.O_WRONLY | os.O_CLOEXEC | os.O_NONBLOCK)
+                    descriptor = os.open(path, os.O_WRONLY | os.O_CLOEXEC | os.O_NONBLOCK)
                 except OSError as error:
-                    return f"watchdog {path}: {_reason(error)}"
+                    return f"watchdog {path}: {_describe_open_error(error)}"
             self.release()
-            self._path, self._device = path, opened
+            self._path, self._device = path, descriptor
         if self._device is not None:
-            self.timeout_s = _set_timeout(self._device, max(LEAST_S, deadtime_ms // 1000 + 1))
-            self._pause_ns, self.due_ns = self.timeout_s * SECOND // 4, now
+            self.timeout_s = _set_timeout(self._device, max(MIN_TIMEOUT_S, deadtime_ms // 1000 + 1))
+            self._interval_ns, self.due_ns = self.timeout_s * SECOND // 4, now
         return ""
 
     def feed(self, now: int) -> None:
-        """The loop is alive. Raises OSError when the device does not take it."""
+        """Feed the watchdog if that is due. Raises OSError if the write fails."""
         if self._device is not None and self.due_ns is not None and now >= self.due_ns:
-            self.due_ns = now + self._pause_ns
+            self.due_ns = now + self._interval_ns
             os.write(self._device, b"\0")
 
     def release(self) -> None:
-        """Nothing of a group is here, or another device watches: stop the device."""
+        """Disarm and close the device. Call this when no group is left here, or when another device replaces it."""
         if self._device is not None:
             try:
                 os.write(self._device, _STOP)
@@ -67,7 +69,7 @@ class Watchdog:
 
 
 def _set_timeout(device: int, seconds: int) -> int:
-    """Returns the time that holds: the device may know other ones only."""
+    """Set the watchdog's timeout and return the effective one in seconds. A device may not support every value."""
     for request in (_SET_TIMEOUT, _GET_TIMEOUT):
         try:
             return max(1, int(struct.unpack("=i", fcntl.ioctl(device, request, struct.pack("=i", seconds)))[0]))
@@ -76,7 +78,7 @@ def _set_timeout(device: int, seconds: int) -> int:
     return seconds
 
 
-def _reason(error: OSError) -> str:
+def _describe_open_error(error: OSError) -> str:
     if error.errno == errno.EBUSY:
         return (
             "another program uses the device, for example systemd (RuntimeWatchdogSec in /etc/systemd/system.conf) or"

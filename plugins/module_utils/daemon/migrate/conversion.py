@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What becomes of a line of the old files."""
+"""The result of a conversion: the variables, and what happened to each line of the files."""
 
 from __future__ import annotations
 
@@ -12,48 +12,45 @@ from ..config.diagnostics import Diagnostic
 
 
 class Verdict(enum.Enum):
-    """Whether the new cluster does what a line says."""
+    """Whether the Pacemaker cluster does what a line of the old files did."""
 
-    KEPT = "kept"  # it does
-    MAPPED = "mapped"  # it does, in a way of its own
-    DROPPED = "dropped"  # it does not; the reason says why that is right, or what is left to do
+    KEPT = "kept"  # the same effect
+    MAPPED = "mapped"  # the same effect, by other means
+    DROPPED = "dropped"  # not converted; the reason says why, or what is left to do
 
 
 @dataclass(frozen=True)
-class Fate:
-    """The fate of one line, or of one resource of haresources."""
+class LineResult:
+    """The result for one line of ha.cf, or for one resource of haresources."""
 
     file: str
     line: int
     text: str
     verdict: Verdict
     reason: str
-    #: somebody has to do something before the new cluster is as good as the old one
-    is_open: bool = False
+    #: the operator must convert this line by hand
+    needs_action: bool = False
 
-    def sentence(self) -> str:
-        """The same on one line."""
+    def format_line(self) -> str:
+        """Return the result as one line of text."""
         return f"{self.file}:{self.line}: {self.verdict.value}: {self.text} -- {self.reason}"
 
-    def as_dict(self) -> dict[str, Any]:
-        """The same as JSON values."""
+    def to_json(self) -> dict[str, Any]:
+        """Return the result as JSON values."""
         return {
             "file": self.file,
             "line": self.line,
             "text": self.text,
             "verdict": self.verdict.value,
             "reason": self.reason,
-            "is_open": self.is_open,
+            "is_open": self.needs_action,
         }
 
 
 @dataclass(frozen=True)
 class Conversion:
-    """Variables in the order in which a person reads them, the fates of all lines, and what is wrong with the files.
-
-    After an error there are no variables.
-    """
+    """The variables, the result for each line, and the errors and warnings. After an error there are no variables."""
 
     variables: dict[str, Any]
-    fates: tuple[Fate, ...]
+    lines: tuple[LineResult, ...]
     diagnostics: tuple[Diagnostic, ...]

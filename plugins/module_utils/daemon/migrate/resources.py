@@ -20,23 +20,23 @@ _DRBD = "needs a promotable clone of ocf:linbit:drbd and constraints, see the gu
 
 
 @dataclass(frozen=True)
-class Converted:
-    """One resource: what it is declared as (None: not at all), and its fate."""
+class ConvertedResource:
+    """``entry``: the item of ``pacemaker_resources``, or None if the resource was dropped."""
 
     entry: Optional[dict[str, Any]]
     verdict: Verdict
     reason: str
-    is_open: bool = False
+    needs_action: bool = False
 
 
-def converted(resource: Resource, own_scripts: Container[str]) -> Converted:
+def convert_resource(resource: Resource, own_scripts: Container[str]) -> ConvertedResource:
     """Return a resource as an entry of ``pacemaker_resources``, still without a name.
 
     ``own_scripts``: the names in resource.d."""
-    return _address(resource) if isinstance(resource, Address) else _service(resource, own_scripts)
+    return _convert_address(resource) if isinstance(resource, Address) else _convert_service(resource, own_scripts)
 
 
-def _address(address: Address) -> Converted:
+def _convert_address(address: Address) -> ConvertedResource:
     vip: dict[str, Any] = {"address": address.bare_ip()}
     if address.prefix is not None:
         vip["prefix"] = address.prefix
@@ -48,57 +48,57 @@ def _address(address: Address) -> Converted:
     entry: dict[str, Any] = {"vip": vip}
     if parameters:
         entry["parameters"] = parameters
-    return Converted(entry, Verdict.KEPT, "the same address, now watched every 5 seconds")
+    return ConvertedResource(entry, Verdict.KEPT, "the same address, now watched every 5 seconds")
 
 
-def _service(service: Service, own_scripts: Container[str]) -> Converted:
+def _convert_service(service: Service, own_scripts: Container[str]) -> ConvertedResource:
     name, arguments = service.name, service.arguments
     if name == "Filesystem" and len(arguments) >= 3:
         mount = {"filesystem": dict(zip(_FILESYSTEM, arguments))}
-        return Converted(mount, Verdict.KEPT, "the same mount, now watched")
+        return ConvertedResource(mount, Verdict.KEPT, "the same mount, now watched")
     if name.startswith("ocf:"):
-        return _ocf(name, arguments)
+        return _convert_ocf_agent(name, arguments)
     if name in ("drbddisk", "drbdupper"):
-        return Converted(None, Verdict.DROPPED, _DRBD, is_open=True)
+        return ConvertedResource(None, Verdict.DROPPED, _DRBD, needs_action=True)
     if name in classic_scripts.SCRIPTS:
-        return _classic_script(name, arguments)
+        return _convert_classic_script(name, arguments)
     if name in own_scripts:
         reason = f"resource.d/{name} is a script that Pacemaker cannot run: make it a systemd unit, or an OCF agent"
-        return Converted(None, Verdict.DROPPED, reason, is_open=True)
+        return ConvertedResource(None, Verdict.DROPPED, reason, needs_action=True)
     if arguments:
         reason = "a script with arguments has no counterpart: make it a systemd unit, or write an OCF agent"
-        return Converted(None, Verdict.DROPPED, reason, is_open=True)
+        return ConvertedResource(None, Verdict.DROPPED, reason, needs_action=True)
     unit = re.sub(r"^(systemd|lsb):", "", name)
     unit = unit[: -len(".service")] if unit.endswith(".service") else unit
     entry = {"service": {"unit": f"{unit}.service"}}
-    return Converted(entry, Verdict.MAPPED, f"as the systemd unit {unit}.service, now watched every 10 seconds")
+    return ConvertedResource(entry, Verdict.MAPPED, f"as the systemd unit {unit}.service, now watched every 10 seconds")
 
 
-def _classic_script(name: str, arguments: tuple[str, ...]) -> Converted:
-    agent, parameters = name, classic_scripts.parameters(name, arguments)
+def _convert_classic_script(name: str, arguments: tuple[str, ...]) -> ConvertedResource:
+    agent, parameters = name, classic_scripts.build_ocf_parameters(name, arguments)
     if name in _SUCCESSORS:
         agent, keys = _SUCCESSORS[name]
         parameters = dict(zip(keys, arguments))
     agent = f"ocf:heartbeat:{agent}"
     reason = f"by the agent {agent}, which is asked whether it runs"
     entry = {"agent": agent, **({"parameters": parameters} if parameters else {})}
-    return Converted(entry, Verdict.MAPPED, reason)
+    return ConvertedResource(entry, Verdict.MAPPED, reason)
 
 
-def _ocf(name: str, arguments: tuple[str, ...]) -> Converted:
+def _convert_ocf_agent(name: str, arguments: tuple[str, ...]) -> ConvertedResource:
     agent = ":".join(part for part in name.split(":") if part)
     pairs = [argument.partition("=") for argument in arguments]
     if not all(equals for _key, equals, _value in pairs):
         reason = "parameters of an OCF agent have names, and these have none: declare it by hand"
-        return Converted(None, Verdict.DROPPED, reason, is_open=True)
+        return ConvertedResource(None, Verdict.DROPPED, reason, needs_action=True)
     entry: dict[str, Any] = {"agent": agent}
     if pairs:
         entry["parameters"] = {key: value for key, _equals, value in pairs}
-    return Converted(entry, Verdict.KEPT, "the same agent")
+    return ConvertedResource(entry, Verdict.KEPT, "the same agent")
 
 
-def basis_of_name(resource: Resource) -> str:
-    """Return what a resource is called after."""
+def suggest_resource_name(resource: Resource) -> str:
+    """Return a Pacemaker id for a resource. It may not be unique yet."""
     if isinstance(resource, Address):
         return "vip-" + re.sub(r"[^A-Za-z0-9]+", "-", resource.ip).strip("-")
     name = re.sub(r"^(systemd|lsb):|\.service$", "", resource.name)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Time as the core knows it: integers of nanoseconds on somebody else's monotonic clock."""
+"""Time units. The core counts in integer nanoseconds on a monotonic clock that its caller reads."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ SECOND = 1_000 * MS
 
 
 def to_ms(span_ns: int) -> int:
-    """Nanoseconds as whole milliseconds, rounded down."""
+    """Convert nanoseconds to whole milliseconds, rounded down."""
     return span_ns // MS
 
 
-def earliest(moments: Iterable[int | None]) -> int | None:
-    """The first of several moments, of which some may never come (None)."""
+def find_earliest(moments: Iterable[int | None]) -> int | None:
+    """Return the earliest of several times, ignoring None. Return None if there is no time."""
     known = [moment for moment in moments if moment is not None]
     return min(known) if known else None

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a node wants done. Effects are values; the daemon carries them out in order, the simulator plays them."""
+"""Effects: the actions that the core requests. The host or the simulator executes them in order."""
 
 from __future__ import annotations
 
@@ -14,19 +14,22 @@ from .message import Message
 @dataclass(frozen=True)
 class Send:
     """Send to the cluster. ``message`` holds the type-specific fields (and ``dest`` where directed);
-    the station adds the control fields (src, srcuuid, seq, hg, ts, ld, ttl), signs and keeps history."""
+    the endpoint adds the control fields (src, srcuuid, seq, hg, ts, ld, ttl), signs and keeps history."""
 
     message: Message
 
 
 @dataclass(frozen=True)
 class TakeGroup:
-    """Bring a group up: addresses and services left to right; what already runs is left running,
-    addresses are announced in any case. Reports ADDRESSES_UP, then STARTED, or START_FAILED. ``formerly``: what this
-    group was called when it came up; what is up under that name is its own."""
+    """Start the addresses and services of a group, left to right.
+
+    Running resources keep running. Addresses are always announced. Reports ADDRESSES_UP, then STARTED or
+    START_FAILED. ``former_key``: the key of the group before a reload renamed it. The group inherits the resources
+    of that key.
+    """
 
     key: str
-    formerly: str = ""
+    former_key: str = ""
 
 
 @dataclass(frozen=True)
@@ -74,7 +77,7 @@ class ForgetMissingServices:
 
 @dataclass(frozen=True)
 class ProbeMachines:
-    """Look for signs of life of these peers' machines, and ask who has the first address of these groups."""
+    """Probe whether the machines of these peers are up, and which machine has the first address of these groups."""
 
     peers: tuple[str, ...]
     keys: tuple[str, ...]
@@ -93,36 +96,36 @@ class Announce:
 
 
 @dataclass(frozen=True)
-class Silence:
-    """Stop repeating the announcements of a group, until it is taken or announced again: somebody else may have it."""
+class StopAnnouncing:
+    """Stop announcing a group until it is taken or announced again. Another node may hold it."""
 
     key: str
 
 
 @dataclass(frozen=True)
 class Redirect:
-    """Announce a group's addresses for the other machine that has them, if there is one: it will not do so itself."""
+    """Announce a group's addresses on behalf of another machine that has them and does not announce them."""
 
     key: str
 
 
 @dataclass(frozen=True)
-class AskAgain:
-    """Forget that these hardware addresses have answered for addresses of groups, and ask the network again."""
+class RepeatAddressProbes:
+    """Discard the probe replies from these hardware addresses, and probe the group addresses again."""
 
     macs: frozenset[str]
 
 
 @dataclass(frozen=True)
 class Fence:
-    """Reset a silent peer by one of the fence devices. Reported as :class:`~.events.Fenced`."""
+    """Reset a silent peer with a fence device. The host reports a :class:`~.events.FenceResult`."""
 
     peer: str
 
 
 @dataclass(frozen=True)
-class Avoid:
-    """These addresses belong to other machines: have none of them, whatever the groups say. Complete each time."""
+class ExcludeAddresses:
+    """Never configure these addresses, because they belong to other machines. Replaces the previous set."""
 
     addresses: frozenset[str]
 
@@ -140,7 +143,7 @@ class Level(enum.Enum):
 
 @dataclass(frozen=True)
 class Log:
-    """One decision or observation: ``code`` is a key of the reason catalogue, ``facts`` fill its sentence."""
+    """A log entry. ``code`` is a key of the reason catalogue, and ``facts`` fill its placeholders."""
 
     level: Level
     code: str
@@ -163,8 +166,10 @@ class BecameActive:
 
 @dataclass(frozen=True)
 class PeerStatusChanged:
-    """A peer or ping node is init, up, active, dead or ping now: for the wire, which asks only who is up for what is
-    missing, and for ``rc.d`` hooks."""
+    """A peer or ping node has a new status: init, up, active, dead or ping.
+
+    This triggers the ``rc.d`` hooks. The wire layer needs it to request retransmissions only from live peers.
+    """
 
     peer: str
     status: str
@@ -172,7 +177,7 @@ class PeerStatusChanged:
 
 @dataclass(frozen=True)
 class Exit:
-    """The daemon ends. ``clean``: everything is released; else something would not stop, and stays."""
+    """End the daemon. ``clean`` is False if a resource failed to stop and stays on this machine."""
 
     clean: bool = True
 
@@ -189,10 +194,10 @@ Effect = Union[
     ProbeMachines,
     ResetMachine,
     Announce,
-    Silence,
+    StopAnnouncing,
     Redirect,
-    AskAgain,
-    Avoid,
+    RepeatAddressProbes,
+    ExcludeAddresses,
     Fence,
     Log,
     Answer,

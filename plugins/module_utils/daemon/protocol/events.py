@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What can happen to a node. Every event is a frozen value; ``Node.handle(event, now)`` is the only way in.
+"""Events: the inputs of the core. Each is a frozen value that is passed to ``Node.handle(event, now)``.
 
 ``now`` is an integer of nanoseconds on a monotonic clock (the virtual one in the simulator).
 """
@@ -16,12 +16,14 @@ from .message import Message
 
 
 @dataclass(frozen=True)
-class Heard:
-    """An authentic message of a configured peer got through delivery (in order or late, never a duplicate). It shows
-    that the link lives, too: each datagram is one event.
+class MessageReceived:
+    """An authentic message from a configured peer. It may be late, but is never a duplicate.
 
-    ``restarted``: the peer's generation rose. ``after_partition``: same generation, but we held it dead.
-    ``for_us``: addressed to us or to everybody; otherwise only liveness counts.
+    It also shows that the link is up, because each datagram produces only one event.
+
+    * ``restarted``: the generation of the peer has increased.
+    * ``after_partition``: the generation is the same, but the peer was considered dead.
+    * ``for_us``: addressed to this node or to all nodes. Otherwise it only shows that the peer is alive.
     """
 
     peer: str
@@ -34,7 +36,7 @@ class Heard:
 
 @dataclass(frozen=True)
 class LinkAlive:
-    """An authentic packet of ``peer`` arrived through ``link`` and says nothing new: a duplicate, or about delivery."""
+    """An authentic duplicate or delivery control packet from ``peer`` arrived on ``link``."""
 
     peer: str
     link: str
@@ -56,7 +58,7 @@ class CarrierChanged:
 
 
 class Stage(enum.Enum):
-    """How far the host is with a group."""
+    """The progress that the host reports for a group."""
 
     FOUND = "found"  # at start: the group's addresses are already on this machine (left by a crash)
     ADDRESSES_UP = "addresses-up"  # every address is configured and announced
@@ -66,7 +68,7 @@ class Stage(enum.Enum):
     ADDRESSES_DOWN = "addresses-down"  # the addresses were removed before the services, which still stop
     SERVICES_STOPPED = "services-stopped"  # addresses still configured (first half of a hand-over)
     STOPPED = "stopped"  # nothing of the group is left here
-    STOP_FAILED = "stop-failed"  # something would not stop: the group must not be given away
+    STOP_FAILED = "stop-failed"  # something failed to stop: the group must not be given away
     ADDRESS_LOST = "address-lost"  # an address is gone, and not by us
 
 
@@ -99,8 +101,8 @@ class ServiceState(enum.Enum):
 
 
 @dataclass(frozen=True)
-class ServicesSeen:
-    """The state of every service on this machine, by its label. Complete each time."""
+class ServiceReport:
+    """The state of every service on this machine, by label. Replaces the previous report."""
 
     states: Mapping[str, ServiceState]
 
@@ -122,8 +124,8 @@ class HeartbeatsDropped:
 
 
 @dataclass(frozen=True)
-class Fenced:
-    """A try to reset a silent peer has ended. ``ok``: it is dead for certain."""
+class FenceResult:
+    """The result of an attempt to reset a silent peer. ``ok``: the reset is confirmed."""
 
     peer: str
     ok: bool
@@ -131,7 +133,7 @@ class Fenced:
 
 
 class Verb(enum.Enum):
-    """What an operator may ask for."""
+    """The commands of an operator."""
 
     STANDBY = "standby"  # give away all/local/foreign groups, or one
     TAKEOVER = "takeover"  # get all/local/foreign groups, or one
@@ -139,7 +141,7 @@ class Verb(enum.Enum):
     PAUSE = "pause"  # restart, move and stop no service because of its status
     RESUME = "resume"
     CLEANUP = "cleanup"  # forget the failures of services on this node
-    CONFIRM_OFF = "confirm-off"  # a silent peer is off for certain: somebody has looked
+    CONFIRM_OFF = "confirm-off"  # the operator has checked that a silent peer is off
 
 
 @dataclass(frozen=True)
@@ -154,20 +156,22 @@ class Command:
 
 @dataclass(frozen=True)
 class Tick:
-    """A deadline passed (``Node.next_deadline``), or nothing in particular: always harmless."""
+    """Makes the node check its deadlines (``Node.next_deadline``). An extra tick is harmless."""
 
 
 @dataclass(frozen=True)
-class Woke:
-    """This process was not run for ``gap_ms`` (frozen, paused VM): its own lateness is not the peers' silence."""
+class ProcessResumed:
+    """This process did not run for ``gap_ms`` (frozen, paused VM). The gap does not count as silence of the peers."""
 
     gap_ms: int
 
 
 @dataclass(frozen=True)
-class Unmanaged:
-    """An address of a group that is on this machine, and that the daemon did not add. ``place``: as ``ip address del``
-    wants it. ``own``: the machine needs it for itself."""
+class UnmanagedAddress:
+    """A group address on this machine that the daemon did not add.
+
+    ``place``: the arguments for ``ip address del``. ``own``: it is the machine's own address.
+    """
 
     ip: str
     place: str
@@ -175,14 +179,17 @@ class Unmanaged:
 
 
 @dataclass(frozen=True)
-class AddressesSeen:
-    """What there is beside what the daemon did; complete each time. ``macs``: this machine's hardware addresses;
-    ``answers``: (address of a group, hardware address) of whoever else answers for it on the network; ``peers``: (peer,
-    hardware address), for the peers that answer on every network of a group; ``mute``: it has no address of its own to
-    send heartbeats from, so peers cannot hear it; ``flushed``: interfaces in use that had an address of their own,
-    and have none now."""
+class AddressReport:
+    """The result of the host's address audit. Replaces the previous report.
 
-    unmanaged: tuple[Unmanaged, ...] = ()
+    * ``macs``: the hardware addresses of this machine.
+    * ``answers``: (group address, hardware address) for each other machine that answers for a group address.
+    * ``peers``: (peer, hardware address) for the peers that answer on every network of a group.
+    * ``mute``: this machine has no address of its own to send heartbeats from.
+    * ``flushed``: interfaces in use that have lost their own address.
+    """
+
+    unmanaged: tuple[UnmanagedAddress, ...] = ()
     macs: frozenset[str] = frozenset()
     answers: frozenset[tuple[str, str]] = frozenset()
     peers: frozenset[tuple[str, str]] = frozenset()
@@ -190,28 +197,30 @@ class AddressesSeen:
     flushed: frozenset[str] = frozenset()
 
 
-class Outsider(enum.Enum):
-    """Heartbeats that are refused, but show that a daemon runs. A namesake is another machine with our name; the older
-    of two has the smaller generation."""
+class ForeignDaemon(enum.Enum):
+    """The sender of rejected heartbeats: a daemon with another key, or a clone that has this node's name.
+
+    Of two clones, the older one has the smaller generation.
+    """
 
     OTHER_KEY = "other-key"
-    OLDER_NAMESAKE = "older-namesake"
-    YOUNGER_NAMESAKE = "younger-namesake"
+    OLDER_CLONE = "older-clone"
+    YOUNGER_CLONE = "younger-clone"
 
 
 Event = Union[
-    Outsider,
-    Heard,
+    ForeignDaemon,
+    MessageReceived,
     LinkAlive,
     PingAnswered,
     CarrierChanged,
     GroupReport,
-    AddressesSeen,
-    Fenced,
+    AddressReport,
+    FenceResult,
     Command,
     Tick,
-    Woke,
-    ServicesSeen,
+    ProcessResumed,
+    ServiceReport,
     MachineAnswered,
     HeartbeatsDropped,
 ]

@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How a service is named in what people read."""
+"""Service names for logs and status output."""
 
 from __future__ import annotations
 
 
 def strip_arguments(label: str) -> str:
-    """The name of a service for logs and the status. Its arguments may have a password."""
+    """Return the name of a service without its arguments, which may contain a password."""
     return label.partition("::")[0]

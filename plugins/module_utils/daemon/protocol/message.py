@@ -24,14 +24,14 @@ Value = Union[str, bytes]
 
 
 class Field(NamedTuple):
-    """One field; ``type`` is the digit on the wire. A tuple, because a status makes two dozen of them."""
+    """One field; ``type`` is the digit on the wire. It is a tuple for speed: each status has about 24 fields."""
 
     name: str
     value: bytes
     type: int = STRING
 
     def text(self) -> str:
-        """The value as text."""
+        """Return the value as text."""
         return self.value.decode("utf-8", "surrogateescape")
 
 
@@ -43,26 +43,28 @@ class Message:
 
     @classmethod
     def of(cls, *pairs: tuple[str, Value]) -> Message:
-        """From (name, value) pairs in wire order: ``str`` becomes a string field, ``bytes`` a binary one."""
-        return cls(tuple(_field(name, value) for name, value in pairs))
+        """Build a message from (name, value) pairs in wire order. ``str`` gives a string field, ``bytes`` a binary
+        one.
+        """
+        return cls(tuple(_build_field(name, value) for name, value in pairs))
 
     def __iter__(self) -> Iterator[Field]:
         return iter(self.fields)
 
     def field(self, name: str) -> Optional[Field]:
-        """The first field of that name, or None."""
+        """Return the first field with this name, or None."""
         for item in self.fields:
             if item.name == name:
                 return item
         return None
 
     def get(self, name: str, default: str = "") -> str:
-        """The first field's value as text."""
+        """Return the value of the first field with this name as text."""
         item = self.field(name)
         return default if item is None else item.text()
 
     def has(self, name: str) -> bool:
-        """Is there such a field?"""
+        """Return whether the message has a field with this name."""
         return self.field(name) is not None
 
     @property
@@ -71,16 +73,16 @@ class Message:
         return self.get("t")
 
     def plus(self, *pairs: tuple[str, Value]) -> Message:
-        """A copy with these fields appended."""
-        return Message(self.fields + tuple(_field(name, value) for name, value in pairs))
+        """Return a copy with these fields appended."""
+        return Message(self.fields + tuple(_build_field(name, value) for name, value in pairs))
 
     def without(self, names: Iterable[str]) -> Message:
-        """A copy without the fields of these names."""
+        """Return a copy without the fields that have these names."""
         unwanted = frozenset(names)
         return Message(tuple(item for item in self.fields if item.name not in unwanted))
 
 
-def _field(name: str, value: Value) -> Field:
+def _build_field(name: str, value: Value) -> Field:
     if isinstance(value, bytes):
         return Field(name, value, BINARY)
     return Field(name, value.encode("utf-8", "surrogateescape"), STRING)

@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is worth telling people and programs: log entries of these codes become events, numbered and in order.
+"""Numbered events for hooks and ``hbctl events``, made from selected log entries.
 
-An event says what the log line says, with the same code and the same sentence; ``kind`` groups the codes, so that a
-hook need not know each of them. The form is part of the interface: ``schema_version`` 1, see docs/observation.md.
+An event has the same code and message as its log line. ``kind`` groups the codes, so that a hook need not know each
+of them. The format is a public interface: ``schema_version`` 1, see docs/daemon/monitoring.md.
 """
 
 from __future__ import annotations
@@ -13,8 +13,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 SCHEMA_VERSION = 1
-#: A fact longer than this is cut: scripts may say much when they fail.
-LONGEST_FACT = 1000
+#: Longer facts are truncated, because a failing script may print a lot.
+MAX_FACT_LENGTH = 1000
 
 _CODES_BY_KIND = {
     # a group comes to this node
@@ -23,18 +23,18 @@ _CODES_BY_KIND = {
     "given": "failback standby takeover-asked ping-better carrier-lost addresses-removed shutdown",
     # ... has been, or is, taken down here
     "released": "shutdown-alone shutdown-unanswered handed-over deaf-peer input-dropped swept vanished",
-    # a planned move that was undone, or a hold that outlived a pause
+    # a planned move was cancelled, or a group is still held after a pause
     "kept": "target-gone target-silent woke-holding back-holding peer-back",
     "conflict": "conflict-lost conflict-won conflict-over address-by-hand address-stays address-at-peer address-own"
     " address-stranger address-over",
-    # how far the machine is with a group
+    # progress of a group on this machine
     "addresses": "addresses-up",
     "up": "group-started",
     "down": "group-stopped",
     "failed": "group-start-failed group-stop-failed stop-failed-kept group-address-lost classic-kept client-too-fast"
     " client-vital group-service-failed service-down service-stray service-unknown service-restart service-gave-up"
     " service-stuck-at-peer stop-failed-reset left-unclean machine-alive heartbeats-dropped",
-    # who is there, and by which way
+    # peers and links
     "peer": "peer-status peer-dead peer-never-heard peer-left peer-gone peer-restarted peer-returned",
     "link": "link-up link-dead ping-up ping-dead carrier-up carrier-down",
     "late": "late-heartbeat woke",
@@ -50,13 +50,13 @@ _CODES_BY_KIND = {
 #: code -> kind
 KINDS: dict[str, str] = {code: kind for kind, codes in _CODES_BY_KIND.items() for code in codes.split()}
 
-#: Kinds whose newest event of one subject makes older ones that still wait pointless, and the facts that name the
-#: subject. What happens to groups is never left out for that reason.
+#: Kind -> the facts that identify its subject. A new event replaces older queued events with the same subject. Events
+#: about groups are never replaced.
 _SUBJECTS = {"peer": ("peer",), "link": ("peer", "link", "ping", "device"), "late": ("peer",)}
 
 
 @dataclass(frozen=True)
-class Happening:
+class PublicEvent:
     """One event. ``number`` counts from 1 with each start of the daemon; ``wall_ms``: Unix time in ms."""
 
     number: int
@@ -68,13 +68,13 @@ class Happening:
     why: str
     facts: Mapping[str, str] = field(default_factory=dict)
 
-    def subject(self) -> tuple[str, ...] | None:
-        """Events of the same subject replace each other while they wait; None: each of them counts."""
+    def get_subject(self) -> tuple[str, ...] | None:
+        """Return the key by which queued events replace each other, or None if this event is never replaced."""
         names = _SUBJECTS.get(self.kind)
         return None if names is None else (self.kind, *(self.facts.get(name, "") for name in names))
 
     def as_dict(self) -> dict[str, Any]:
-        """For JSON: hooks get this on standard input, ``hbctl events`` prints it."""
+        """Return the JSON object that hooks get on standard input and ``hbctl events`` prints."""
         return {
             "schema_version": SCHEMA_VERSION,
             "number": self.number,
@@ -89,9 +89,9 @@ class Happening:
             "facts": dict(self.facts),
         }
 
-    def environment(self) -> dict[str, str]:
-        """The most wanted fields as ``HB_...`` variables; empty where there is nothing to say."""
-        found = {
+    def build_environment(self) -> dict[str, str]:
+        """Return the main fields as ``HB_...`` variables for hooks. A missing field is an empty string."""
+        variables = {
             "HB_EVENT": self.code,
             "HB_KIND": self.kind,
             "HB_LEVEL": self.level,
@@ -102,14 +102,16 @@ class Happening:
             "HB_NUMBER": str(self.number),
             "HB_UNIX_MS": str(self.wall_ms),
         }
-        return {name: _printable(value) for name, value in found.items()}
+        return {name: _replace_control_characters(value) for name, value in variables.items()}
 
 
-def _printable(text: str) -> str:
-    """What an environment variable can carry everywhere: systemd refuses control characters."""
+def _replace_control_characters(text: str) -> str:
+    """Replace control characters with spaces. systemd rejects them in environment variables."""
     return "".join(letter if letter.isprintable() else " " for letter in text)
 
 
-def cut(facts: Mapping[str, str]) -> dict[str, str]:
-    """The facts of an event: none longer than :data:`LONGEST_FACT`."""
-    return {name: value if len(value) <= LONGEST_FACT else value[:LONGEST_FACT] + "…" for name, value in facts.items()}
+def truncate_facts(facts: Mapping[str, str]) -> dict[str, str]:
+    """Truncate each value to :data:`MAX_FACT_LENGTH` characters."""
+    return {
+        name: value if len(value) <= MAX_FACT_LENGTH else value[:MAX_FACT_LENGTH] + "…" for name, value in facts.items()
+    }

@@ -1,5 +1,5 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The same core on a virtual clock: a world of nodes, faults and an oracle."""
+"""A simulator that runs the real core on a virtual clock, injects faults and checks invariants."""
 
 from __future__ import annotations

@@ -1,48 +1,48 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Files that differ: the same groups written in another way, and nodes that are not known yet or no more."""
+"""Variants of a configuration, to simulate nodes whose files differ."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
 
-from ..config.identity import identity
+from ..config.identity import identify_group
 from ..config.model import Address, Configuration, Group
 
-#: In how many ways :func:`rewritten` can write a file.
-WAYS = 6
+#: The number of variants that :func:`build_variant` can produce.
+VARIANT_COUNT = 6
 
 
-class Names:
-    """The groups of a world by their addresses: whatever a machine's file calls them, they are the same."""
+class GroupKeys:
+    """Identifies groups by their addresses, so that each has one key in the whole simulation."""
 
     def __init__(self, groups: Iterable[Group]) -> None:
-        self._keys = {token: group.key for group in groups for token in identity(group)}
+        self._keys = {token: group.key for group in groups for token in identify_group(group)}
 
-    def common(self, group: Group) -> str:
-        """What the world calls a group of one machine's file."""
-        return next((self._keys[token] for token in sorted(identity(group)) if token in self._keys), group.key)
+    def find_world_key(self, group: Group) -> str:
+        """Return the simulation-wide key of a group from one machine's file."""
+        return next((self._keys[token] for token in sorted(identify_group(group)) if token in self._keys), group.key)
 
 
-def rewritten(configuration: Configuration, way: int) -> Configuration:
-    """The same addresses with another mask, another first word, another preferred node, or in another order."""
+def build_variant(configuration: Configuration, variant: int) -> Configuration:
+    """Return the same groups with another mask, key, preferred node or order."""
     nodes = configuration.settings.nodes
 
-    def write(group: Group) -> Group:
+    def rewrite_group(group: Group) -> Group:
         resources = tuple(
             replace(item, prefix=25, text=f"IPaddr::{item.ip}/25/eth0") if isinstance(item, Address) else item
             for item in group.resources
         )
-        preferred = nodes[(nodes.index(group.preferred) + way // 2) % len(nodes)]
-        return Group(resources[0].text or group.key if way % 2 else group.key, preferred, resources)
+        preferred = nodes[(nodes.index(group.preferred) + variant // 2) % len(nodes)]
+        return Group(resources[0].text or group.key if variant % 2 else group.key, preferred, resources)
 
-    groups = tuple(write(group) for group in configuration.groups)
-    return replace(configuration, groups=groups[::-1] if way > WAYS // 2 else groups)
+    groups = tuple(rewrite_group(group) for group in configuration.groups)
+    return replace(configuration, groups=groups[::-1] if variant > VARIANT_COUNT // 2 else groups)
 
 
-def without(configuration: Configuration, node: str) -> Configuration:
-    """The same for a cluster that a node has not joined yet, or has left."""
+def remove_node(configuration: Configuration, node: str) -> Configuration:
+    """Return the configuration without ``node``. Its groups prefer the first remaining node."""
     nodes = tuple(name for name in configuration.settings.nodes if name != node)
     groups = tuple(
         replace(group, preferred=nodes[0]) if group.preferred == node else group for group in configuration.groups

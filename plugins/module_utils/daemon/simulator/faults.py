@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What can go wrong, and what operators do meanwhile: each a small value that can be printed, repeated and left out."""
+"""Faults and operator commands for the simulator. Each is a value that can be printed and replayed."""
 
 from __future__ import annotations
 
@@ -12,28 +12,30 @@ from typing import Callable
 from ..config.model import Configuration
 from ..protocol.clock import MS
 from ..protocol.events import Command, Verb
-from .config_variants import WAYS, rewritten, without
+from .config_variants import VARIANT_COUNT, build_variant, remove_node
 from .machine import Scripts
 from .world import World
 
 
 @dataclass(frozen=True)
 class Fault:
-    """``kind`` is a name of :data:`KINDS`; ``nodes`` whom it hits (in order), ``value`` how much (ms, percent),
-    ``word`` what else it needs (a scope, a group, a ping node)."""
+    """One fault. ``kind``: a key of :data:`KINDS`. ``nodes``: the affected nodes, in order.
+
+    ``value``: an amount (ms, percent). ``argument``: a scope, a group or a ping node.
+    """
 
     kind: str
     nodes: tuple[str, ...] = ()
     value: int = 0
-    word: str = ""
+    argument: str = ""
 
     def __str__(self) -> str:
-        parts = [self.kind, " ".join(self.nodes), str(self.value) if self.value else "", self.word]
+        parts = [self.kind, " ".join(self.nodes), str(self.value) if self.value else "", self.argument]
         return " ".join(part for part in parts if part)
 
-    def strike(self, world: World) -> None:
-        """Let it happen now."""
-        world.note("*", str(self))
+    def inject(self, world: World) -> None:
+        """Apply the fault now, and add it to the timeline."""
+        world.log("*", str(self))
         KINDS[self.kind](world, self)
 
 
@@ -48,7 +50,7 @@ class Step:
 Schedule = tuple[Step, ...]
 
 
-def _cut(world: World, fault: Fault) -> None:
+def _cut_link(world: World, fault: Fault) -> None:
     world.network.cut.add((fault.nodes[0], fault.nodes[1]))
 
 
@@ -62,89 +64,89 @@ def _isolate(world: World, fault: Fault) -> None:
 def _freeze(world: World, fault: Fault) -> None:
     name = fault.nodes[0]
     world.freeze(name)
-    world.at(world.now + fault.value * MS, lambda: world.thaw(name))
+    world.call_at(world.now + fault.value * MS, lambda: world.thaw(name))
 
 
-def _ask(verb: Verb) -> Callable[[World, Fault], None]:
+def _make_command_fault(verb: Verb) -> Callable[[World, Fault], None]:
     def ask(world: World, fault: Fault) -> None:
-        key = fault.word if any(group.key == fault.word for group in world.configuration.groups) else None
-        scope = "group" if key else fault.word or "all"
-        world.ask(fault.nodes[0], Command(verb, scope, key))
+        key = fault.argument if any(group.key == fault.argument for group in world.configuration.groups) else None
+        scope = "group" if key else fault.argument or "all"
+        world.send_command(fault.nodes[0], Command(verb, scope, key))
 
     return ask
 
 
-def _scripts(**changes: bool) -> Callable[[World, Fault], None]:
+def _make_script_fault(**changes: bool) -> Callable[[World, Fault], None]:
     def change(world: World, fault: Fault) -> None:
-        world.machines[fault.nodes[0]].scripts[fault.word] = Scripts(extra_ns=fault.value * MS, **changes)
+        world.machines[fault.nodes[0]].scripts[fault.argument] = Scripts(extra_ns=fault.value * MS, **changes)
 
     return change
 
 
-def _ping(lost: bool) -> Callable[[World, Fault], None]:
+def _make_ping_fault(lost: bool) -> Callable[[World, Fault], None]:
     def change(world: World, fault: Fault) -> None:
-        pairs = {(node, fault.word) for node in fault.nodes}
+        pairs = {(node, fault.argument) for node in fault.nodes}
         if lost:
-            world.network.dark_pings |= pairs
+            world.network.lost_pings |= pairs
         else:
-            world.network.dark_pings -= pairs
+            world.network.lost_pings -= pairs
 
     return change
 
 
-def _loss(world: World, fault: Fault) -> None:
+def _set_loss(world: World, fault: Fault) -> None:
     world.network.loss = fault.value
 
 
-def _duplicates(world: World, fault: Fault) -> None:
+def _set_duplicates(world: World, fault: Fault) -> None:
     world.network.duplicates = fault.value
 
 
-def _delay(world: World, fault: Fault) -> None:
+def _set_delay(world: World, fault: Fault) -> None:
     world.network.delay = (MS // 10, max(fault.value * MS, 4 * MS // 10))
 
 
-def _heal(world: World, fault: Fault) -> None:
+def _heal_network(world: World, fault: Fault) -> None:
     del fault
     world.network.heal()
     for name in sorted(world.network.unplugged):
         world.plug(name, True)
     for name in sorted(world.network.mute):
-        world.own_address(name, True)
+        world.set_own_address(name, True)
 
 
-def _plug(up: bool) -> Callable[[World, Fault], None]:
+def _make_cable_fault(up: bool) -> Callable[[World, Fault], None]:
     return lambda world, fault: world.plug(fault.nodes[0], up)
 
 
-def _address_lost(world: World, fault: Fault) -> None:
-    world.own_address(fault.nodes[0], False, hears=bool(fault.value))
+def _remove_own_address(world: World, fault: Fault) -> None:
+    world.set_own_address(fault.nodes[0], False, hears=bool(fault.value))
 
 
-def _address_back(world: World, fault: Fault) -> None:
-    world.own_address(fault.nodes[0], True)
+def _restore_own_address(world: World, fault: Fault) -> None:
+    world.set_own_address(fault.nodes[0], True)
 
 
-def _flap(world: World, fault: Fault) -> None:
-    """Out and in again every half second, so many times."""
+def _flap_cables(world: World, fault: Fault) -> None:
+    """Unplug and reconnect the cables ``fault.value`` times, changing every half second."""
     name = fault.nodes[0]
     for half in range(2 * fault.value):
-        world.at(world.now + half * 500 * MS, lambda up=half % 2 == 1: world.plug(name, up))  # type: ignore[misc]
+        world.call_at(world.now + half * 500 * MS, lambda up=half % 2 == 1: world.plug(name, up))  # type: ignore[misc]
 
 
-def _rewrite(world: World, fault: Fault) -> None:
-    world.reload(fault.nodes[0], rewritten(world.configuration, fault.value))
+def _load_config_variant(world: World, fault: Fault) -> None:
+    world.reload(fault.nodes[0], build_variant(world.configuration, fault.value))
 
 
-def _forget(world: World, fault: Fault) -> None:
-    world.reload(fault.nodes[0], without(world.configuration, fault.nodes[1]))
+def _load_config_without_peer(world: World, fault: Fault) -> None:
+    world.reload(fault.nodes[0], remove_node(world.configuration, fault.nodes[1]))
 
 
-def _same_files(world: World, fault: Fault) -> None:
+def _restore_config(world: World, fault: Fault) -> None:
     world.reload(fault.nodes[0], world.configuration)
 
 
-def _switch(works: bool) -> Callable[[World, Fault], None]:
+def _make_switch_fault(works: bool) -> Callable[[World, Fault], None]:
     def change(world: World, fault: Fault) -> None:
         world.switch.works, world.switch.extra_ns = works, fault.value * MS
 
@@ -169,38 +171,38 @@ KINDS: dict[str, Callable[[World, Fault], None]] = {
     "kill": _kill,
     "power-off": _power_off,
     "freeze": _freeze,
-    "stop": _ask(Verb.SHUTDOWN),
-    "standby": _ask(Verb.STANDBY),
-    "takeover": _ask(Verb.TAKEOVER),
-    "cut": _cut,
+    "stop": _make_command_fault(Verb.SHUTDOWN),
+    "standby": _make_command_fault(Verb.STANDBY),
+    "takeover": _make_command_fault(Verb.TAKEOVER),
+    "cut": _cut_link,
     "isolate": _isolate,
-    "heal": _heal,
-    "unplug": _plug(False),
-    "plug": _plug(True),
-    "flap": _flap,
-    "address-lost": _address_lost,
-    "address-back": _address_back,
-    "rewrite": _rewrite,
-    "forget": _forget,
-    "same-files": _same_files,
-    "loss": _loss,
-    "duplicates": _duplicates,
-    "delay": _delay,
-    "ping-lost": _ping(True),
-    "ping-back": _ping(False),
-    "start-fails": _scripts(start_fails=True),
-    "stop-fails": _scripts(stop_fails=True),
-    "scripts-slow": _scripts(),
-    "scripts-work": _scripts(),
-    "switch-fails": _switch(False),
-    "switch-slow": _switch(True),
-    "switch-works": _switch(True),
+    "heal": _heal_network,
+    "unplug": _make_cable_fault(False),
+    "plug": _make_cable_fault(True),
+    "flap": _flap_cables,
+    "address-lost": _remove_own_address,
+    "address-back": _restore_own_address,
+    "rewrite": _load_config_variant,
+    "forget": _load_config_without_peer,
+    "same-files": _restore_config,
+    "loss": _set_loss,
+    "duplicates": _set_duplicates,
+    "delay": _set_delay,
+    "ping-lost": _make_ping_fault(True),
+    "ping-back": _make_ping_fault(False),
+    "start-fails": _make_script_fault(start_fails=True),
+    "stop-fails": _make_script_fault(stop_fails=True),
+    "scripts-slow": _make_script_fault(),
+    "scripts-work": _make_script_fault(),
+    "switch-fails": _make_switch_fault(False),
+    "switch-slow": _make_switch_fault(True),
+    "switch-works": _make_switch_fault(True),
 }
 
 #: Kinds of which a schedule of planned operations is made: none of them may cost a single packet.
-PLANNED = ("standby", "takeover")
-#: Kinds that are drawn for a schedule of everything, the usual ones more often.
-EVERYTHING = (
+PLANNED_KINDS = ("standby", "takeover")
+#: The kinds of a random schedule. Common kinds are repeated, so that they are drawn more often.
+RANDOM_KINDS = (
     *("boot", "boot", "boot", "kill", "power-off", "freeze", "stop", "standby", "takeover"),
     *("cut", "isolate", "heal", "heal", "heal", "loss", "duplicates", "delay"),
     *(
@@ -217,31 +219,31 @@ EVERYTHING = (
     ),
     *("ping-lost", "ping-back", "start-fails", "stop-fails", "scripts-slow", "scripts-work"),
 )
-#: More of them, where nodes have fence devices.
-SWITCHES = ("switch-fails", "switch-slow", "switch-works")
+#: Additional kinds for clusters with fence devices.
+POWER_SWITCH_KINDS = ("switch-fails", "switch-slow", "switch-works")
 
 
-def cold_start(nodes: Sequence[str], rng: Random, spread_ns: int) -> Schedule:
-    """Everybody is started within a span (ns)."""
+def schedule_cold_start(nodes: Sequence[str], rng: Random, spread_ns: int) -> Schedule:
+    """Return steps that boot all nodes at random times within ``spread_ns``."""
     return tuple(Step(rng.randrange(spread_ns + 1), Fault("boot", (node,))) for node in nodes)
 
 
-def random_schedule(
+def schedule_random_faults(
     configuration: Configuration,
     rng: Random,
     *,
     count: int,
     start_ns: int,
     duration_ns: int,
-    kinds: Sequence[str] = EVERYTHING,
+    kinds: Sequence[str] = RANDOM_KINDS,
 ) -> Schedule:
-    """``count`` faults at random moments of [start, start + duration], in order of time."""
+    """Return ``count`` faults at random times in [start, start + duration], sorted by time."""
     moments = sorted(start_ns + rng.randrange(duration_ns) for _moment in range(count))
-    return tuple(Step(moment, _draw(configuration, rng, rng.choice(kinds))) for moment in moments)
+    return tuple(Step(moment, _draw_fault(configuration, rng, rng.choice(kinds))) for moment in moments)
 
 
-def calm(configuration: Configuration, at_ns: int) -> Schedule:
-    """Everything works again: from here the cluster has to settle."""
+def schedule_repairs(configuration: Configuration, at_ns: int) -> Schedule:
+    """Return steps that repair the network, power switch, files and scripts at ``at_ns``."""
     nodes = configuration.settings.nodes
     steps = [
         Step(at_ns, Fault("heal")),
@@ -254,27 +256,27 @@ def calm(configuration: Configuration, at_ns: int) -> Schedule:
     return tuple(steps)
 
 
-def _draw(configuration: Configuration, rng: Random, kind: str) -> Fault:
+def _draw_fault(configuration: Configuration, rng: Random, kind: str) -> Fault:
     nodes, groups = list(configuration.settings.nodes), [group.key for group in configuration.groups]
     pings = [ping.name for ping in configuration.settings.pings]
     node = rng.choice(nodes)
-    dead = configuration.settings.deadtime_ms
+    deadtime_ms = configuration.settings.deadtime_ms
     if kind in ("cut", "forget"):
         return Fault(kind, tuple(rng.sample(nodes, 2)))
     if kind == "freeze":
-        return Fault(kind, (node,), rng.choice([dead // 4, dead, 2 * dead, 5 * dead]))
+        return Fault(kind, (node,), rng.choice([deadtime_ms // 4, deadtime_ms, 2 * deadtime_ms, 5 * deadtime_ms]))
     if kind == "flap":
         return Fault(kind, (node,), rng.choice([1, 3, 8]))
     if kind == "address-lost":
         return Fault(kind, (node,), rng.randrange(2))
     if kind == "rewrite":
-        return Fault(kind, (node,), rng.randrange(WAYS))
+        return Fault(kind, (node,), rng.randrange(VARIANT_COUNT))
     if kind == "loss":
         return Fault(kind, (), rng.choice([0, 5, 10, 30, 60]))
     if kind == "duplicates":
         return Fault(kind, (), rng.choice([0, 20, 50]))
     if kind == "delay":
-        return Fault(kind, (), rng.choice([0, 5, dead // 4]))
+        return Fault(kind, (), rng.choice([0, 5, deadtime_ms // 4]))
     if kind in ("standby", "takeover"):
         return Fault(kind, (node,), 0, rng.choice(["all", "local", "foreign", "failback", *groups]))
     if kind in ("start-fails", "stop-fails", "scripts-work"):
@@ -283,7 +285,7 @@ def _draw(configuration: Configuration, rng: Random, kind: str) -> Fault:
         return Fault(kind, (node,), rng.choice([500, 3000]), rng.choice(groups))
     if kind.startswith("ping-") and pings:
         return Fault(kind, tuple(rng.sample(nodes, rng.randint(1, len(nodes)))), 0, rng.choice(pings))
-    if kind in SWITCHES:
+    if kind in POWER_SWITCH_KINDS:
         return Fault(kind, (), rng.choice([2000, 20000]) if kind == "switch-slow" else 0)
     if kind == "heal" or kind.startswith("ping-"):
         return Fault("heal")

@@ -1,9 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A simulated machine: its addresses and services outlive the daemon on it, but not its power.
+"""A simulated machine. Its addresses and services survive the daemon, but not a power loss.
 
-It stands in for the host side of the daemon: it carries out starts and stops with latencies, and fails them when told
-to.
+It replaces the host side of the daemon. Starts and stops take time, and can be made to fail.
 """
 
 from __future__ import annotations
@@ -14,10 +13,22 @@ from dataclasses import dataclass, field
 
 from ..config.model import Configuration
 from ..core.node import Node
-from ..protocol.clock import MS
-from ..protocol.events import Fenced, GroupReport, Stage
-from .config_variants import Names
-from .transport import Courier, Parcel
+from ..protocol.clock import MS, SECOND
+from ..protocol.events import FenceResult, GroupReport, Stage
+from .config_variants import GroupKeys
+from .transport import Packet, Transport
+
+#: From power on until the daemon starts.
+BOOT_NS = 5 * SECOND
+
+
+@dataclass
+class PowerSwitch:
+    """The fence device of all machines. It reports an error unless it ``works``. ``extra_ns``: additional delay."""
+
+    works: bool = True
+    extra_ns: int = 0
+    resets: list[tuple[str, str]] = field(default_factory=list)  # (requester, target), in order
 
 
 @dataclass
@@ -50,92 +61,92 @@ class Machine:
     rng: random.Random
     timing: Timing = field(default_factory=Timing)
     node: Node | None = None
-    courier: Courier | None = None
+    transport: Transport | None = None
     generation: int = 0
     powered: bool = True
     frozen_since: int | None = None
-    backlog: list[tuple[Parcel, str, int]] = field(default_factory=list)
-    reports: list[GroupReport | Fenced] = field(default_factory=list)
+    backlog: list[tuple[Packet, str, int]] = field(default_factory=list)
+    reports: list[GroupReport | FenceResult] = field(default_factory=list)
     addresses: set[str] = field(default_factory=set)
     services: set[str] = field(default_factory=set)
     scripts: dict[str, Scripts] = field(default_factory=dict)
     operation: dict[str, int] = field(default_factory=dict)  # key -> number of the operation in force
     fencing: dict[str, int] = field(default_factory=dict)  # peer -> number of the latest try to reset it
-    unread: Configuration | None = None  # changed while the daemon was frozen
-    names: Names = field(default_factory=lambda: Names(()))
-    known: dict[str, str] = field(default_factory=dict)  # what the world calls groups of this file and former ones
+    pending_configuration: Configuration | None = None  # changed while the daemon was frozen
+    names: GroupKeys = field(default_factory=lambda: GroupKeys(()))
+    world_keys: dict[str, str] = field(default_factory=dict)  # current or former local key -> simulation-wide key
     mute: bool = False  # the daemon knows that there is no own address
-    run: int = 0  # counts lives of the daemon, so that what an earlier one started ends with it
+    run: int = 0  # counts the runs of the daemon; operations end with their run
 
     def __post_init__(self) -> None:
         self.configure(self.configuration)
 
-    def running(self) -> bool:
-        """Is there a daemon, and does it get processor time?"""
+    def is_running(self) -> bool:
+        """Return whether the daemon exists and is not frozen."""
         return self.node is not None and self.frozen_since is None
 
     def configure(self, configuration: Configuration) -> None:
-        """Another file. What is here keeps its place under whatever name."""
+        """Apply a new configuration. Running resources stay, even if their group is renamed."""
         self.configuration = configuration
-        self.known.update({group.key: self.names.common(group) for group in configuration.groups})
+        self.world_keys.update({group.key: self.names.find_world_key(group) for group in configuration.groups})
 
-    def common(self, key: str) -> str:
-        """What the world calls a group of this machine's file."""
-        return self.known.get(key, key)
+    def to_world_key(self, key: str) -> str:
+        """Convert a group key of this machine's file to the simulation-wide key."""
+        return self.world_keys.get(key, key)
 
-    def local(self, key: str) -> str:
-        """What this machine's file calls a group of the world."""
-        return next((group.key for group in self.configuration.groups if self.common(group.key) == key), key)
+    def to_local_key(self, key: str) -> str:
+        """Convert a simulation-wide group key to the key in this machine's file."""
+        return next((group.key for group in self.configuration.groups if self.to_world_key(group.key) == key), key)
 
-    def script(self, key: str) -> Scripts:
-        """How a group's services behave here."""
-        return self.scripts.setdefault(self.common(key), Scripts())
+    def get_scripts(self, key: str) -> Scripts:
+        """Return how a group's services behave on this machine."""
+        return self.scripts.setdefault(self.to_world_key(key), Scripts())
 
     def has_services(self, key: str) -> bool:
-        """Does the group have services at all?"""
-        return any(group.key == self.local(key) and group.services() for group in self.configuration.groups)
+        """Return whether the group has any service."""
+        return any(group.key == self.to_local_key(key) and group.services() for group in self.configuration.groups)
 
-    def begin(self, key: str) -> int:
-        """A new operation of a group supersedes the one before."""
-        key = self.common(key)
+    def begin_operation(self, key: str) -> int:
+        """Return the number of a new operation, which cancels the group's previous one."""
+        key = self.to_world_key(key)
         self.operation[key] = self.operation.get(key, 0) + 1
         return self.operation[key]
 
-    def taking(self, key: str) -> Iterator[Step]:
-        """Addresses first, then services. A failed start takes down again what it brought up."""
-        script = self.script(key)
-        yield self._address_ns(), "+address", Stage.ADDRESSES_UP
+    def plan_take(self, key: str) -> Iterator[Step]:
+        """Yield the steps that start addresses and then services. A failed start is rolled back."""
+        script = self.get_scripts(key)
+        yield self._draw_address_delay_ns(), "+address", Stage.ADDRESSES_UP
         if self.has_services(key):
-            yield self._service_ns(key), None if script.start_fails else "+service", None
+            yield self._draw_service_delay_ns(key), None if script.start_fails else "+service", None
         if script.start_fails:
-            yield self._address_ns(), "-address", Stage.START_FAILED
+            yield self._draw_address_delay_ns(), "-address", Stage.START_FAILED
         else:
             yield 0, None, Stage.STARTED
 
-    def stopping_services(self, key: str) -> Iterator[Step]:
-        """Services only."""
-        fails = self.script(key).stop_fails and self.has_services(key)
-        wait = self._service_ns(key) if self.has_services(key) else 0
+    def plan_service_stop(self, key: str) -> Iterator[Step]:
+        """Yield the step that stops the services and keeps the addresses."""
+        fails = self.get_scripts(key).stop_fails and self.has_services(key)
+        wait = self._draw_service_delay_ns(key) if self.has_services(key) else 0
         yield wait, None if fails else "-service", Stage.STOP_FAILED if fails else Stage.SERVICES_STOPPED
 
-    def releasing(self, key: str) -> Iterator[Step]:
-        """Services first, then addresses."""
-        fails = self.script(key).stop_fails and self.has_services(key)
-        if self.common(key) in self.services or fails:
-            yield self._service_ns(key), None if fails else "-service", Stage.STOP_FAILED if fails else None
+    def plan_release(self, key: str) -> Iterator[Step]:
+        """Yield the steps that stop services and then remove addresses."""
+        fails = self.get_scripts(key).stop_fails and self.has_services(key)
+        if self.to_world_key(key) in self.services or fails:
+            yield self._draw_service_delay_ns(key), None if fails else "-service", Stage.STOP_FAILED if fails else None
         if not fails:
-            yield self._address_ns(), "-address", Stage.STOPPED
+            yield self._draw_address_delay_ns(), "-address", Stage.STOPPED
 
-    def change(self, key: str, what: str) -> None:
-        """Carry out one change of a step."""
-        stock = self.addresses if what.endswith("address") else self.services
-        if what.startswith("+"):
-            stock.add(self.common(key))
+    def apply_change(self, key: str, change: str) -> None:
+        """Add or remove a group's addresses or services. ``change``: for example ``+address``."""
+        resources = self.addresses if change.endswith("address") else self.services
+        if change.startswith("+"):
+            resources.add(self.to_world_key(key))
         else:
-            stock.discard(self.common(key))
+            resources.discard(self.to_world_key(key))
 
-    def _address_ns(self) -> int:
+    def _draw_address_delay_ns(self) -> int:
         return self.rng.randint(*self.timing.address)
 
-    def _service_ns(self, key: str) -> int:
-        return self.rng.randint(*self.timing.service) + self.script(key).extra_ns
+    def _draw_service_delay_ns(self, key: str) -> int:
+        return self.rng.randint(*self.timing.service) + self.get_scripts(key).extra_ns

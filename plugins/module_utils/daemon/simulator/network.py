@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A simulated network: what is cut, and what happens to a datagram that is not."""
+"""A simulated network with partitions, loss, duplicates and delay."""
 
 from __future__ import annotations
 
@@ -25,24 +25,24 @@ class Network:
     delay: tuple[int, int] = (100_000, 400_000)
     unplugged: set[str] = field(default_factory=set)  # machines whose cables are out
     mute: dict[str, bool] = field(default_factory=dict)  # machines without an own address; do they hear the others?
-    dark_pings: set[tuple[str, str]] = field(default_factory=set)  # (machine, ping node) that cannot reach each other
+    lost_pings: set[tuple[str, str]] = field(default_factory=set)  # (machine, ping node) that cannot reach each other
 
-    def reaches(self, sender: str, receiver: str) -> bool:
-        """Is the way in this direction open?"""
+    def can_reach(self, sender: str, receiver: str) -> bool:
+        """Return whether datagrams can pass from sender to receiver."""
         if sender in self.mute or not self.mute.get(receiver, True):
             return False
         return (sender, receiver) not in self.cut and not self.unplugged & {sender, receiver}
 
-    def carry(self, sender: str, receiver: str) -> tuple[int, ...]:
-        """After how many ns each copy of a datagram arrives; empty when it is lost."""
-        if not self.reaches(sender, receiver) or self.rng.randrange(100) < self.loss:
+    def draw_delays(self, sender: str, receiver: str) -> tuple[int, ...]:
+        """Return the delay of each copy of a datagram (ns). The result is empty if the datagram is lost."""
+        if not self.can_reach(sender, receiver) or self.rng.randrange(100) < self.loss:
             return ()
         copies = 2 if self.rng.randrange(100) < self.duplicates else 1
         return tuple(self.rng.randint(*self.delay) for _copy in range(copies))
 
     def heal(self) -> None:
-        """Everything as it should be."""
+        """Remove all partitions, loss, duplicates and extra delay."""
         self.cut.clear()
-        self.dark_pings.clear()
+        self.lost_pings.clear()
         self.loss = self.duplicates = 0
         self.delay = (MS // 10, 4 * MS // 10)

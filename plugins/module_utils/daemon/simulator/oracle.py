@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What must be true of a cluster at every instant, and what must become true once it is left in peace.
+"""Check the safety and liveness of a simulated cluster.
 
-Safety. Two nodes that hear each other do not both keep a group: once each of them has taken in a status that the
+Safety. Two nodes that hear each other do not both keep a group: once each of them has received a status that the
 other sent while both had the addresses, one of them has to be letting go within a bound. (Addresses on both are right
 for the moment in which a taker has announced and the giver has not heard of it, and unavoidable between nodes that do
 not hear each other or do not run.) When only one of the two hears the other, that one has to let go, once the deaf
@@ -23,13 +23,11 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from ..config.model import DialectChoice, Settings
-from ..core.fencing import COURTESY_NS, LONGEST_PAUSE_NS
-from ..core.native.conditions import ADOPT_NS, COLD_NS, DEAF_KEEPALIVES, FORGIVE_NS, LEAVE_NS, STUCK_NS
-from ..core.native.operator_requests import ANSWER_NS
+from ..core.native.conditions import ADOPT_NS, COLD_START_NS, DEAF_KEEPALIVES, LEAVE_NS, RETRY_START_NS, RETRY_STOP_NS
 from ..core.ownership import State
+from ..core.peers.fencing import LONGEST_PAUSE_NS, RACE_DELAY_NS
 from ..protocol.clock import MS, SECOND
-from .machine import Machine
-from .power_switch import BOOT_NS
+from .machine import BOOT_NS, Machine
 from .world import Watcher, World
 
 #: Holding in the sense of the safety rule: not on the way out.
@@ -37,7 +35,7 @@ _KEEPING = (State.FOUND, State.TAKING, State.HELD, State.GIVING)
 
 
 class Violation(AssertionError):
-    """The cluster did what it must never do."""
+    """The cluster has violated a safety or liveness rule."""
 
 
 @dataclass
@@ -49,23 +47,25 @@ class _Overlap:
     last_heard: dict[str, int] = field(default_factory=dict)
 
 
-def safety_bound_ns(settings: Settings) -> int:
-    """How long both may go on after each has heard the other: the time in which a deaf peer is told from a late one."""
+def compute_safety_bound_ns(settings: Settings) -> int:
+    """Return how long two holders that hear each other may keep a group: the time to detect a deaf peer."""
     return (DEAF_KEEPALIVES + 1) * settings.keepalive_ms * MS
 
 
-def one_way_bound_ns(settings: Settings) -> int:
-    """How long the one that hears may go on: until the deaf one must have declared it dead, and has said so."""
+def compute_one_way_bound_ns(settings: Settings) -> int:
+    """Return how long a holder may keep a group beside a deaf one: until that one has reported it dead."""
     return settings.deadtime_ms * MS + (DEAF_KEEPALIVES + 2) * settings.keepalive_ms * MS
 
 
-def liveness_bound_ns(settings: Settings) -> int:
-    """From the end of all faults to one holder per group: operators' last wishes, daemons that were just ending and
-    restarted, a start with everybody's initdead, leftovers, and the pauses after failed starts and stops."""
+def compute_liveness_bound_ns(settings: Settings) -> int:
+    """Return the longest time from the end of all faults until each group has one holder.
+
+    It covers open commands, restarts, initdead, leftover addresses, and the delays after failed starts and stops.
+    """
     restart = 2 * LEAVE_NS + SECOND
-    start = settings.initdead_ms * MS + COLD_NS + ADOPT_NS
-    repair = FORGIVE_NS + STUCK_NS
-    fencing = 2 * (LONGEST_PAUSE_NS + COURTESY_NS + BOOT_NS) if settings.fences else 0
+    start = settings.initdead_ms * MS + COLD_START_NS + ADOPT_NS
+    repair = RETRY_START_NS + RETRY_STOP_NS
+    fencing = 2 * (LONGEST_PAUSE_NS + RACE_DELAY_NS + BOOT_NS) if settings.fences else 0
     return restart + start + repair + fencing + 4 * settings.deadtime_ms * MS + 20 * settings.keepalive_ms * MS
 
 
@@ -80,82 +80,84 @@ class Oracle(Watcher):
         self._overlaps: dict[tuple[str, str, str], _Overlap] = {}
         self._last_heard: dict[tuple[str, str], int] = {}  # (receiver, sender) -> ns
         self.lossless_from = lossless_from
-        self.holes: dict[str, int] = {}  # key -> longest time without any address (ns), from lossless_from on
+        self.outages: dict[str, int] = {}  # key -> longest time without any address (ns), from lossless_from on
         self._gone_since: dict[str, int] = {}
         self.moves: dict[str, list[str]] = {}  # key -> machines, in the order in which they announced it
 
     # --- at every instant ---------------------------------------------------------------------------------
 
-    def after(self, world: World) -> None:
-        """Safety, and holes."""
+    def on_step(self, world: World) -> None:
+        """Check for two holders, and measure outages."""
         for group in world.configuration.groups:
             holders = world.holders(group.key)
-            self._watch_hole(world, group.key, holders)
+            self._track_outage(world, group.key, holders)
             if len(holders) > 1 or self._overlaps:
-                self._watch_overlaps(world, group.key, holders)
+                self._track_overlaps(world, group.key, holders)
 
-    def heard(self, world: World, receiver: str, sender: str, sent_ns: int) -> None:
-        """Who has heard whom while both had the addresses?"""
+    def on_status(self, world: World, receiver: str, sender: str, sent_ns: int) -> None:
+        """Record which node has heard which, while both had the addresses."""
         self._last_heard[receiver, sender] = world.now
         for (_key, left, right), overlap in self._overlaps.items():
             if {left, right} == {receiver, sender} and sent_ns >= overlap.since_ns:
                 silence = world.now - overlap.last_heard.get(receiver, world.now)
                 if receiver not in overlap.first_heard or silence >= self._break_ns:
-                    overlap.first_heard[receiver] = world.now  # after a break it has to find out anew
+                    overlap.first_heard[receiver] = world.now  # after a gap, it must detect the conflict again
                 overlap.last_heard[receiver] = world.now
 
-    def announced(self, world: World, machine: Machine, key: str) -> None:
-        """Only who takes or holds may announce."""
-        state = _state(machine, key)
+    def on_announcement(self, world: World, machine: Machine, key: str) -> None:
+        """Raise :class:`Violation` unless the announcing node takes or holds the group."""
+        state = _get_group_state(machine, key)
         if state not in (State.TAKING, State.HELD):
             raise Violation(f"{machine.name} announces {key} while {state.value if state else 'no daemon runs'}")
         moves = self.moves.setdefault(key, [])
         if not moves or moves[-1] != machine.name:
             moves.append(machine.name)
 
-    def interrupted(self, world: World, machine: str) -> None:
-        """A life ended or began: what was heard before does not count for the new one."""
-        for place in [place for place in self._overlaps if machine in place[1:]]:
-            del self._overlaps[place]
+    def on_interruption(self, world: World, machine: str) -> None:
+        """Restart the overlap measurements of a daemon that has stopped, paused or started."""
+        for overlap_key in [overlap_key for overlap_key in self._overlaps if machine in overlap_key[1:]]:
+            del self._overlaps[overlap_key]
 
-    def _watch_hole(self, world: World, key: str, holders: tuple[str, ...]) -> None:
+    def _track_outage(self, world: World, key: str, holders: tuple[str, ...]) -> None:
         if self.lossless_from is None or world.now < self.lossless_from:
             return
         if holders:
             since = self._gone_since.pop(key, None)
             if since is not None:
-                self.holes[key] = max(self.holes.get(key, 0), world.now - since)
+                self.outages[key] = max(self.outages.get(key, 0), world.now - since)
         else:
             self._gone_since.setdefault(key, world.now)
 
-    def _watch_overlaps(self, world: World, key: str, holders: tuple[str, ...]) -> None:
+    def _track_overlaps(self, world: World, key: str, holders: tuple[str, ...]) -> None:
         pairs = {(key, left, right) for left in holders for right in holders if left < right}
-        for place in [place for place in self._overlaps if place[0] == key and place not in pairs]:
-            del self._overlaps[place]
-        for place in pairs:
-            machines = [world.machines[name] for name in place[1:]]
-            keeping = all(machine.running() and _state(machine, key) in _KEEPING for machine in machines)
-            if not keeping or (self._classic and not _can_ask(world, machines)):
-                self._overlaps.pop(place, None)
+        for overlap_key in [
+            overlap_key for overlap_key in self._overlaps if overlap_key[0] == key and overlap_key not in pairs
+        ]:
+            del self._overlaps[overlap_key]
+        for overlap_key in pairs:
+            machines = [world.machines[name] for name in overlap_key[1:]]
+            keeping = all(machine.is_running() and _get_group_state(machine, key) in _KEEPING for machine in machines)
+            if not keeping or (self._classic and not _can_resolve_classic_conflict(world, machines)):
+                self._overlaps.pop(overlap_key, None)
                 continue
-            overlap = self._overlaps.setdefault(place, _Overlap(world.now))
-            self._judge(world, place, overlap)
+            overlap = self._overlaps.setdefault(overlap_key, _Overlap(world.now))
+            self._check_overlap(world, overlap_key, overlap)
 
-    def _judge(self, world: World, place: tuple[str, str, str], overlap: _Overlap) -> None:
-        key, left, right = place
+    def _check_overlap(self, world: World, overlap_key: tuple[str, str, str], overlap: _Overlap) -> None:
+        key, left, right = overlap_key
         if len(overlap.first_heard) == 2:
             known = max(overlap.first_heard.values())
-            if world.now > known + safety_bound_ns(self._settings):
+            if world.now > known + compute_safety_bound_ns(self._settings):
                 raise Violation(f"{left} and {right} hear each other and both keep {key}")
         for name in overlap.first_heard:
             if self._is_outvoted(world, right if name == left else left, name):
                 overlap.first_heard[name] = world.now
             still_hears = world.now <= overlap.last_heard[name] + 2 * self._settings.keepalive_ms * MS
-            if still_hears and world.now > overlap.first_heard[name] + one_way_bound_ns(self._settings):
+            if still_hears and world.now > overlap.first_heard[name] + compute_one_way_bound_ns(self._settings):
                 raise Violation(f"{name} hears that both {left} and {right} keep {key}, and does not let go")
 
     def _is_outvoted(self, world: World, deaf: str, holder: str) -> bool:
-        """Does ``deaf`` hear no node, while ``holder`` and a third node hear each other?"""
+        """Return whether ``deaf`` hears no node, while ``holder`` and a third node hear each other."""
         since = world.now - self._settings.deadtime_ms * MS
         hearing = {pair for pair, at in self._last_heard.items() if at > since}
         if self._classic or any(receiver == deaf for receiver, _sender in hearing):
@@ -164,46 +166,44 @@ class Oracle(Watcher):
 
     # --- at the end ---------------------------------------------------------------------------------------
 
-    def unsettled(self, world: World) -> list[str]:
-        """What is wrong with the groups, now that the cluster has been left in peace."""
-        found: list[str] = []
+    def list_group_errors(self, world: World) -> list[str]:
+        """Return an error for each group that does not run on exactly one node."""
+        errors: list[str] = []
         for group in world.configuration.groups:
             holders = world.holders(group.key)
             if len(holders) != 1:
-                found.append(f"{group.key} has {len(holders)} holders in the end: {', '.join(holders) or 'none'}")
+                errors.append(f"{group.key} has {len(holders)} holders in the end: {', '.join(holders) or 'none'}")
                 continue
             machine = world.machines[holders[0]]
-            state = _state(machine, group.key)
+            state = _get_group_state(machine, group.key)
             if state is not State.HELD:
-                found.append(f"{group.key} is {state.value if state else 'unattended'} on {machine.name} in the end")
+                errors.append(f"{group.key} is {state.value if state else 'unattended'} on {machine.name} in the end")
             elif machine.has_services(group.key) and group.key not in machine.services:
-                found.append(f"{group.key}: the services do not run on {machine.name} in the end")
-        return found
+                errors.append(f"{group.key}: the services do not run on {machine.name} in the end")
+        return errors
 
-    def troubles(self, world: World) -> list[str]:
-        """Everything that must not be so in the end."""
-        found = self.unsettled(world)
-        for asked in world.asked:
-            what = f"{asked.command.verb.value} {asked.command.scope}"
-            if len(asked.answers) > 1:
-                found.append(f"{asked.machine} answered {what} {len(asked.answers)} times")
-            if not asked.answers and not asked.orphaned:
-                found.append(f"{asked.machine} never answered {what}")
-        holes = dict(self.holes)
+    def list_errors(self, world: World) -> list[str]:
+        """Return all errors at the end of a run: groups, answers to commands, and outages."""
+        errors = self.list_group_errors(world)
+        for record in world.asked:
+            command_text = f"{record.command.verb.value} {record.command.scope}"
+            if len(record.answers) > 1:
+                errors.append(f"{record.machine} answered {command_text} {len(record.answers)} times")
+            if not record.answers and not record.orphaned:
+                errors.append(f"{record.machine} never answered {command_text}")
+        outages = dict(self.outages)
         for key, since in self._gone_since.items():
-            holes[key] = max(holes.get(key, 0), world.now - since)
-        found += [f"{key} was without an address for {hole} ns in planned moves" for key, hole in holes.items()]
-        return found
+            outages[key] = max(outages.get(key, 0), world.now - since)
+        errors += [
+            f"{key} was without an address for {outage_ns} ns in planned moves" for key, outage_ns in outages.items()
+        ]
+        return errors
 
 
-def _can_ask(world: World, machines: list[Machine]) -> bool:
+def _can_resolve_classic_conflict(world: World, machines: list[Machine]) -> bool:
     connected = not world.network.loss and not any(machine.name in world.network.unplugged for machine in machines)
     return connected and machines[0].configuration == machines[1].configuration
 
 
-def _state(machine: Machine, key: str) -> State | None:
-    return machine.node.state_of(machine.local(key)) if machine.node is not None else None
-
-
-#: An answer may come this late; a run that checks answers must last as long.
-ANSWERS_NS = ANSWER_NS
+def _get_group_state(machine: Machine, key: str) -> State | None:
+    return machine.node.get_group_state(machine.to_local_key(key)) if machine.node is not None else None

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Small configurations to simulate when no operator's own is at hand."""
+"""Small sample configurations for the simulator."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from .network import LINK
 VIP, WEB = "10.0.0.9", "10.0.0.8"
 
 
-def sample(
+def build_sample(
     nodes: int = 2,
     *,
     failback: Failback = Failback.ON,
@@ -38,8 +38,10 @@ def sample(
     groups: tuple[Group, ...] | None = None,
     fenced: bool = False,
 ) -> Configuration:
-    """``nodes`` nodes n1, n2, … that share two groups; ``pings`` switches ping arbitration on, ``fenced``
-    gives them fence devices."""
+    """Build a configuration with nodes n1, n2, … and two groups.
+
+    ``pings`` enables arbitration by ping nodes. ``fenced`` adds a fence device.
+    """
     settings = Settings(
         nodes=tuple(f"n{number + 1}" for number in range(nodes)),
         media=(Bcast(LINK, 694),),
@@ -55,16 +57,16 @@ def sample(
         fences=(FenceDevice("fence_simulated"),) if fenced else (),
     )
     keyring = KeyRing(1, (Key(1, Method.SHA256, b"simulated"),))
-    return Configuration(settings, keyring, sample_groups() if groups is None else groups)
+    return Configuration(settings, keyring, build_sample_groups() if groups is None else groups)
 
 
-def sample_groups() -> tuple[Group, ...]:
-    """The two groups of a sample."""
+def build_sample_groups() -> tuple[Group, ...]:
+    """Return one group with only an address, and one with an address and a service."""
     return (
-        Group(VIP, "n1", (_address(VIP),)),
-        Group(WEB, "n2", (_address(WEB), Service("httpd", text="httpd"))),
+        Group(VIP, "n1", (_build_address(VIP),)),
+        Group(WEB, "n2", (_build_address(WEB), Service("httpd", text="httpd"))),
     )
 
 
-def _address(ip: str) -> Address:
+def _build_address(ip: str) -> Address:
     return Address(ip, 24, "eth0", text=ip)

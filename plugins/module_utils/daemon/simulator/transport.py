@@ -1,10 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Two ways to carry messages between simulated nodes, with one interface.
+"""Two transports for messages between simulated nodes.
 
-:class:`WireCourier` is the real pipeline: datagrams are numbered, signed, checked, acknowledged and asked for again,
-by the same :class:`~..wire.station.Station` as in the daemon. :class:`PlainCourier` hands messages over as they are
-and only keeps order of incarnations and drops duplicates; it is several times faster, which buys more schedules.
+:class:`WireTransport` uses the daemon's real :class:`~..wire.endpoint.Endpoint`, with sequence numbers, signatures
+and retransmission. :class:`PlainTransport` passes messages unchanged. It is several times faster.
 """
 
 from __future__ import annotations
@@ -15,9 +14,9 @@ from typing import Protocol
 
 from ..config.model import Configuration
 from ..protocol.effects import Log
-from ..protocol.events import Event, Heard, LinkAlive
+from ..protocol.events import Event, LinkAlive, MessageReceived
 from ..protocol.message import Message
-from ..wire.endpoint import Station
+from ..wire.endpoint import Endpoint
 from ..wire.envelope import Identity
 
 #: A plausible wall clock for the ``ts`` field; decisions never depend on it.
@@ -26,8 +25,8 @@ NO_MESSAGE = Message()
 
 
 @dataclass(frozen=True)
-class Parcel:
-    """What travels between couriers. ``message`` and ``number`` are for the plain one, ``datagram`` for the wire."""
+class Packet:
+    """One simulated packet. The wire transport uses ``datagram``, the plain one ``message`` and ``number``."""
 
     sender: str
     datagram: bytes = b""
@@ -38,74 +37,74 @@ class Parcel:
 
 @dataclass(frozen=True)
 class Delivery:
-    """What came of a parcel: an event for the node, answers for everybody, remarks for the log."""
+    """The result of receiving a packet: an event for the node, reply packets and log entries."""
 
     event: Event | None = None
-    answers: tuple[Parcel, ...] = ()
+    answers: tuple[Packet, ...] = ()
     logs: tuple[Log, ...] = ()
 
 
-class Courier(Protocol):
+class Transport(Protocol):
     """One node's end of the network."""
 
-    def send(self, message: Message, now: int) -> tuple[Parcel, ...]:
-        """The parcels that carry a message."""
+    def send(self, message: Message, now: int) -> tuple[Packet, ...]:
+        """Return the packets that carry a message."""
 
-    def receive(self, parcel: Parcel, link: str, now: int) -> Delivery:
-        """Take in one parcel."""
+    def receive(self, packet: Packet, link: str, now: int) -> Delivery:
+        """Process one incoming packet."""
 
-    def due(self, now: int) -> tuple[Parcel, ...]:
-        """What has to be sent by now without being asked."""
+    def build_due_packets(self, now: int) -> tuple[Packet, ...]:
+        """Return the retransmission requests that are due."""
 
     def next_deadline(self) -> int | None:
-        """When ``due`` has something to do (ns)."""
+        """Return when the next retransmission request is due (ns)."""
 
-    def peer_status(self, peer: str, status: str) -> None:
-        """What the node holds a peer for from now on."""
+    def set_peer_status(self, peer: str, status: str) -> None:
+        """Record the new status of a peer."""
 
     def reconfigure(self, configuration: Configuration) -> None:
-        """A new configuration is in force."""
+        """Apply a new configuration."""
 
 
-class WireCourier:
-    """The real pipeline."""
+class WireTransport:
+    """A transport that uses the real wire protocol."""
 
     def __init__(self, name: str, generation: int, configuration: Configuration, rng: random.Random) -> None:
         self._name = name
         uuid = random.Random(name).getrandbits(128).to_bytes(16, "big")
-        self._station = Station(Identity(name, uuid, generation), configuration, rng.randint)
+        self._endpoint = Endpoint(Identity(name, uuid, generation), configuration, rng.randint)
 
-    def send(self, message: Message, now: int) -> tuple[Parcel, ...]:
-        """Numbered, signed, remembered."""
-        return self._parcels(self._station.send(message, now, _wall_s(now), "0.00 0.00 0.00 1/100 1"))
+    def send(self, message: Message, now: int) -> tuple[Packet, ...]:
+        """Number and sign a message, and keep it for retransmission."""
+        return self._wrap_datagrams(self._endpoint.send(message, now, _to_unix_seconds(now), "0.00 0.00 0.00 1/100 1"))
 
-    def receive(self, parcel: Parcel, link: str, now: int) -> Delivery:
-        """Checked, put in order, acknowledged."""
-        reception = self._station.receive(parcel.datagram, link, now)
-        return Delivery(reception.event, self._parcels(reception.datagrams), reception.logs)
+    def receive(self, packet: Packet, link: str, now: int) -> Delivery:
+        """Verify and acknowledge a datagram."""
+        result = self._endpoint.receive(packet.datagram, link, now)
+        return Delivery(result.event, self._wrap_datagrams(result.datagrams), result.logs)
 
-    def due(self, now: int) -> tuple[Parcel, ...]:
-        """Requests for what is missing."""
-        return self._parcels(self._station.due(now, _wall_s(now)))
+    def build_due_packets(self, now: int) -> tuple[Packet, ...]:
+        """Return the retransmission requests that are due."""
+        return self._wrap_datagrams(self._endpoint.build_due_requests(now, _to_unix_seconds(now)))
 
     def next_deadline(self) -> int | None:
-        """When a request is due (ns)."""
-        return self._station.next_deadline()
+        """Return when the next retransmission request is due (ns)."""
+        return self._endpoint.next_deadline()
 
-    def peer_status(self, peer: str, status: str) -> None:
-        """Who is dead is not asked for anything."""
-        self._station.peer_status(peer, status)
+    def set_peer_status(self, peer: str, status: str) -> None:
+        """Record the status of a peer. Dead peers get no retransmission requests."""
+        self._endpoint.set_peer_status(peer, status)
 
     def reconfigure(self, configuration: Configuration) -> None:
-        """New keys and nodes."""
-        self._station.reconfigure(configuration)
+        """Apply new keys and nodes."""
+        self._endpoint.reconfigure(configuration)
 
-    def _parcels(self, datagrams: tuple[bytes, ...]) -> tuple[Parcel, ...]:
-        return tuple(Parcel(self._name, datagram) for datagram in datagrams)
+    def _wrap_datagrams(self, datagrams: tuple[bytes, ...]) -> tuple[Packet, ...]:
+        return tuple(Packet(self._name, datagram) for datagram in datagrams)
 
 
-class PlainCourier:
-    """Messages as they are; generations and duplicates are minded, lost ones stay lost."""
+class PlainTransport:
+    """A transport that checks generations and drops duplicates, but does not retransmit."""
 
     def __init__(self, name: str, generation: int, configuration: Configuration, rng: random.Random) -> None:
         del configuration, rng
@@ -115,51 +114,53 @@ class PlainCourier:
         self._known: dict[str, tuple[int, set[int]]] = {}
         self._statuses: dict[str, str] = {}
 
-    def send(self, message: Message, now: int) -> tuple[Parcel, ...]:
-        """One parcel."""
+    def send(self, message: Message, now: int) -> tuple[Packet, ...]:
+        """Wrap a message in one numbered packet."""
         del now
         self._number += 1
-        return (Parcel(self._name, b"", message, self._number, self._generation),)
+        return (Packet(self._name, b"", message, self._number, self._generation),)
 
-    def receive(self, parcel: Parcel, link: str, now: int) -> Delivery:
-        """Old incarnations are refused, repeated parcels only show that the link lives."""
+    def receive(self, packet: Packet, link: str, now: int) -> Delivery:
+        """Deliver a message. Drop old generations, and report a duplicate only as a live link."""
         del now
-        generation, seen = self._known.get(parcel.sender, (-1, set()))
-        if parcel.generation < generation:
+        generation, seen = self._known.get(packet.sender, (-1, set()))
+        if packet.generation < generation:
             return Delivery()
-        restarted = parcel.generation > generation
+        restarted = packet.generation > generation
         if restarted:
-            if parcel.message.kind != "status":
+            if packet.message.kind != "status":
                 return Delivery()
             seen = set()
-            self._known[parcel.sender] = (parcel.generation, seen)
-        if parcel.number in seen:
-            return Delivery(LinkAlive(parcel.sender, link))
-        seen.add(parcel.number)
-        after_partition = not restarted and self._statuses.get(parcel.sender) == "dead"
-        dest = parcel.message.get("dest")
+            self._known[packet.sender] = (packet.generation, seen)
+        if packet.number in seen:
+            return Delivery(LinkAlive(packet.sender, link))
+        seen.add(packet.number)
+        after_partition = not restarted and self._statuses.get(packet.sender) == "dead"
+        dest = packet.message.get("dest")
         for_us = dest in ("", self._name)
         first = generation == -1
-        return Delivery(Heard(parcel.sender, parcel.message, link, restarted and not first, after_partition, for_us))
+        return Delivery(
+            MessageReceived(packet.sender, packet.message, link, restarted and not first, after_partition, for_us)
+        )
 
-    def due(self, now: int) -> tuple[Parcel, ...]:
-        """Nothing is asked for again."""
+    def build_due_packets(self, now: int) -> tuple[Packet, ...]:
+        """Return no packets: this transport does not retransmit."""
         del now
         return ()
 
     def next_deadline(self) -> int | None:
-        """Never."""
+        """Return None: this transport has no timers."""
         return None
 
-    def peer_status(self, peer: str, status: str) -> None:
-        """A status of a peer held dead ends a partition."""
+    def set_peer_status(self, peer: str, status: str) -> None:
+        """Record the status of a peer, to detect the end of a partition."""
         self._statuses[peer] = status
 
     def reconfigure(self, configuration: Configuration) -> None:
-        """Nodes that are gone are forgotten."""
+        """Discard the statuses of nodes that were removed."""
         nodes = configuration.settings.nodes
         self._statuses = {name: status for name, status in self._statuses.items() if name in nodes}
 
 
-def _wall_s(now: int) -> int:
+def _to_unix_seconds(now: int) -> int:
     return EPOCH_S + now // 1_000_000_000

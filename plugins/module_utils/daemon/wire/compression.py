@@ -34,17 +34,17 @@ class Compression:
 
     @classmethod
     def of(cls, settings: Settings) -> Compression:
-        """As ha.cf says: ``traditional_compression`` switches the threshold on."""
+        """Read the compression settings. The threshold counts only with ``traditional_compression``."""
         threshold = settings.compression_threshold_kib * 1024 if settings.traditional_compression else None
         return cls(settings.compression, threshold)
 
-    def wanted(self, length: int) -> bool:
+    def should_compress(self, length: int) -> bool:
         """Is a message of this encoded length (bytes) compressed?"""
         return length > (MAX_PLAIN if self.threshold is None else min(self.threshold, MAX_PLAIN))
 
 
 def compress(plain: bytes, algorithm: str) -> Message:
-    """The outer message that carries ``plain``."""
+    """Return the outer message that carries ``plain``."""
     payload = bz2.compress(plain, 1) if algorithm == "bz2" else zlib.compress(plain)
     return Message.of((PAYLOAD, payload), (ALGORITHM, algorithm))
 
@@ -55,13 +55,13 @@ def decompress(outer: Message) -> tuple[str, bytes]:
     algorithm = outer.get(ALGORITHM)
     if payload is None or algorithm not in _FAILURES:
         raise WireError(Reason.BAD_COMPRESSION, f"unknown compression {algorithm[:20]!r}")
-    machine = zlib.decompressobj() if algorithm == "zlib" else bz2.BZ2Decompressor()
+    decompressor = zlib.decompressobj() if algorithm == "zlib" else bz2.BZ2Decompressor()
     try:
-        plain = machine.decompress(payload.value, MAX_MESSAGE + 1)
+        plain = decompressor.decompress(payload.value, MAX_MESSAGE + 1)
     except _FAILURES[algorithm] as error:
         raise WireError(Reason.BAD_COMPRESSION, f"the {algorithm} stream is damaged") from error
     if len(plain) > MAX_MESSAGE:
         raise WireError(Reason.TOO_LARGE, "the decompressed message is larger than 2 MiB")
-    if not machine.eof:
+    if not decompressor.eof:
         raise WireError(Reason.BAD_COMPRESSION, f"the {algorithm} stream is not complete")
     return algorithm, plain

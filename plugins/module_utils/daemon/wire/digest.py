@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Signing and verifying: crc, md5 and sha1 as the C daemon does, and our own sha256.
 
-Which key verifies (documented in docs/heartbeat-differences.md): the id in the packet selects the method;
+Which key verifies (documented in docs/daemon/differences.md): the id in the packet selects the method;
 the digest may be made with that id's key or with our active key. The C daemon knows only the second
-half of that rule, and lets any node that merely lists a ``crc`` key accept packets that nobody signed;
+half of that rule, and lets any node that merely lists a ``crc`` key accept unsigned packets;
 here crc counts only where crc is what the operator made active.
 Source: Linux-HA heartbeat 3.0.6, as measured (authentication).
 """
@@ -21,18 +21,18 @@ from .errors import Reason, WireError
 from .limits import MAX_KEY_ID
 
 _BIT_REVERSED = bytes(int(f"{byte:08b}"[::-1], 2) for byte in range(256))
-_STAMP = re.compile(rb"(0|[1-9][0-9]?) ([0-9a-f]{1,64})")
+_SIGNATURE = re.compile(rb"(0|[1-9][0-9]?) ([0-9a-f]{1,64})")
 
 
-class Stamp(NamedTuple):
-    """What stands in an auth part: the key's id and the digest's text."""
+class Signature(NamedTuple):
+    """The auth part of a datagram: the id of the key, and the digest in hex."""
 
     id: int
     digest: bytes
 
 
-class Verdict(NamedTuple):
-    """A digest that was found good: the key's id and the method."""
+class Signer(NamedTuple):
+    """The key with which a signature was verified."""
 
     id: int
     method: Method
@@ -47,8 +47,10 @@ def crc32_msb(data: bytes) -> int:
     return int.from_bytes(mirrored.to_bytes(4, "little").translate(_BIT_REVERSED), "big")
 
 
-def digest(method: Method, secret: bytes, data: bytes) -> bytes:
-    """The digest's text: lower-case hex (crc without leading zeros). Raises WireError where the platform forbids it."""
+def compute_digest(method: Method, secret: bytes, data: bytes) -> bytes:
+    """Return the digest's text: lower-case hex (crc without leading zeros). Raises WireError where the platform
+    forbids it.
+    """
     if method is Method.CRC:
         return b"%x" % crc32_msb(data)
     try:
@@ -58,35 +60,35 @@ def digest(method: Method, secret: bytes, data: bytes) -> bytes:
 
 
 def sign(keyring: KeyRing, data: bytes) -> str:
-    """``ID DIGEST`` with the active key."""
+    """Sign data with the active key, and return ``ID DIGEST``."""
     key = keyring.signing_key()
-    return f"{key.id} {digest(key.method, key.secret, data).decode('ascii')}"
+    return f"{key.id} {compute_digest(key.method, key.secret, data).decode('ascii')}"
 
 
-def parse_stamp(text: bytes) -> Stamp:
-    """``ID DIGEST`` taken apart; raises WireError."""
-    match = _STAMP.fullmatch(text)
+def parse_signature(text: bytes) -> Signature:
+    """Parse ``ID DIGEST``. Raises WireError."""
+    match = _SIGNATURE.fullmatch(text)
     if match is None or int(match.group(1)) > MAX_KEY_ID:
         raise WireError(Reason.NO_AUTH, "no valid auth part")
-    return Stamp(int(match.group(1)), match.group(2))
+    return Signature(int(match.group(1)), match.group(2))
 
 
-def verify(keyring: KeyRing, stamp: Stamp, data: bytes) -> Verdict:
-    """Who signed; raises WireError when nobody we know did."""
-    key = keyring.key(stamp.id)
+def verify(keyring: KeyRing, signature: Signature, data: bytes) -> Signer:
+    """Return the key that made this signature. Raises WireError if no known key did."""
+    key = keyring.key(signature.id)
     if key is None:
-        raise WireError(Reason.UNKNOWN_KEY, f"key id {stamp.id} is not in authkeys")
+        raise WireError(Reason.UNKNOWN_KEY, f"key id {signature.id} is not in authkeys")
     active = keyring.signing_key()
     if key.method is Method.CRC and active.method is not Method.CRC:
-        raise WireError(Reason.CRC_NOT_ACTIVE, f"key id {stamp.id} is crc, and crc is not active here")
-    for secret in _secrets(key, active):
-        if hmac.compare_digest(digest(key.method, secret, data), stamp.digest):
-            return Verdict(key.id, key.method)
-    raise WireError(Reason.BAD_DIGEST, f"the digest does not match key id {stamp.id}")
+        raise WireError(Reason.CRC_NOT_ACTIVE, f"key id {signature.id} is crc, and crc is not active here")
+    for secret in _list_candidate_secrets(key, active):
+        if hmac.compare_digest(compute_digest(key.method, secret, data), signature.digest):
+            return Signer(key.id, key.method)
+    raise WireError(Reason.BAD_DIGEST, f"the digest does not match key id {signature.id}")
 
 
-def _secrets(key: Key, active: Key) -> tuple[bytes, ...]:
-    # An empty secret would let everybody sign: only crc, which takes none, has one.
+def _list_candidate_secrets(key: Key, active: Key) -> tuple[bytes, ...]:
+    # Never try the empty secret of a crc key with another method: an attacker could sign with it.
     if key.method is Method.CRC or not active.secret or active.secret == key.secret:
         return (key.secret,)
     return (key.secret, active.secret)

@@ -25,7 +25,7 @@ _NO_UUID = bytes(_UUID_LENGTH)
 
 @dataclass(frozen=True)
 class Identity:
-    """Who we are: node name (lower case), 16 raw bytes of ``hb_uuid``, and this start's generation."""
+    """This node: its name (lower case), the 16 bytes of ``hb_uuid``, and the generation of this start."""
 
     name: str
     uuid: bytes
@@ -45,37 +45,37 @@ class Envelope:
     generation: int
     ts: int
 
-    def for_node(self, identity: Identity) -> bool:
-        """Is it addressed to this node, or to everybody? The uuid decides where there is one."""
+    def is_for_node(self, identity: Identity) -> bool:
+        """Return whether the message is for this node or for all. If it has a uuid, that decides."""
         if self.destuuid is not None:
             return self.destuuid == identity.uuid
         return self.dest is None or self.dest == identity.name
 
 
-def open_envelope(message: Message) -> Envelope:
-    """The control fields of a decoded message; raises WireError (MISSING_FIELD, BAD_NUMBER, BAD_FIELD)."""
-    kind = _required(message, "t")
-    src = _required(message, "src").lower()
+def parse_envelope(message: Message) -> Envelope:
+    """Return the control fields of a decoded message; raises WireError (MISSING_FIELD, BAD_NUMBER, BAD_FIELD)."""
+    kind = _read_required_field(message, "t")
+    src = _read_required_field(message, "src").lower()
     if len(src) >= MAX_NODE_NAME or len(message.get("st")) >= MAX_STATUS:
         raise WireError(Reason.BAD_FIELD, f"node name or status of {kind[:20]!r} is too long")
-    ts = hex_number(message, "ts")
+    ts = read_hex_field(message, "ts")
     if ts == 0:
         raise WireError(Reason.BAD_NUMBER, "time stamp zero")
     dest = message.get("dest").lower()
     return Envelope(
         kind=kind,
         src=src,
-        srcuuid=_uuid(message, "srcuuid"),
+        srcuuid=_read_uuid(message, "srcuuid"),
         dest=dest or None,
-        destuuid=_uuid(message, "destuuid"),
-        seq=None if kind.startswith("NS_") else hex_number(message, "seq"),
-        generation=hex_number(message, "hg") if message.has("hg") else 0,
+        destuuid=_read_uuid(message, "destuuid"),
+        seq=None if kind.startswith("NS_") else read_hex_field(message, "seq"),
+        generation=read_hex_field(message, "hg") if message.has("hg") else 0,
         ts=ts,
     )
 
 
-class Sealing(NamedTuple):
-    """What the sender adds. ``seq`` None makes an ``NS_*`` message, without ``seq`` and ``ld``."""
+class HeaderFields(NamedTuple):
+    """The header fields that the sender adds. ``seq`` is None for ``NS_*`` messages."""
 
     destuuid: bytes | None
     seq: int | None
@@ -84,55 +84,59 @@ class Sealing(NamedTuple):
     ttl: int
 
 
-def seal(message: Message, identity: Identity, sealing: Sealing) -> Message:
-    """The message with its control fields."""
-    src = _string("src", identity.name)
+def add_header(message: Message, identity: Identity, header: HeaderFields) -> Message:
+    """Return the message with its control fields."""
+    src = _make_string_field("src", identity.name)
     fields = [src if item.name == "src" else item for item in message]
-    if sealing.destuuid is not None:
-        fields.append(Field("destuuid", sealing.destuuid, BINARY))
+    if header.destuuid is not None:
+        fields.append(Field("destuuid", header.destuuid, BINARY))
     if src not in fields:
         fields.append(src)
     fields.append(Field("srcuuid", identity.uuid, BINARY))
-    if sealing.seq is not None:
-        fields.append(_string("seq", f"{sealing.seq:x}"))
-    fields += [_string("hg", f"{identity.generation:x}"), _string("ts", f"{sealing.wall_s:x}")]
-    if sealing.seq is not None:
-        fields.append(_string("ld", sealing.load or "n/a"))
-    fields.append(_string("ttl", str(sealing.ttl)))
+    if header.seq is not None:
+        fields.append(_make_string_field("seq", f"{header.seq:x}"))
+    fields += [_make_string_field("hg", f"{identity.generation:x}"), _make_string_field("ts", f"{header.wall_s:x}")]
+    if header.seq is not None:
+        fields.append(_make_string_field("ld", header.load or "n/a"))
+    fields.append(_make_string_field("ttl", str(header.ttl)))
     return Message(tuple(fields))
 
 
-def ping_message(name: str, kind: str, wall_s: int) -> Message:
-    """What travels in an ICMP echo request to the ping node (or group) ``name``: it comes back unchanged."""
-    pairs: list[Field] = [_string("t", "NS_st"), _string("st", "ping"), _string("info", kind)]
-    return Message((*pairs, _string("src", name), _string("ts", f"{wall_s:x}")))
+def build_ping_message(name: str, kind: str, wall_s: int) -> Message:
+    """Build the message for an ICMP echo request to a ping node or group. It comes back unchanged."""
+    pairs: list[Field] = [
+        _make_string_field("t", "NS_st"),
+        _make_string_field("st", "ping"),
+        _make_string_field("info", kind),
+    ]
+    return Message((*pairs, _make_string_field("src", name), _make_string_field("ts", f"{wall_s:x}")))
 
 
-def hex_number(message: Message, name: str) -> int:
-    """A mandatory hexadecimal field; raises WireError."""
-    return _number(message, name, 16)
+def read_hex_field(message: Message, name: str) -> int:
+    """Return a mandatory hexadecimal field; raises WireError."""
+    return _read_number(message, name, 16)
 
 
-def decimal_number(message: Message, name: str) -> int:
-    """A mandatory decimal field; raises WireError."""
-    return _number(message, name, 10)
+def read_decimal_field(message: Message, name: str) -> int:
+    """Return a mandatory decimal field; raises WireError."""
+    return _read_number(message, name, 10)
 
 
-def _number(message: Message, name: str, base: int) -> int:
-    digits = _required(message, name)
+def _read_number(message: Message, name: str, base: int) -> int:
+    digits = _read_required_field(message, name)
     if (_HEX if base == 16 else _DECIMAL).fullmatch(digits) is None:
         raise WireError(Reason.BAD_NUMBER, f"field {name!r} is not a number: {digits[:24]!r}")
     return int(digits, base)
 
 
-def _required(message: Message, name: str) -> str:
+def _read_required_field(message: Message, name: str) -> str:
     value = message.get(name)
     if not value:
         raise WireError(Reason.MISSING_FIELD, f"no field {name!r}")
     return value
 
 
-def _uuid(message: Message, name: str) -> bytes | None:
+def _read_uuid(message: Message, name: str) -> bytes | None:
     item = message.field(name)
     if item is None or item.value == _NO_UUID:
         return None
@@ -141,5 +145,5 @@ def _uuid(message: Message, name: str) -> bytes | None:
     return item.value
 
 
-def _string(name: str, value: str) -> Field:
+def _make_string_field(name: str, value: str) -> Field:
     return Field(name, value.encode("utf-8", "surrogateescape"), STRING)

@@ -1,9 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Why a datagram, or a message in it, was not taken: one exception type and one list of reasons.
-
-Every reason is at once the name of a counter (``Station.counters()``), so that nothing is dropped silently.
-"""
+"""The reasons for which a datagram is rejected. Each has a counter, so that nothing is dropped silently."""
 
 from __future__ import annotations
 
@@ -60,8 +57,8 @@ class WireError(Exception):
         self.text = text
 
 
-def two_machines(name: str) -> str:
-    """What to do about a NAME_IN_USE."""
+def describe_duplicate_name(name: str) -> str:
+    """Return the message for two machines with the same node name."""
     return (
         f"another machine is called {name}, too. If it is a clone: stop heartbeat there. If it belongs to another "
         "cluster: give that cluster its own key"

@@ -18,8 +18,8 @@ from .limits import MAX_FIELDS, MAX_NAME
 START = b"###\n"
 END = b"%%%\n"
 
-#: field names remembered: a cluster uses a few dozen, and only who has the key can bring others
-_NAMES = 256
+#: cached field names: a cluster uses a few dozen, and only a signed message can add one
+_NAME_CACHE_SIZE = 256
 _OPEN = ord("(")
 _CLOSE = ord(")")
 _COMMA = ord(",")
@@ -27,7 +27,7 @@ _ZERO = ord("0")
 
 
 def encode_frame(message: Message) -> bytes:
-    """The frame of a message, markers included; raises WireError for a field that can't travel."""
+    """Return the frame of a message, markers included; raises WireError for a field that can't travel."""
     parts = [START]
     for item in message:
         name = encode_name(item.name)
@@ -39,7 +39,7 @@ def encode_frame(message: Message) -> bytes:
 
 
 def decode_frame(frame: bytes) -> Message:
-    """The message of a complete frame; raises WireError."""
+    """Return the message of a complete frame; raises WireError."""
     if not frame.startswith(START) or not frame.endswith(END) or len(frame) < len(START) + len(END):
         raise WireError(Reason.BAD_FRAME, "no ###/%%% markers around the fields")
     fields: list[Field] = []
@@ -48,13 +48,13 @@ def decode_frame(frame: bytes) -> Message:
     while position < end:
         if len(fields) >= MAX_FIELDS:
             raise WireError(Reason.TOO_MANY_FIELDS, f"more than {MAX_FIELDS} fields")
-        begin, position = _netstring(frame, position, end)
-        fields.append(_field(frame, begin, position - 1))
+        begin, position = _find_netstring_bounds(frame, position, end)
+        fields.append(_decode_field(frame, begin, position - 1))
     return Message(tuple(fields))
 
 
-def _netstring(frame: bytes, position: int, end: int) -> tuple[int, int]:
-    """Bounds of the netstring at ``position``: where its payload begins, and where the next one does."""
+def _find_netstring_bounds(frame: bytes, position: int, end: int) -> tuple[int, int]:
+    """Return bounds of the netstring at ``position``: where its payload begins, and where the next one does."""
     colon = frame.find(b":", position, min(position + 9, end))
     digits = frame[position:colon] if colon > position else b""
     if not digits.isdigit() or (digits[0] == _ZERO and len(digits) > 1):
@@ -66,7 +66,7 @@ def _netstring(frame: bytes, position: int, end: int) -> tuple[int, int]:
     return begin, stop + 1
 
 
-def _field(frame: bytes, begin: int, stop: int) -> Field:
+def _decode_field(frame: bytes, begin: int, stop: int) -> Field:
     equals = frame.find(b"=", begin + 3, stop)
     if equals < 0 or frame[begin] != _OPEN or frame[begin + 2] != _CLOSE:
         raise WireError(Reason.BAD_FIELD, f"no (type)name=value at byte {begin}")
@@ -78,15 +78,15 @@ def _field(frame: bytes, begin: int, stop: int) -> Field:
     return item
 
 
-@lru_cache(maxsize=_NAMES)
+@lru_cache(maxsize=_NAME_CACHE_SIZE)
 def encode_name(name: str) -> bytes:
-    """A field name's bytes; raises WireError when it can't be told apart from what surrounds it."""
+    """Return a field name's bytes; raises WireError when it can't be told apart from what surrounds it."""
     raw = name.encode("utf-8", "surrogateescape")
     check_name(raw)
     return raw
 
 
-@lru_cache(maxsize=_NAMES)
+@lru_cache(maxsize=_NAME_CACHE_SIZE)
 def decode_name(raw: bytes) -> str:
     """A field name as text; raises WireError."""
     check_name(raw)
@@ -94,12 +94,12 @@ def decode_name(raw: bytes) -> str:
 
 
 def check_name(raw: bytes) -> None:
-    """Names are short, not empty, without ``=`` and control characters, and do not look like a type."""
+    """Raise WireError if a field name is empty or too long, starts with ``(``, or has ``=`` or control characters."""
     if not raw or len(raw) > MAX_NAME or b"=" in raw or raw[0] == _OPEN or min(raw) < 0x20:
         raise WireError(Reason.BAD_FIELD, f"impossible field name {raw[:40]!r}")
 
 
 def check_value(item: Field) -> None:
-    """Strings end at the first NUL for a C program: none is let through, so that all readers see the same."""
+    """Raise WireError if a string field contains NUL: a C program would read it differently."""
     if item.type == STRING and b"\0" in item.value:
         raise WireError(Reason.BAD_FIELD, f"field {item.name!r} is a string with a NUL in it")

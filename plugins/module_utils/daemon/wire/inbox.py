@@ -1,11 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What one peer sent: generation, order, gaps, acknowledgements, retransmission requests.
+"""Tracks the messages of one peer: generation, order, gaps, acknowledgements and retransmission requests.
 
-Safety first: (generation, sequence) only ever rises. A message of an older incarnation is a replay, whatever it says,
-unless the peer has proven that it lives (:mod:`.hearing`); the next incarnation begins with a ``status``, and
-everything else of it waits for that.
-There is no in-order delivery: what comes after a gap is taken while the gap is being asked for.
+A message of an older generation is a replay, unless the peer has proven that it is alive (:mod:`.replay_guard`). A
+new generation must begin with a ``status``. Delivery is not in order: a message after a gap is accepted at once.
 Source: Linux-HA heartbeat 3.0.6, as measured (receiver, ACK, retransmission request).
 """
 
@@ -25,8 +23,8 @@ _ACK_EVERY = 10
 
 
 @dataclass(frozen=True)
-class Taken:
-    """What became of a message. ``refused`` None: its content counts."""
+class Delivery:
+    """The result for one numbered message. It is accepted if ``refused`` is None."""
 
     refused: Reason | None = None
     restarted: bool = False
@@ -64,18 +62,20 @@ class Inbox:
         """Sequence numbers known to be missing, ascending."""
         return sorted(self._missing)
 
-    def outdated(self, generation: int) -> bool:
-        """Is it neither the peer's present generation nor a new one? Then it is a recording, or the peer has lost what
-        it had saved while its clock was behind."""
+    def is_outdated(self, generation: int) -> bool:
+        """Return whether this generation is neither the peer's current one nor a newer one.
+
+        Then the message is a replay, or the peer lost its state files while its clock was behind.
+        """
         return self.generation is not None and generation != self.generation and generation <= self._newest
 
-    def speaks_for(self, envelope: Envelope) -> Reason | None:
-        """Why a message that has no sequence number (``NS_*``) must not be believed, or None."""
+    def check_generation(self, envelope: Envelope) -> Reason | None:
+        """Return the reason to reject an unnumbered message (``NS_*``) of another generation, or None."""
         if self.generation is None or envelope.generation > self.generation:
             return Reason.UNKNOWN_INCARNATION
         return Reason.REPLAY if envelope.generation < self.generation else None
 
-    def take(
+    def record_message(
         self,
         envelope: Envelope,
         seq: int,
@@ -84,33 +84,35 @@ class Inbox:
         now_ns: int,
         delay_ns: Callable[[], int],
         proven: bool = False,
-    ) -> Taken:
+    ) -> Delivery:
         """Account for a sequenced message. ``dead``: membership holds the peer dead. ``delay_ns()`` says how long to
         wait before a missing message is asked for. ``proven``: no recording, even if its generation is outdated."""
         is_status = envelope.kind == "status"
-        if self.outdated(envelope.generation) and not proven:
-            return Taken(Reason.REPLAY)
+        if self.is_outdated(envelope.generation) and not proven:
+            return Delivery(Reason.REPLAY)
         restarted = after_partition = False
         given_up = 0
         if self.generation is None:
-            self._begin(envelope.generation)
+            self._start_generation(envelope.generation)
         elif envelope.generation != self.generation:
             if not is_status:
-                return Taken(Reason.UNKNOWN_INCARNATION)
+                return Delivery(Reason.UNKNOWN_INCARNATION)
             restarted = True
-            self._begin(envelope.generation)
+            self._start_generation(envelope.generation)
         elif is_status and dead and envelope.generation > 0:
             if seq <= self._status_seq:
-                return Taken(Reason.STALE_STATUS)
+                return Delivery(Reason.STALE_STATUS)
             after_partition = True
             given_up = self._resynchronise(seq)
-        taken = self._place(seq, now_ns, delay_ns)
-        if taken.refused is None and is_status:
-            taken = replace(taken, refused=self._status_order(seq))
-        return replace(taken, restarted=restarted, after_partition=after_partition, given_up=given_up or taken.given_up)
+        delivery = self._record_seq(seq, now_ns, delay_ns)
+        if delivery.refused is None and is_status:
+            delivery = replace(delivery, refused=self._check_status_order(seq))
+        return replace(
+            delivery, restarted=restarted, after_partition=after_partition, given_up=given_up or delivery.given_up
+        )
 
     def _resynchronise(self, seq: int) -> int:
-        """What was said while we held the peer dead is no news any more, and could only mislead if it came now."""
+        """Give up the messages that were missed while the peer counted as dead. Return how many they are."""
         if self.last_seq is None or seq <= self.last_seq:
             return 0
         given_up = seq - self.last_seq - 1 + len(self._missing)
@@ -118,14 +120,15 @@ class Inbox:
         self.last_seq = None
         return given_up
 
-    def _begin(self, generation: int) -> None:
+    def _start_generation(self, generation: int) -> None:
         self.generation = generation
         self._newest = max(self._newest, generation)
         self.last_seq = None
         self._status_seq = 0
         self._missing.clear()
 
-    def _place(self, seq: int, now_ns: int, delay_ns: Callable[[], int]) -> Taken:
+    def _record_seq(self, seq: int, now_ns: int, delay_ns: Callable[[], int]) -> Delivery:
+        """Record a sequence number, and detect gaps, duplicates and replays."""
         lost = given_up = 0
         late = False
         if self.last_seq is None:
@@ -145,22 +148,22 @@ class Inbox:
         elif seq in self._missing:
             del self._missing[seq]
             late = True
-        elif self.last_seq - seq > MAX_MISSING:  # nobody retransmits that: it was recorded long ago
-            return Taken(Reason.REPLAY)
+        elif self.last_seq - seq > MAX_MISSING:  # too old for a retransmission
+            return Delivery(Reason.REPLAY)
         else:
-            return Taken(Reason.DUPLICATE)
+            return Delivery(Reason.DUPLICATE)
         complete = late and not self._missing
-        return Taken(ack=self._acknowledgement(), lost=lost, given_up=given_up, complete=complete)
+        return Delivery(ack=self._advance_ack(), lost=lost, given_up=given_up, complete=complete)
 
-    def _status_order(self, seq: int) -> Reason | None:
-        """A status that is overtaken by a later one of the same incarnation says nothing any more."""
+    def _check_status_order(self, seq: int) -> Reason | None:
+        """Reject a status that is older than the last one. Otherwise record it as the newest."""
         if seq < self._status_seq:
             return Reason.STALE_STATUS
         self._status_seq = seq
         return None
 
-    def _acknowledgement(self) -> int | None:
-        """The highest number of our residue below the first gap, when it is news."""
+    def _advance_ack(self) -> int | None:
+        """Return the next number to acknowledge, or None: every tenth number, up to the first gap."""
         if self.last_seq is None:
             return None
         reached = min(self._missing) - 1 if self._missing else self.last_seq
@@ -170,23 +173,23 @@ class Inbox:
         self._acked = candidate
         return candidate
 
-    def lost_for_good(self, seq: int) -> bool:
-        """The peer can't send that message again (negative answer). Was it missing?"""
+    def give_up_message(self, seq: int) -> bool:
+        """Stop waiting for a message that the peer cannot send again. Return whether it was missing."""
         return self._missing.pop(seq, None) is not None
 
-    def due(self, now_ns: int, interval_ns: int) -> list[int]:
-        """Numbers to ask for now, ascending; each is asked for again after ``interval_ns``, but not for ever."""
-        asking = [seq for seq, item in self._missing.items() if item.ask_ns <= now_ns]
-        for seq in asking:
+    def take_due_requests(self, now_ns: int, interval_ns: int) -> list[int]:
+        """Return numbers to ask for now, ascending; each is asked for again after ``interval_ns``, but not for ever."""
+        due_numbers = [seq for seq, item in self._missing.items() if item.ask_ns <= now_ns]
+        for seq in due_numbers:
             item = self._missing[seq]
             item.ask_ns = now_ns + interval_ns
             item.asked += 1
             if item.asked > MAX_REQUESTS:
                 del self._missing[seq]
-        return sorted(seq for seq in asking if seq in self._missing)
+        return sorted(seq for seq in due_numbers if seq in self._missing)
 
-    def abandon(self) -> int:
-        """The peer is not up any more: stop asking. Returns how many messages are given up."""
+    def give_up_all(self) -> int:
+        """Stop asking for missing messages. Return how many they were."""
         count = len(self._missing)
         self._missing.clear()
         return count

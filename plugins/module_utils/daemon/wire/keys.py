@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The keys in use. Who has read a new key signs with the former one until all peers have read the new one, too.
+"""Key rotation. A node that has read a new key signs with the old one until all peers have read the new one too.
 
-So the moment between two reloads, or a key that is wrong in one file, does not make nodes deaf to each other, after
-which both would hold everything. While a node waits, it tells a fingerprint of the new key in its statuses (``sy``). A
-peer has the key if it tells the same, or signs with it. C daemons and version 0.1 tell nothing: nobody waits for them.
+Otherwise nodes would reject each other between two reloads, and both would take all groups. A waiting node sends a
+fingerprint of the new key in its status (``sy``). A peer has the key if it sends the same fingerprint, or signs with
+the key. C daemons and version 0.1 report no key, and are not waited for.
 """
 
 from __future__ import annotations
@@ -19,38 +19,40 @@ from .errors import WireError
 FIELD = "sy"
 
 
-def fingerprint(key: Key) -> str:
-    """Tells keys apart without telling them."""
+def fingerprint_key(key: Key) -> str:
+    """Return a short identifier of a key that does not reveal the secret."""
     return hmac.digest(key.secret, key.method.value.encode(), "sha256").hex()[:12]
 
 
 class Keys:
-    """``peers`` are always those that live and tell which key they have."""
+    """The current and the previous keys. In all methods, ``peers`` are the live peers that report their key."""
 
     def __init__(self, ring: KeyRing) -> None:
         self._ring = ring
         self._former: KeyRing | None = None  # still understood
         self._waiting = False  # ... and still used
-        self._signs: dict[str, str] = {}  # peer -> fingerprint of the key that it signs with
-        self._waits: dict[str, str] = {}  # peer -> fingerprint of the key that it has read and does not use yet
+        self._used_by_peer: dict[str, str] = {}  # peer -> fingerprint of the key that it signs with
+        self._pending_by_peer: dict[
+            str, str
+        ] = {}  # peer -> fingerprint of the key that it has read and does not use yet
 
     @property
     def signing(self) -> KeyRing:
-        """Signs what we send."""
+        """The keyring that signs outgoing messages."""
         return self._former if self._former is not None and self._waiting else self._ring
 
-    def known(self) -> tuple[Key, ...]:
-        """Every key that a peer may use."""
+    def list_accepted_keys(self) -> tuple[Key, ...]:
+        """Return every key that a peer may use."""
         return (*self._ring.keys, *(self._former.keys if self._former is not None else ()))
 
     def configure(self, ring: KeyRing, peers: Collection[str]) -> None:
-        """The file was read anew."""
+        """Start a rotation if authkeys has changed."""
         if ring != self._ring:
             self._ring, self._former, self._waiting = ring, self.signing, True
-            self.settle(peers)
+            self.advance_rotation(peers)
 
     def decode(self, datagram: bytes) -> Decoded:
-        """As :func:`~.codec.decode`."""
+        """Decode a datagram with the current keys, else with the previous ones. Raises WireError."""
         try:
             return decode(datagram, self._ring)
         except WireError:
@@ -58,38 +60,40 @@ class Keys:
                 raise
             return decode(datagram, self._former)
 
-    def announcement(self) -> str:
-        """What our own status says in ``sy``."""
-        return self._own() if self._waiting else ""
+    def get_pending_fingerprint(self) -> str:
+        """Return the value of ``sy`` for our status: the fingerprint of a key that is not in use yet."""
+        return self._get_own_fingerprint() if self._waiting else ""
 
-    def heard(self, peer: str, announced: str, used: Key | None) -> None:
-        """A status of a peer came, with this in ``sy``, and signed with this key. None: it does not tell."""
+    def record_peer_key(self, peer: str, announced: str, used: Key | None) -> None:
+        """Record which key a peer announces in ``sy``, and which one it signs with (None: unknown)."""
         if used is None:
-            self._waits.pop(peer, None)
-            self._signs.pop(peer, None)
+            self._pending_by_peer.pop(peer, None)
+            self._used_by_peer.pop(peer, None)
         else:
-            self._waits[peer], self._signs[peer] = announced, fingerprint(used)
+            self._pending_by_peer[peer], self._used_by_peer[peer] = announced, fingerprint_key(used)
 
-    def tells(self, peer: str) -> bool:
-        """Does it tell which key it has?"""
-        return peer in self._signs
+    def reports_key(self, peer: str) -> bool:
+        """Return whether this peer reports its key."""
+        return peer in self._used_by_peer
 
-    def settle(self, peers: Collection[str]) -> None:
+    def advance_rotation(self, peers: Collection[str]) -> None:
         """Use the new key when all peers have it, and forget the former one when all use the new one."""
-        own = self._own()
-        self._waiting &= any(own not in (self._waits.get(peer), self._signs.get(peer)) for peer in peers)
-        if not self._waiting and all(self._signs.get(peer) == own for peer in peers):
+        own = self._get_own_fingerprint()
+        self._waiting &= any(
+            own not in (self._pending_by_peer.get(peer), self._used_by_peer.get(peer)) for peer in peers
+        )
+        if not self._waiting and all(self._used_by_peer.get(peer) == own for peer in peers):
             self._former = None
 
-    def differing(self, peers: Collection[str]) -> list[str]:
-        """The peers that have read another key than this node, so that one of the two waits."""
-        own = self._own()
+    def list_differing_peers(self, peers: Collection[str]) -> list[str]:
+        """Return the peers that have read another key than this node, so that one of the two waits."""
+        own = self._get_own_fingerprint()
         return sorted(
             peer
             for peer in peers
-            if self._waits.get(peer, "") not in ("", own)
-            or (self._waiting and own not in (self._waits.get(peer), self._signs.get(peer)))
+            if self._pending_by_peer.get(peer, "") not in ("", own)
+            or (self._waiting and own not in (self._pending_by_peer.get(peer), self._used_by_peer.get(peer)))
         )
 
-    def _own(self) -> str:
-        return fingerprint(self._ring.signing_key())
+    def _get_own_fingerprint(self) -> str:
+        return fingerprint_key(self._ring.signing_key())

@@ -18,11 +18,11 @@ HISTORY = 500
 #: messages that one request can bring back
 PER_REQUEST = 50
 #: unacknowledged messages from which on the C daemon warns
-FILLING = 375
+BACKLOG_WARNING = 375
 
 
 @dataclass
-class _Kept:
+class _SentMessage:
     message: Message
     resent_ns: int | None = None
 
@@ -40,19 +40,19 @@ class Outbox:
 
     def __init__(self, highest: int = 0) -> None:
         """``highest``: numbers begin after this one."""
-        self.highest = self._before = highest
-        self._history: dict[int, _Kept] = {}
+        self.highest = self._initial_seq = highest
+        self._history: dict[int, _SentMessage] = {}
         self._acknowledged: dict[str, int] = {}
         self._baseline: dict[str, int] = {}
 
-    def number(self) -> int:
-        """The next sequence number."""
+    def allocate_seq(self) -> int:
+        """Return the next sequence number."""
         self.highest += 1
         return self.highest
 
     def keep(self, seq: int, message: Message) -> None:
         """Remember a message that is just being sent; the oldest beyond 500 is forgotten."""
-        self._history[seq] = _Kept(message)
+        self._history[seq] = _SentMessage(message)
         if len(self._history) > HISTORY:
             del self._history[next(iter(self._history))]
 
@@ -65,22 +65,22 @@ class Outbox:
             return False
         if seq > self._acknowledged.get(peer, 0):
             self._acknowledged[peer] = seq
-            self._free(min((self._acknowledged.get(name, 0) for name in live), default=0))
+            self._trim_history(min((self._acknowledged.get(name, 0) for name in live), default=0))
         return True
 
-    def restarted(self, peer: str) -> None:
-        """A peer's new incarnation knows nothing of what its predecessor acknowledged, and needs nothing older."""
+    def reset_peer(self, peer: str) -> None:
+        """Forget the acknowledgements of a restarted peer. It needs no earlier message."""
         self._acknowledged.pop(peer, None)
         self._baseline[peer] = self.highest
 
     def forget(self, peer: str) -> None:
-        """The peer is no longer configured."""
+        """Remove a peer that is no longer configured."""
         self._acknowledged.pop(peer, None)
         self._baseline.pop(peer, None)
 
-    def unacknowledged(self, live: Iterable[str]) -> int:
-        """How many messages the slowest of the live peers has not acknowledged (0 without live peers)."""
-        reached = [max(self._acknowledged.get(name, 0), self._baseline.get(name, self._before)) for name in live]
+    def count_unacknowledged(self, live: Iterable[str]) -> int:
+        """Return how many messages the slowest of the live peers has not acknowledged (0 without live peers)."""
+        reached = [max(self._acknowledged.get(name, 0), self._baseline.get(name, self._initial_seq)) for name in live]
         return self.highest - min(reached, default=self.highest)
 
     def resend(self, peer: str, first: int, last: int, now_ns: int, spacing_ns: int) -> Resend:
@@ -94,14 +94,14 @@ class Outbox:
         end = min(last, self.highest, begin + PER_REQUEST - 1)
         oldest = next(iter(self._history), self.highest + 1)
         for seq in range(begin, end + 1):
-            kept = self._history.get(seq)
-            if kept is None:
+            sent = self._history.get(seq)
+            if sent is None:
                 nak.append((seq, "seqno too low" if seq < oldest else "seqno not found"))
-            elif kept.resent_ns is None or now_ns - kept.resent_ns >= spacing_ns:
-                kept.resent_ns = now_ns
-                messages.append(kept.message)
+            elif sent.resent_ns is None or now_ns - sent.resent_ns >= spacing_ns:
+                sent.resent_ns = now_ns
+                messages.append(sent.message)
         return Resend(tuple(messages), tuple(nak), last > self.highest)
 
-    def _free(self, up_to: int) -> None:
+    def _trim_history(self, up_to: int) -> None:
         for seq in [seq for seq in self._history if seq <= up_to]:
             del self._history[seq]

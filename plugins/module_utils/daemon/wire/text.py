@@ -34,23 +34,22 @@ class Text(NamedTuple):
     auth: bytes | None
 
 
-def text_lines(message: Message) -> bytes:
-    """The lines of all fields but ``auth``: what the digest of the text form covers. Raises WireError."""
-    return b"".join(_line(item) for item in message if item.name != AUTH)
+def encode_signed_lines(message: Message) -> bytes:
+    """Return the lines of all fields but ``auth``: what the digest of the text form covers. Raises WireError."""
+    return b"".join(_encode_line(item) for item in message if item.name != AUTH)
 
 
 def encode_text(message: Message, auth: str) -> bytes:
-    """The complete text form with its ``auth`` line last, without trailing NUL."""
-    return b"".join((START, text_lines(message), _AUTH_LINE, auth.encode("ascii"), b"\n", END))
+    """Return the complete text form with its ``auth`` line last, without trailing NUL."""
+    return b"".join((START, encode_signed_lines(message), _AUTH_LINE, auth.encode("ascii"), b"\n", END))
 
 
 def split_text(data: bytes) -> Text:
-    """Take a text form (with or without trailing NUL) apart without looking at its lines. Raises WireError.
+    """Split the text form into the signed lines and the ``auth`` value. Raises WireError.
 
-    Anybody can send this, so it costs a few searches however many lines there are. Of two ``auth`` lines, which nobody
-    writes, it could not be said which one counts.
+    The data is not authenticated yet, so the lines are not parsed. Two ``auth`` lines are an error.
     """
-    body = _body(data)
+    body = _strip_markers(data)
     begin = 0 if body.startswith(_AUTH_LINE) else body.find(b"\n" + _AUTH_LINE) + 1
     if begin == 0 and not body.startswith(_AUTH_LINE):
         return Text(body, None)
@@ -61,11 +60,11 @@ def split_text(data: bytes) -> Text:
 
 
 def decode_text(data: bytes) -> Message:
-    """The message of a text form, ``auth`` included; its digest is not checked here. Raises WireError."""
-    return Message(tuple(_field(line) for line in _body(data).split(b"\n")[:-1]))
+    """Return the message of a text form, ``auth`` included; its digest is not checked here. Raises WireError."""
+    return Message(tuple(_decode_line(line) for line in _strip_markers(data).split(b"\n")[:-1]))
 
 
-def _body(data: bytes) -> bytes:
+def _strip_markers(data: bytes) -> bytes:
     """The lines between the markers."""
     if data.endswith(b"\0"):
         data = data[:-1]
@@ -77,7 +76,7 @@ def _body(data: bytes) -> bytes:
     return body
 
 
-def _line(item: Field) -> bytes:
+def _encode_line(item: Field) -> bytes:
     name = encode_name(item.name)
     check_value(item)
     if item.type == STRING:
@@ -87,7 +86,7 @@ def _line(item: Field) -> bytes:
     raise WireError(Reason.BAD_FIELD, f"field {item.name!r} of type {item.type} has no classic text form")
 
 
-def _field(line: bytes) -> Field:
+def _decode_line(line: bytes) -> Field:
     kind = STRING
     if line[:1] == b"(":
         if line[:3] not in (b"(1)", b"(4)"):
@@ -97,12 +96,12 @@ def _field(line: bytes) -> Field:
     raw_name, equals, value = line.partition(b"=")
     if not equals:
         raise WireError(Reason.BAD_FIELD, f"no name=value in {line[:40]!r}")
-    item = Field(decode_name(raw_name), _binary(value) if kind else value.replace(_NEWLINE, b"\n"), kind)
+    item = Field(decode_name(raw_name), _decode_base64(value) if kind else value.replace(_NEWLINE, b"\n"), kind)
     check_value(item)
     return item
 
 
-def _binary(value: bytes) -> bytes:
+def _decode_base64(value: bytes) -> bytes:
     try:
         raw = base64.b64decode(value, validate=True)
     except (binascii.Error, ValueError) as error:

@@ -1,12 +1,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A token at the beginning of each status that only nodes with the key can foretell.
+"""Protects against floods: each status begins with a token that only nodes with the key can predict.
 
-A digest tells a forged datagram from an authentic one, but only after it was read, and a flood can bring more than can
-be read. So the receiver works out the tokens of a peer's next statuses, and the kernel keeps a queue for what has one
-of them. Whatever else comes in the name of that peer waits elsewhere. A copied token is of no use: its status has come.
+A signature can be checked only after the datagram was read, and a flood brings more than can be read. So the
+receiver computes the tokens of a peer's next statuses, and the kernel gives datagrams with these tokens their own
+queue. A copied token is useless, because its status has already arrived.
 
-The token is the first field, so that it is always at the same place. The C daemon ignores it.
+The token is the first field, so its offset is fixed. The C daemon ignores it.
 """
 
 from __future__ import annotations
@@ -17,28 +17,28 @@ from collections.abc import Iterable
 
 from ..config.model import Key
 from ..protocol.message import STRING, Field, Message
-from ..protocol.token import LENGTH, PLACE
+from ..protocol.token import LENGTH, OFFSET
 
 FIELD = "sx"
-_BEFORE = b"###\n10:(0)sx="
+_PREFIX = b"###\n10:(0)sx="
 
 
-def token(key: Key, name: str, generation: int, seq: int) -> bytes:
-    """The token of one status."""
+def compute_token(key: Key, name: str, generation: int, seq: int) -> bytes:
+    """Return the token of one status."""
     text = f"{name} {generation:x} {seq:x}".encode("utf-8", "surrogateescape")
     return binascii.b2a_base64(hmac.digest(key.secret, text, "sha256")[:3])[:LENGTH]
 
 
-def with_token(message: Message, key: Key, name: str, generation: int, seq: int) -> Message:
-    """The message with its token in front."""
-    return Message((Field(FIELD, token(key, name, generation, seq), STRING), *message))
+def add_token(message: Message, key: Key, name: str, generation: int, seq: int) -> Message:
+    """Return the message with its token in front."""
+    return Message((Field(FIELD, compute_token(key, name, generation, seq), STRING), *message))
 
 
-def read(datagram: bytes) -> bytes:
-    """The token of a datagram; empty if it has none at that place, for example because it is compressed."""
-    return datagram[PLACE : PLACE + LENGTH] if datagram.startswith(_BEFORE) else b""
+def read_token(datagram: bytes) -> bytes:
+    """Return the token of a datagram; empty if it has none at that place, for example because it is compressed."""
+    return datagram[OFFSET : OFFSET + LENGTH] if datagram.startswith(_PREFIX) else b""
 
 
-def key_of(keys: Iterable[Key], seen: bytes, name: str, generation: int, seq: int) -> Key | None:
-    """The key that a token was made with: while a key is changed, nodes use different ones."""
-    return next((key for key in keys if seen and token(key, name, generation, seq) == seen), None)
+def find_token_key(keys: Iterable[Key], token: bytes, name: str, generation: int, seq: int) -> Key | None:
+    """Return the key that a token was made with: while a key is changed, nodes use different ones."""
+    return next((key for key in keys if token and compute_token(key, name, generation, seq) == token), None)

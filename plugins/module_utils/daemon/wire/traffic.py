@@ -1,9 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What became of every datagram, by peer and link: the rough view that metrics and alerts need.
+"""Counts datagrams by peer, link and result, for metrics.
 
-``Station.counters()`` has every reason of its own; here they are gathered into a few words, so that the number of
-series stays small: names that are not configured count as no name.
+Reasons of rejection are grouped, and unknown senders have no name. That keeps the number of series small.
 """
 
 from __future__ import annotations
@@ -50,12 +49,12 @@ class Traffic:
         self._counts: dict[tuple[str, str, str], int] = {}
 
     def count(self, peer: str, link: str, result: str, number: int = 1) -> None:
-        """``peer`` and ``link``: empty where there is none to name."""
+        """Add to a counter. ``peer`` and ``link`` are empty if they are unknown."""
         key = (peer, link, result)
         self._counts[key] = self._counts.get(key, 0) + number
 
     def as_list(self) -> list[dict[str, str | int]]:
-        """For the metrics reply, sorted."""
+        """Return the counters as sorted JSON objects."""
         return [
             {"peer": peer, "link": link, "result": result, "count": count}
             for (peer, link, result), count in sorted(self._counts.items())

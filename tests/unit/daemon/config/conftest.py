@@ -36,15 +36,15 @@ class RecordedMachine(Machine):
     names: tuple[str, ...] = ()
     daemon: bool = False
     other_names: dict[str, str] = field(default_factory=dict)
-    asked: list[str] = field(default_factory=list)
+    lookups: list[str] = field(default_factory=list)
 
-    def interfaces(self) -> tuple[str, ...]:
+    def list_interfaces(self) -> tuple[str, ...]:
         return self.devices
 
-    def own_name(self, interface: str) -> str:
+    def get_primary_name(self, interface: str) -> str:
         return self.other_names.get(interface, "")
 
-    def addresses(self) -> tuple[LocalAddress, ...]:
+    def list_addresses(self) -> tuple[LocalAddress, ...]:
         return self.local
 
     def is_hidden(self, interface: str) -> bool:
@@ -53,24 +53,24 @@ class RecordedMachine(Machine):
     def answers_arp_for_all(self, interface: str) -> bool:
         return not self.arp_ignore
 
-    def networks(self) -> tuple[LocalNetwork, ...]:
+    def list_networks(self) -> tuple[LocalNetwork, ...]:
         return self.routes
 
-    def network_files(self) -> tuple[NetworkFile, ...]:
+    def read_network_files(self) -> tuple[NetworkFile, ...]:
         return self.files
 
     def user_exists(self, name: str) -> bool:
         return name in self.users
 
     def is_executable(self, path: str) -> bool:
-        self.asked.append(path)
+        self.lookups.append(path)
         return path in self.executables
 
     def exists(self, path: str) -> bool:
         return path in self.paths
 
     def find_unit_file(self, unit: str) -> str:
-        self.asked.append(unit)
+        self.lookups.append(unit)
         return f"{self.unit_directory}/{unit}" if unit in self.units else ""
 
     def runs_systemd(self) -> bool:
@@ -79,7 +79,7 @@ class RecordedMachine(Machine):
     def runs_outside_unit(self, script: str) -> bool:
         return script in self.started_scripts
 
-    def service_names(self) -> tuple[str, ...]:
+    def list_service_names(self) -> tuple[str, ...]:
         return self.names
 
     def runs_daemon(self) -> bool:

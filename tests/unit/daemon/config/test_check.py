@@ -25,7 +25,7 @@ Write = Callable[..., str]
 LO = "node node1 node2\nbcast lo\nauto_failback on\n"
 
 
-def run(*words: str) -> int:
+def run_check(*words: str) -> int:
     parser = argparse.ArgumentParser()
     check.add_parser(parser.add_subparsers())
     args = parser.parse_args(["check", *words])
@@ -34,14 +34,14 @@ def run(*words: str) -> int:
 
 def test_valid(directory: Write, capsys: pytest.CaptureFixture[str]) -> None:
     path = directory(LO, haresources="node1 10.0.0.9/24/lo\n")
-    assert run("--config-dir", path, "--node-name", "node1") == 0
+    assert run_check("--config-dir", path, "--node-name", "node1") == 0
     out, err = capsys.readouterr()
     assert (out, err) == (f"{path}: the configuration is valid (2 nodes, 1 group; 0 warnings)\n", "")
 
 
 def test_another_machine_only_warns(directory: Write, capsys: pytest.CaptureFixture[str]) -> None:
     path = directory("node node1 node2\nbcast nosuch0\nauto_failback on\n", haresources="node1 10.0.0.9/24/nosuch1\n")
-    assert run("--config-dir", path) == 0
+    assert run_check("--config-dir", path) == 0
     out, err = capsys.readouterr()
     assert [line.split(": ")[1] for line in err.splitlines()] == ["warning"] * 3
     assert out.endswith("3 warnings)\n")
@@ -49,13 +49,13 @@ def test_another_machine_only_warns(directory: Write, capsys: pytest.CaptureFixt
 
 def test_live_is_strict(directory: Write, capsys: pytest.CaptureFixture[str]) -> None:
     path = directory("node node1 node2\nbcast nosuch0\nauto_failback on\n")
-    assert run("--config-dir", path, "--live") == 6
+    assert run_check("--config-dir", path, "--live") == 6
     assert "interface 'nosuch0' does not exist here" in capsys.readouterr().err
 
 
 def test_errors(directory: Write, capsys: pytest.CaptureFixture[str]) -> None:
     path = directory(LO + "keepalve 2\ncrm maybe\n", "auth 2\n", "node1 10.0.0.300\n")
-    assert run("--config-dir", path, "--node-name", "node1") == 6
+    assert run_check("--config-dir", path, "--node-name", "node1") == 6
     out, err = capsys.readouterr()
     lines = err.splitlines()
     assert out == ""
@@ -69,56 +69,56 @@ def test_errors(directory: Write, capsys: pytest.CaptureFixture[str]) -> None:
 
 
 def test_missing_directory(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert run("--config-dir", str(tmp_path / "none")) == 6
+    assert run_check("--config-dir", str(tmp_path / "none")) == 6
     assert len(capsys.readouterr().err.splitlines()) == 4
 
 
 def test_authkeys_that_others_can_read(directory: Write, capsys: pytest.CaptureFixture[str]) -> None:
     path = directory(LO)
     (Path(path) / "authkeys").chmod(0o644)
-    assert run("--config-dir", path, "--node-name", "node1") == 6
+    assert run_check("--config-dir", path, "--node-name", "node1") == 6
     assert f"{path}/authkeys:1:1: error: others can read the keys (mode 0644): chmod 600" in capsys.readouterr().err
 
 
 def test_json(directory: Write, capsys: pytest.CaptureFixture[str]) -> None:
     path = directory(LO, haresources="node1 10.0.0.9/24/lo\n")
-    assert run("--config-dir", path, "--node-name", "node1", "--json") == 0
+    assert run_check("--config-dir", path, "--node-name", "node1", "--json") == 0
     good = json.loads(capsys.readouterr().out)
     assert (good["ok"], good["errors"], good["warnings"], good["diagnostics"]) == (True, 0, 0, [])
     assert (good["schema_version"], good["config_dir"]) == (1, path)
     assert (len(good["configuration_hash"]), len(good["cluster_hash"])) == (64, 64)
 
     (Path(path) / "haresources").write_text("nod1 10.0.0.9/24/lo\n")
-    assert run("--config-dir", path, "--node-name", "node1", "--json") == 6
+    assert run_check("--config-dir", path, "--node-name", "node1", "--json") == 6
     out, err = capsys.readouterr()
     bad = json.loads(out)
     assert (bad["ok"], bad["configuration_hash"]) == (False, None)
-    (found,) = bad["diagnostics"]
-    assert (found["file"], found["line"], found["column"]) == (f"{path}/haresources", 1, 1)
-    assert (found["severity"], found["word"], found["nearest"]) == ("error", "nod1", "node1")
+    (diagnostic,) = bad["diagnostics"]
+    assert (diagnostic["file"], diagnostic["line"], diagnostic["column"]) == (f"{path}/haresources", 1, 1)
+    assert (diagnostic["severity"], diagnostic["word"], diagnostic["nearest"]) == ("error", "nod1", "node1")
     assert err.startswith(f"{path}/haresources:1:1: error: ")
 
 
 def test_terminal_without_utf_8(directory: Write, monkeypatch: pytest.MonkeyPatch) -> None:
     raw = io.BytesIO()
     monkeypatch.setattr(sys, "stderr", io.TextIOWrapper(raw, encoding="ascii", write_through=True))
-    assert run("--config-dir", directory(LO + "关键字 2\n"), "--node-name", "node1") == 6
+    assert run_check("--config-dir", directory(LO + "关键字 2\n"), "--node-name", "node1") == 6
     assert b"\\u5173" in raw.getvalue()
 
 
 def test_secrets_stay_out_of_every_stream(directory: Write, capsys: pytest.CaptureFixture[str]) -> None:
     path = directory(LO, "auth 1\n1 Tr0ub4dor sha1\n2 sha1 Tr0ub4dor extra\n")
-    assert run("--config-dir", path, "--json") == 6
+    assert run_check("--config-dir", path, "--json") == 6
     assert "Tr0ub4dor" not in "".join(capsys.readouterr())
 
 
 def test_this_machine() -> None:
     machine = ThisMachine()
-    assert "lo" in machine.interfaces()
-    assert machine.own_name("lo") == "lo"
-    assert machine.own_name("no-such-device-9") == ""
-    found = {(address.ip, address.label) for address in machine.addresses()}
-    assert ("127.0.0.1", "lo") in found
+    assert "lo" in machine.list_interfaces()
+    assert machine.get_primary_name("lo") == "lo"
+    assert machine.get_primary_name("no-such-device-9") == ""
+    addresses = {(address.ip, address.label) for address in machine.list_addresses()}
+    assert ("127.0.0.1", "lo") in addresses
     assert machine.is_hidden("lo")
     assert not machine.is_hidden("no-such-device-9")
     assert machine.user_exists("root")
@@ -127,30 +127,30 @@ def test_this_machine() -> None:
     assert not machine.is_executable("/etc")
     assert not machine.is_executable("/no\0such")
     assert not machine.has_unit("no-such-unit-9.service")
-    assert all("/" in network.network and network.device for network in machine.networks())
-    assert machine.service_names() is not None
+    assert all("/" in network.network and network.device for network in machine.list_networks())
+    assert machine.list_service_names() is not None
 
 
 def test_the_machine_is_asked_once_however_many_addresses_there_are(
     directory: Write, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Each question reads every address and route, of which there are as many after a crash."""
-    asked: list[str] = []
+    calls: list[str] = []
 
     def watch(name: str) -> None:
         real = getattr(this_machine, name)
 
-        def watched(*words: str) -> Any:
-            asked.append(f"{name} {words}")
+        def record_call(*words: str) -> Any:
+            calls.append(f"{name} {words}")
             return real(*words)
 
-        monkeypatch.setattr(this_machine, name, watched)
+        monkeypatch.setattr(this_machine, name, record_call)
 
-    for name in ("_rows", "_ipv4_addresses", "_runs_daemon"):
+    for name in ("_read_table", "_read_ipv4_addresses", "_runs_daemon"):
         watch(name)
     lines = "".join(f"node1 IPaddr::10.9.0.{number}/24/lo\n" for number in range(1, 51))
     loaded = load_directory(directory(haresources=lines), "node1")
     assert len(loaded.groups) == 50
     check_live(loaded, ThisMachine(), "/nonexistent")
-    assert asked
-    assert len(asked) == len(set(asked))
+    assert calls
+    assert len(calls) == len(set(calls))

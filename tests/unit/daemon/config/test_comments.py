@@ -13,24 +13,24 @@ from daemon.config.model import Settings
 BASE = "node a b\nbcast eth0\nauto_failback on\n"
 
 
-def good(line: str) -> Settings:
+def parse_valid(line: str) -> Settings:
     result = parse(BASE + line + "\n")
     assert result.settings is not None, [str(item) for item in result.diagnostics]
     return result.settings
 
 
-def errors(line: str) -> list[Diagnostic]:
+def list_errors(line: str) -> list[Diagnostic]:
     return [item for item in parse(BASE + line).diagnostics if item.severity is Severity.ERROR]
 
 
-def warnings(line: str) -> list[Diagnostic]:
+def list_warnings(line: str) -> list[Diagnostic]:
     return [item for item in parse(BASE + line).diagnostics if item.severity is Severity.WARNING]
 
 
-def only_error(line: str) -> Diagnostic:
-    (found,) = errors(line)
-    assert found.line == 4
-    return found
+def get_only_error(line: str) -> Diagnostic:
+    (diagnostic,) = list_errors(line)
+    assert diagnostic.line == 4
+    return diagnostic
 
 
 def test_comments_and_line_ends() -> None:
@@ -53,37 +53,37 @@ def test_comments_and_line_ends() -> None:
     ],
 )
 def test_pasted_comment(line: str, column: int) -> None:
-    assert errors(line) == []
-    (found,) = [item for item in warnings(line) if "taken as a comment" in item.message]
-    assert (found.column, found.nearest) == (column, "#")
-    assert "which the C daemon would not do" in found.message
-    assert good(line) == good(line[: column - 1])
+    assert list_errors(line) == []
+    (diagnostic,) = [item for item in list_warnings(line) if "taken as a comment" in item.message]
+    assert (diagnostic.column, diagnostic.nearest) == (column, "#")
+    assert "which the C daemon would not do" in diagnostic.message
+    assert parse_valid(line) == parse_valid(line[: column - 1])
 
 
 def test_pasted_comment_instead_of_a_value() -> None:
-    assert [("has no value" in item.message, item.column) for item in warnings("keepalive //2")] == [
+    assert [("has no value" in item.message, item.column) for item in list_warnings("keepalive //2")] == [
         (True, 1),
         (False, 11),
     ]
-    assert good("keepalive //2").keepalive_ms == good("").keepalive_ms
+    assert parse_valid("keepalive //2").keepalive_ms == parse_valid("").keepalive_ms
 
 
 @pytest.mark.parametrize(
-    ("line", "column", "says"),
+    ("line", "column", "expected"),
     [
         ("respawn root /bin/true //说明", 24, "'//' does not start a comment"),
         ("// keepalive 1", 1, "'//' does not start a comment"),
         ("node c,//两个节点", 8, "a comment starts with '#'"),
     ],
 )
-def test_two_slashes_that_start_no_comment(line: str, column: int, says: str) -> None:
-    found = only_error(line)
-    assert found.column == column
-    assert says in found.message
+def test_two_slashes_that_start_no_comment(line: str, column: int, expected: str) -> None:
+    diagnostic = get_only_error(line)
+    assert diagnostic.column == column
+    assert expected in diagnostic.message
 
 
 def test_path_may_begin_with_two_slashes() -> None:
-    assert good("logfile //var/log/ha").logging.logfile == "//var/log/ha"
+    assert parse_valid("logfile //var/log/ha").logging.logfile == "//var/log/ha"
 
 
 @pytest.mark.parametrize(
@@ -95,5 +95,5 @@ def test_path_may_begin_with_two_slashes() -> None:
     ],
 )
 def test_lookalikes(line: str, column: int, name: str) -> None:
-    found = only_error(line)
-    assert (found.column, name in found.message) == (column, True)
+    diagnostic = get_only_error(line)
+    assert (diagnostic.column, name in diagnostic.message) == (column, True)

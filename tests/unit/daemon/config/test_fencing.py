@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from daemon.config.fingerprint import configuration_hash
+from daemon.config.fingerprint import hash_configuration
 from daemon.config.live import check_live
 from daemon.config.load import LoadResult, load_directory
 from daemon.config.model import FenceDevice
@@ -23,7 +23,7 @@ def load(directory: Write, lines: str, node: str = "node1") -> LoadResult:
     return load_directory(directory(BASE + lines), node)
 
 
-def messages(result: LoadResult) -> list[str]:
+def list_messages(result: LoadResult) -> list[str]:
     return [item.message for item in result.diagnostics]
 
 
@@ -46,7 +46,7 @@ def test_both_forms_and_both_kinds(directory: Write, tmp_path: Path) -> None:
         FenceDevice("fence_x", "*", "", ("plug=1", "a=b")),
         FenceDevice("baytech", "node2", "", ("10.0.0.3  mylogin pass",)),
     )
-    assert len(result.configuration.settings.fences_of("node1")) == 3
+    assert len(result.configuration.settings.list_usable_fences("node1")) == 3
     assert "mylogin" not in repr(result.configuration)
 
 
@@ -57,12 +57,12 @@ def test_parameters_are_in_no_text_that_scripts_get_and_in_no_digest(directory: 
     assert first is not None
     assert second is not None
     assert first != second  # so that a reload takes it
-    assert configuration_hash(first) == configuration_hash(second)
+    assert hash_configuration(first) == hash_configuration(second)
     assert "one-secret" not in str(first.settings.parameters)
 
 
 @pytest.mark.parametrize(
-    ("line", "says"),
+    ("line", "expected"),
     [
         ("stonith baytech", "needs a type and the path"),
         ("stonith baytech conf", "needs a type and the path"),
@@ -73,28 +73,28 @@ def test_parameters_are_in_no_text_that_scripts_get_and_in_no_digest(directory: 
         ("stonith_host * fence_x hostlist=node2 a=s3cret", "node1 has no device that fences 'node3'"),
     ],
 )
-def test_errors(directory: Write, line: str, says: str) -> None:
+def test_errors(directory: Write, line: str, expected: str) -> None:
     result = load(directory, line + "\n")
     assert result.configuration is None
-    assert says in result.errors()[0].message
+    assert expected in result.errors()[0].message
     assert result.errors()[0].line == 4
     assert "s3cret" not in str([item.as_dict() for item in result.diagnostics])
 
 
-def test_what_others_can_read_is_said(directory: Write, tmp_path: Path) -> None:
+def test_a_file_that_others_can_read_is_reported(directory: Write, tmp_path: Path) -> None:
     path = tmp_path / "device"
     path.write_text("node2 node3\n")
     path.chmod(0o644)
-    assert "chmod 600" in messages(load(directory, f"stonith null {path}\n"))[0]
+    assert "chmod 600" in list_messages(load(directory, f"stonith null {path}\n"))[0]
     written = directory(BASE + "stonith_host * null node2 node3\n")
     (tmp_path / "ha.cf").chmod(0o644)
-    assert "stonith null FILE" in messages(load_directory(written, "node1"))[0]
+    assert "stonith null FILE" in list_messages(load_directory(written, "node1"))[0]
 
 
 def test_what_is_not_installed(directory: Write, machine: Any) -> None:
     result = load(directory, "stonith_host * fence_x a=b\nstonith_host * null node2\n")
-    found = [item.message for item in check_live(result, machine, "/etc/ha.d").errors()]
-    assert found == [
+    errors = [item.message for item in check_live(result, machine, "/etc/ha.d").errors()]
+    assert errors == [
         "/usr/sbin/fence_x is not installed. It comes with the package fence-agents",
         "/usr/sbin/stonith is not installed. It comes with the package cluster-glue",
     ]

@@ -18,27 +18,27 @@ def parse(text: str, **options: object) -> HaCf:
     return parse_ha_cf(text, **options)  # type: ignore[arg-type]
 
 
-def good(line: str) -> Settings:
+def parse_valid(line: str) -> Settings:
     result = parse(BASE + line + "\n")
     assert result.settings is not None, [str(item) for item in result.diagnostics]
     return result.settings
 
 
-def errors(text: str) -> list[Diagnostic]:
+def list_errors(text: str) -> list[Diagnostic]:
     return [item for item in parse(text).diagnostics if item.severity is Severity.ERROR]
 
 
-def warnings(text: str) -> list[Diagnostic]:
+def list_warnings(text: str) -> list[Diagnostic]:
     return [item for item in parse(text).diagnostics if item.severity is Severity.WARNING]
 
 
-def only_error(line: str) -> Diagnostic:
+def get_only_error(line: str) -> Diagnostic:
     result = parse(BASE + line + "\n")
-    found = [item for item in result.diagnostics if item.severity is Severity.ERROR]
-    assert len(found) == 1, [str(item) for item in result.diagnostics]
+    diagnostics = [item for item in result.diagnostics if item.severity is Severity.ERROR]
+    assert len(diagnostics) == 1, [str(item) for item in result.diagnostics]
     assert result.settings is None
-    assert found[0].line == 4
-    return found[0]
+    assert diagnostics[0].line == 4
+    return diagnostics[0]
 
 
 def test_base_is_silent() -> None:
@@ -94,7 +94,7 @@ def test_base_is_silent() -> None:
     ],
 )
 def test_option_value(line: str, attribute: str, value: object) -> None:
-    assert getattr(good(line), attribute) == value
+    assert getattr(parse_valid(line), attribute) == value
 
 
 @pytest.mark.parametrize(
@@ -110,11 +110,11 @@ def test_option_value(line: str, attribute: str, value: object) -> None:
     ],
 )
 def test_logging_value(line: str, attribute: str, value: object) -> None:
-    assert getattr(good(line).logging, attribute) == value
+    assert getattr(parse_valid(line).logging, attribute) == value
 
 
 @pytest.mark.parametrize(
-    ("line", "column", "word", "nearest", "says"),
+    ("line", "column", "word", "nearest", "expected"),
     [
         ("keepalve 2", 1, "keepalve", "keepalive", "unknown directive"),
         ("KeepAlive 2", 1, "KeepAlive", "keepalive", "unknown directive"),
@@ -194,18 +194,18 @@ def test_logging_value(line: str, attribute: str, value: object) -> None:
         ("baud 9600\nbaud 9600", 1, "baud", None, "only once"),
     ],
 )
-def test_error(line: str, column: int, word: str, nearest: str | None, says: str) -> None:
+def test_error(line: str, column: int, word: str, nearest: str | None, expected: str) -> None:
     result = parse(BASE + line + "\n")
-    found = [item for item in result.diagnostics if item.severity is Severity.ERROR]
-    assert len(found) == 1, [str(item) for item in result.diagnostics]
+    diagnostics = [item for item in result.diagnostics if item.severity is Severity.ERROR]
+    assert len(diagnostics) == 1, [str(item) for item in result.diagnostics]
     assert result.settings is None
-    assert (found[0].line, found[0].column) == (4 + line.count("\n"), column)
-    assert (found[0].word, found[0].nearest) == (word, nearest)
-    assert says in found[0].message
+    assert (diagnostics[0].line, diagnostics[0].column) == (4 + line.count("\n"), column)
+    assert (diagnostics[0].word, diagnostics[0].nearest) == (word, nearest)
+    assert expected in diagnostics[0].message
 
 
 @pytest.mark.parametrize("name", [n for n, d in DIRECTIVES.items() if d.effect is Effect.NONE])
-def test_without_effect_is_accepted_and_said(name: str) -> None:
+def test_a_directive_without_effect_is_accepted_with_a_warning(name: str) -> None:
     values = {"time": "5", "integer": "9600", "boolean": "on", "KiB": "100"}
     line = f"{name} {values.get(DIRECTIVES[name].type, 'word')}\n"
     result = parse(BASE + line)
@@ -225,7 +225,7 @@ def test_without_value_is_ignored_with_a_warning(name: str) -> None:
 
 @pytest.mark.parametrize("name", [n for n, d in DIRECTIVES.items() if d.effect is Effect.REFUSED])
 def test_refused_says_what_would_be_missing(name: str) -> None:
-    assert "is not implemented. " in only_error(f"{name} something").message
+    assert "is not implemented. " in get_only_error(f"{name} something").message
 
 
 @pytest.mark.parametrize("line", ["autojoin none", "crm off", "pacemaker no", "crm false"])
@@ -238,13 +238,13 @@ def test_value_that_describes_this_daemon_is_silent(line: str) -> None:
     [("3", 12000), ("5.9", 12000), ("6", 12000), ("8", 16000), ("10", 20000), ("10.001", 10001)],
 )
 def test_default_of_initdead(deadtime: str, initdead: int) -> None:
-    settings = good(f"deadtime {deadtime}")
+    settings = parse_valid(f"deadtime {deadtime}")
     assert settings.initdead_ms == initdead
     assert settings.parameters["initdead"] == f"{initdead}ms"
 
 
 def test_derived_defaults() -> None:
-    settings = good("deadtime 8")
+    settings = parse_valid("deadtime 8")
     assert (settings.warntime_ms, settings.deadping_ms) == (4000, 8000)
     assert settings.parameters["warntime"] == "4000ms"
     assert settings.parameters["deadtime"] == "8"
@@ -253,12 +253,12 @@ def test_derived_defaults() -> None:
 
 
 def test_deadtime_just_above_twice_keepalive() -> None:
-    assert good("keepalive 1\ndeadtime 2001ms").deadtime_ms == 2001
+    assert parse_valid("keepalive 1\ndeadtime 2001ms").deadtime_ms == 2001
 
 
 def test_a_broken_time_is_not_reported_twice() -> None:
-    found = errors(BASE + "keepalive 1s\ndeadtime 1\n")
-    assert [item.line for item in found] == [4]
+    diagnostics = list_errors(BASE + "keepalive 1s\ndeadtime 1\n")
+    assert [item.line for item in diagnostics] == [4]
 
 
 def test_warntime_above_deadtime_is_only_a_warning() -> None:
@@ -269,9 +269,9 @@ def test_warntime_above_deadtime_is_only_a_warning() -> None:
 
 
 def test_short_initdead_is_only_a_warning() -> None:
-    found = warnings(BASE + "deadtime 5\ninitdead 9\n")
-    assert [item.line for item in found] == [5]
-    assert errors(BASE + "deadtime 5\ninitdead 9\n") == []
+    diagnostics = list_warnings(BASE + "deadtime 5\ninitdead 9\n")
+    assert [item.line for item in diagnostics] == [5]
+    assert list_errors(BASE + "deadtime 5\ninitdead 9\n") == []
 
 
 def test_port_is_read_when_the_medium_is() -> None:
@@ -332,8 +332,8 @@ def test_nodes_fold_and_count_once() -> None:
 
 def test_more_nodes_than_the_protocol_allows() -> None:
     names = " ".join(f"n{number}" for number in range(101))
-    found = errors(f"node {names}\nbcast eth0\nauto_failback on\n")
-    assert [item.word for item in found] == ["n100"]
+    diagnostics = list_errors(f"node {names}\nbcast eth0\nauto_failback on\n")
+    assert [item.word for item in diagnostics] == ["n100"]
 
 
 def test_what_is_missing_is_reported_together() -> None:
@@ -349,45 +349,45 @@ def test_local_node() -> None:
     assert parse(BASE, node_name="B").settings is not None
     result = parse(BASE, node_name="slave")
     assert result.settings is None
-    (found,) = result.diagnostics
-    assert (found.line, found.column) == (1, 6)
-    assert "this machine is 'slave' (uname -n), but ha.cf names only 'a' and 'b'" in found.message
+    (diagnostic,) = result.diagnostics
+    assert (diagnostic.line, diagnostic.column) == (1, 6)
+    assert "this machine is 'slave' (uname -n), but ha.cf names only 'a' and 'b'" in diagnostic.message
     assert parse(BASE, node_name="slave", node_severity=Severity.WARNING).settings is not None
 
 
 def test_local_node_with_and_without_domain() -> None:
     text = "node node1.hoo.com node2.hoo.com\nbcast eth0\nauto_failback on\n"
-    (found,) = parse(text, node_name="node2").diagnostics
-    assert found.nearest == "node2.hoo.com"
-    (found,) = parse(BASE, node_name="b.example.org").diagnostics
-    assert found.nearest == "b"
+    (diagnostic,) = parse(text, node_name="node2").diagnostics
+    assert diagnostic.nearest == "node2.hoo.com"
+    (diagnostic,) = parse(BASE, node_name="b.example.org").diagnostics
+    assert diagnostic.nearest == "b"
 
 
 def test_ipfail_is_built_in() -> None:
-    settings = good("ping 10.0.0.1\nrespawn hacluster /usr/lib/heartbeat/ipfail")
+    settings = parse_valid("ping 10.0.0.1\nrespawn hacluster /usr/lib/heartbeat/ipfail")
     assert settings.ipfail
     assert settings.respawns == ()
     # The role writes this line, and it does what it says.
-    assert not warnings(BASE + "ping 10.0.0.1\nrespawn hacluster /usr/lib/heartbeat/ipfail\n")
+    assert not list_warnings(BASE + "ping 10.0.0.1\nrespawn hacluster /usr/lib/heartbeat/ipfail\n")
 
 
 def test_ipfail_without_ping_nodes() -> None:
-    found = warnings(BASE + "respawn hacluster /usr/lib/heartbeat/ipfail\n")
-    assert any("nothing to ask" in item.message for item in found)
+    diagnostics = list_warnings(BASE + "respawn hacluster /usr/lib/heartbeat/ipfail\n")
+    assert any("nothing to ask" in item.message for item in diagnostics)
 
 
 def test_respawn_keeps_the_command_line() -> None:
-    (client,) = good("respawn  root\t/usr/bin/tool  -a  //server/share  'x y' # and a comment").respawns
+    (client,) = parse_valid("respawn  root\t/usr/bin/tool  -a  //server/share  'x y' # and a comment").respawns
     assert (client.user, client.command) == ("root", "/usr/bin/tool  -a  //server/share  'x y'")
 
 
 def test_a_client_that_the_machine_must_not_run_without() -> None:
-    (client,) = good("failfast root /usr/bin/tool -a").respawns
+    (client,) = parse_valid("failfast root /usr/bin/tool -a").respawns
     assert (client.user, client.command, client.vital) == ("root", "/usr/bin/tool -a", True)
 
 
 def test_pings() -> None:
-    settings = good("ping 10.0.0.1 10.0.0.2\nping_group gw 10.0.0.3 10.0.0.4")
+    settings = parse_valid("ping 10.0.0.1 10.0.0.2\nping_group gw 10.0.0.3 10.0.0.4")
     assert [(ping.name, ping.members, ping.kind) for ping in settings.pings] == [
         ("10.0.0.1", ("10.0.0.1",), "ping"),
         ("10.0.0.2", ("10.0.0.2",), "ping"),
@@ -397,47 +397,48 @@ def test_pings() -> None:
 
 
 def test_repeated_ping_counts_once() -> None:
-    settings = good("ping 10.0.0.1\nping 10.0.0.1")
+    settings = parse_valid("ping 10.0.0.1\nping 10.0.0.1")
     assert len(settings.pings) == 1
 
 
 def test_host_name_is_accepted_with_a_warning() -> None:
-    (found,) = warnings(BASE + "ucast eth0 peer.example.org\n")
-    assert "looked up" in found.message
+    (diagnostic,) = list_warnings(BASE + "ucast eth0 peer.example.org\n")
+    assert "looked up" in diagnostic.message
 
 
 def test_words_after_a_medium_are_ignored_with_a_warning() -> None:
-    (found,) = warnings(BASE + "ucast eth1 192.168.0.21  修改下ip\n")
-    assert (found.line, found.column, found.word) == (4, 26, "修改下ip")
+    (diagnostic,) = list_warnings(BASE + "ucast eth1 192.168.0.21  修改下ip\n")
+    assert (diagnostic.line, diagnostic.column, diagnostic.word) == (4, 26, "修改下ip")
 
 
 def test_repeated_option_warns() -> None:
-    (found,) = warnings(BASE + "keepalive 1\nkeepalive 2\n")
-    assert (found.line, "line 4" in found.message) == (5, True)
+    (diagnostic,) = list_warnings(BASE + "keepalive 1\nkeepalive 2\n")
+    assert (diagnostic.line, "line 4" in diagnostic.message) == (5, True)
 
 
 def test_missing_failback_warns() -> None:
-    (found,) = parse("node a b\nbcast eth0\n").diagnostics
-    assert found.severity is Severity.WARNING
-    assert "'legacy'" in found.message
+    (diagnostic,) = parse("node a b\nbcast eth0\n").diagnostics
+    assert diagnostic.severity is Severity.WARNING
+    assert "'legacy'" in diagnostic.message
 
 
 def test_overlong_line() -> None:
-    assert "5119" in only_error("node " + "x" * 5120).message
-    assert "5119" in only_error("node " + "é" * 2600).message
+    assert "5119" in get_only_error("node " + "x" * 5120).message
+    assert "5119" in get_only_error("node " + "é" * 2600).message
 
 
 def test_control_characters_do_not_reach_the_terminal() -> None:
-    assert "\x1b" not in str(only_error("keep\x1b[31malive 1"))
+    assert "\x1b" not in str(get_only_error("keep\x1b[31malive 1"))
 
 
 def test_all_errors_at_once_in_order() -> None:
     text = "keepalive 1s\nnode a b\nbogus 1\nudpport x\ntipc eth0\n"
-    assert [(item.line, item.column) for item in errors(text)] == [(1, 1), (1, 11), (3, 1), (4, 9), (5, 1)]
+    assert [(item.line, item.column) for item in list_errors(text)] == [(1, 1), (1, 11), (3, 1), (4, 9), (5, 1)]
 
 
 def test_text_of_a_diagnostic() -> None:
-    assert str(only_error("keepalve 2")) == "ha.cf:4:1: error: unknown directive 'keepalve' (did you mean 'keepalive'?)"
+    error = get_only_error("keepalve 2")
+    assert str(error) == "ha.cf:4:1: error: unknown directive 'keepalve' (did you mean 'keepalive'?)"
 
 
 def test_equal_times_are_fine_where_the_rule_says_less_or_more() -> None:
@@ -445,5 +446,5 @@ def test_equal_times_are_fine_where_the_rule_says_less_or_more() -> None:
 
 
 def test_words_after_the_loop_flag_are_ignored_with_a_warning() -> None:
-    (found,) = warnings(BASE + "mcast eth1 225.0.0.1 694 1 0 text\n")
-    assert (found.line, found.column, found.word) == (4, 30, "text")
+    (diagnostic,) = list_warnings(BASE + "mcast eth1 225.0.0.1 694 1 0 text\n")
+    assert (diagnostic.line, diagnostic.column, diagnostic.word) == (4, 30, "text")

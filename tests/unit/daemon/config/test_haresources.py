@@ -12,7 +12,7 @@ from daemon.config import haresources
 from daemon.config.diagnostics import Severity
 from daemon.config.haresources import HaResources, parse_haresources
 from daemon.config.model import Address, Key, KeyRing, Method, Service
-from daemon.core.gossip import Entry, Letter, entry_text, group_ids
+from daemon.core.native.gossip import Entry, WireState, compute_group_ids, encode_entry
 from daemon.protocol.message import Message
 from daemon.wire.codec import encode
 from daemon.wire.limits import MAX_DATAGRAM
@@ -24,7 +24,7 @@ def parse(text: str) -> HaResources:
     return parse_haresources(text, NODES)
 
 
-def first(word: str) -> Address | Service:
+def parse_resource(word: str) -> Address | Service:
     result = parse(f"node1 {word}\n")
     assert not result.failed, [str(item) for item in result.diagnostics]
     return result.groups[0].resources[0]
@@ -51,7 +51,7 @@ def first(word: str) -> Address | Service:
 def test_address(  # noqa: PLR0917 - columns of the table
     word: str, ip: str, prefix: int | None, device: str | None, broadcast: str | None, agent: str
 ) -> None:
-    assert first(word) == Address(ip, prefix, device, broadcast, agent, word)
+    assert parse_resource(word) == Address(ip, prefix, device, broadcast, agent, word)
 
 
 @pytest.mark.parametrize(
@@ -69,7 +69,7 @@ def test_address(  # noqa: PLR0917 - columns of the table
     ],
 )
 def test_service(word: str, name: str, arguments: tuple[str, ...]) -> None:
-    assert first(word) == Service(name, arguments, word)
+    assert parse_resource(word) == Service(name, arguments, word)
 
 
 def test_the_lines_of_the_classic_guides() -> None:
@@ -97,23 +97,23 @@ def test_continuation_comments_case_and_crlf() -> None:
 
 def test_place_of_a_continued_word() -> None:
     result = parse("node1 10.0.0.9 \\\n  10.0.0.300\n")
-    (found,) = result.diagnostics
-    assert (found.line, found.column, found.word) == (2, 3, "10.0.0.300")
+    (diagnostic,) = result.diagnostics
+    assert (diagnostic.line, diagnostic.column, diagnostic.word) == (2, 3, "10.0.0.300")
 
 
 @pytest.mark.parametrize("text", ["node1 a \\\n", "node1 a \\", "node1 a \\\n\nnode1 b\n"])
-def test_promised_line_that_does_not_come(text: str) -> None:
-    (found,) = parse(text).diagnostics
-    assert found.severity is Severity.WARNING
-    assert (found.line, found.column) == (1, 9)
+def test_a_continuation_without_a_next_line_warns(text: str) -> None:
+    (diagnostic,) = parse(text).diagnostics
+    assert diagnostic.severity is Severity.WARNING
+    assert (diagnostic.line, diagnostic.column) == (1, 9)
 
 
 @pytest.mark.parametrize("end", ["\\ ", "\\ # comment"])
 def test_backslash_that_the_c_daemon_does_not_see(end: str) -> None:
     result = parse(f"node1 a {end}\n b\n")
     assert len(result.groups[0].resources) == 2
-    (found,) = result.diagnostics
-    assert "very last character" in found.message
+    (diagnostic,) = result.diagnostics
+    assert "very last character" in diagnostic.message
 
 
 @pytest.mark.parametrize("text", ["", "# only a comment\n", "\n\n"])
@@ -122,7 +122,7 @@ def test_empty_file_is_fine(text: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("line", "column", "word", "nearest", "says"),
+    ("line", "column", "word", "nearest", "expected"),
     [
         ("nod1 a", 1, "nod1", "node1", "bad node name"),
         ("node2 a", 1, "node2", "node2.hoo.com", "bad node name"),
@@ -155,14 +155,14 @@ def test_empty_file_is_fine(text: str) -> None:
         ("node1 a\u00a0b", 8, None, None, "no-break space"),
     ],
 )
-def test_error(line: str, column: int, word: str | None, nearest: str | None, says: str) -> None:
+def test_error(line: str, column: int, word: str | None, nearest: str | None, expected: str) -> None:
     result = parse(line + "\n")
-    found = [item for item in result.diagnostics if item.severity is Severity.ERROR]
-    assert len(found) == 1, [str(item) for item in found]
+    errors = [item for item in result.diagnostics if item.severity is Severity.ERROR]
+    assert len(errors) == 1, [str(item) for item in errors]
     assert result.failed
-    assert (found[0].line, found[0].column) == (1, column)
-    assert (found[0].word, found[0].nearest) == (word, nearest)
-    assert says in found[0].message
+    assert (errors[0].line, errors[0].column) == (1, column)
+    assert (errors[0].word, errors[0].nearest) == (word, nearest)
+    assert expected in errors[0].message
 
 
 def test_pasted_comment() -> None:
@@ -177,26 +177,26 @@ def test_pasted_comment() -> None:
 
 
 def test_group_key_is_unique() -> None:
-    (found,) = parse("node1 a b\nnode1 c\nnode2.hoo.com a\n").diagnostics
-    assert (found.line, found.column, found.word) == (3, 15, "a")
-    assert "line 1" in found.message
+    (diagnostic,) = parse("node1 a b\nnode1 c\nnode2.hoo.com a\n").diagnostics
+    assert (diagnostic.line, diagnostic.column, diagnostic.word) == (3, 15, "a")
+    assert "line 1" in diagnostic.message
 
 
 def test_one_address_in_two_groups() -> None:
-    (found,) = parse("node1 10.0.0.9\nnode2.hoo.com IPaddr::10.0.0.9/24/eth0\n").diagnostics
-    assert found.severity is Severity.ERROR
-    assert "already stands in line 1" in found.message
+    (diagnostic,) = parse("node1 10.0.0.9\nnode2.hoo.com IPaddr::10.0.0.9/24/eth0\n").diagnostics
+    assert diagnostic.severity is Severity.ERROR
+    assert "is already in line 1" in diagnostic.message
 
 
 def test_one_service_in_two_groups_warns() -> None:
-    (found,) = parse("node1 10.0.0.9 httpd\nnode1 10.0.0.10 httpd\n").diagnostics
-    assert found.severity is Severity.WARNING
+    (diagnostic,) = parse("node1 10.0.0.9 httpd\nnode1 10.0.0.10 httpd\n").diagnostics
+    assert diagnostic.severity is Severity.WARNING
 
 
 @pytest.mark.parametrize("ip", ["10.0.0.0", "10.0.0.255"])
 def test_address_of_the_network_itself_warns(ip: str) -> None:
-    (found,) = parse(f"node1 {ip}/24\n").diagnostics
-    assert found.severity is Severity.WARNING
+    (diagnostic,) = parse(f"node1 {ip}/24\n").diagnostics
+    assert diagnostic.severity is Severity.WARNING
 
 
 @pytest.mark.parametrize(
@@ -211,28 +211,30 @@ def test_address_of_the_network_itself_warns(ip: str) -> None:
         ("10.0.0.9/32", ""),
     ],
 )
-def test_an_address_that_no_host_can_have_is_doubted(word: str, words: str) -> None:
-    told = [str(diagnostic) for diagnostic in parse_haresources(f"node1 {word}\n", ("node1",)).diagnostics]
-    assert [words in text for text in told] == ([True] if words else [])
+def test_network_and_broadcast_addresses_cause_a_warning(word: str, words: str) -> None:
+    messages = [str(diagnostic) for diagnostic in parse_haresources(f"node1 {word}\n", ("node1",)).diagnostics]
+    assert [words in text for text in messages] == ([True] if words else [])
 
 
 def test_names_are_not_checked_without_nodes() -> None:
-    assert not parse_haresources("whoever a\n", ()).failed
+    assert not parse_haresources("anynode a\n", ()).failed
 
 
 def test_a_group_too_many_is_named_once(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(haresources, "MAX_GROUPS", 2)
     result = parse("".join(f"node1 10.0.0.{number}\n" for number in range(1, 6)))
-    (found,) = result.diagnostics
+    (diagnostic,) = result.diagnostics
     assert result.failed
-    assert str(found).startswith("haresources:3:1: error: more than 2 groups")
+    assert str(diagnostic).startswith("haresources:3:1: error: more than 2 groups")
 
 
-def test_what_nodes_tell_of_the_most_groups_fits_into_a_datagram() -> None:
+def test_a_status_with_the_most_groups_fits_into_a_datagram() -> None:
     """Also while all of them move, to a node with a long name."""
-    ids = group_ids(f"IPaddr::10.0.{number >> 8}.{number & 255}/16/eth0" for number in range(haresources.MAX_GROUPS))
-    letters = (Letter.OFFERED, Letter.HELD, Letter.RELEASING)
-    chance = Random(1)
-    entries = [Entry(chance.choice(letters), chance.randrange(1, 40), "n" * 60, chance.random() < 0.5) for _ in ids]
-    status = Message.of(("t", "status"), ("sg", ",".join(map(entry_text, ids.values(), entries))))
+    ids = compute_group_ids(
+        f"IPaddr::10.0.{number >> 8}.{number & 255}/16/eth0" for number in range(haresources.MAX_GROUPS)
+    )
+    states = (WireState.OFFERED, WireState.HELD, WireState.RELEASING)
+    rng = Random(1)
+    entries = [Entry(rng.choice(states), rng.randrange(1, 40), "n" * 60, rng.random() < 0.5) for _ in ids]
+    status = Message.of(("t", "status"), ("sg", ",".join(map(encode_entry, ids.values(), entries))))
     assert len(encode(status, KeyRing(1, (Key(1, Method.SHA1, b"key"),)))) < MAX_DATAGRAM - 2000

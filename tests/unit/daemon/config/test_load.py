@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from daemon.config.fingerprint import cluster_hash, configuration_hash
-from daemon.config.load import LoadResult, load_directory, local_node_name
+from daemon.config.fingerprint import hash_cluster_settings, hash_configuration
+from daemon.config.load import LoadResult, load_directory, read_node_name
 from daemon.config.model import Configuration, Ucast
 
 Write = Callable[..., str]
@@ -20,7 +20,7 @@ def load(path: str, node_name: str | None = None) -> LoadResult:
     return load_directory(path, node_name, lambda name: None)
 
 
-def valid(path: str) -> Configuration:
+def load_valid(path: str) -> Configuration:
     result = load(path)
     assert result.configuration is not None, [str(item) for item in result.diagnostics]
     return result.configuration
@@ -37,24 +37,24 @@ def test_valid(directory: Write) -> None:
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16-le", "utf-16-be"])
 def test_whatever_an_editor_calls_unicode_is_read(directory: Write, encoding: str, mark: str) -> None:
     path = directory()
-    expected = valid(path)
+    expected = load_valid(path)
     for name in ("ha.cf", "authkeys", "haresources"):
         file = Path(path) / name
         file.write_bytes((mark + file.read_text().replace("\n", "\r\n")).encode(encoding))
-    assert valid(path) == expected
+    assert load_valid(path) == expected
 
 
 def test_port_comes_from_the_service_list(directory: Write) -> None:
-    asked = []
+    lookups = []
 
     def services(name: str) -> int:
-        asked.append(name)
+        lookups.append(name)
         return 7000
 
     result = load_directory(directory(), None, services)
     assert result.configuration is not None
     assert result.configuration.settings.media == (Ucast("eth0", "10.0.0.2", 7000),)
-    assert asked == ["ha-cluster"]
+    assert lookups == ["ha-cluster"]
 
 
 def test_errors_of_all_files_at_once_in_order(directory: Write) -> None:
@@ -62,8 +62,8 @@ def test_errors_of_all_files_at_once_in_order(directory: Write) -> None:
     (Path(path) / "authkeys").chmod(0o644)
     result = load(path, "other")
     assert result.configuration is None
-    where = [(Path(item.file).name, item.line, item.column) for item in result.errors()]
-    assert where == [
+    positions = [(Path(item.file).name, item.line, item.column) for item in result.errors()]
+    assert positions == [
         ("ha.cf", 1, 11),
         ("ha.cf", 2, 6),
         ("ha.cf", 4, 1),
@@ -112,33 +112,33 @@ def test_byte_order_mark(directory: Write) -> None:
 @pytest.mark.parametrize("line", ["ucast eth0 10.0.0.9", "bcast eth0\nping 10.0.0.9"])
 def test_vip_that_is_a_fixed_address_in_ha_cf(directory: Write, line: str) -> None:
     result = load(directory(f"node node1 node2\n{line}\nauto_failback on\n"))
-    (found,) = result.diagnostics
-    assert (Path(found.file).name, found.line, found.column) == ("haresources", 1, 7)
+    (diagnostic,) = result.diagnostics
+    assert (Path(diagnostic.file).name, diagnostic.line, diagnostic.column) == ("haresources", 1, 7)
 
 
 def test_sha256_towards_c_daemons(directory: Write) -> None:
     ha_cf = "node node1 node2\nbcast eth0\nauto_failback on\ndialect classic\n"
-    (found,) = load(directory(ha_cf, "auth 1\n1 sha256 ee869d3d86e1556f\n")).diagnostics
-    assert (Path(found.file).name, found.nearest) == ("authkeys", "sha1")
+    (diagnostic,) = load(directory(ha_cf, "auth 1\n1 sha256 ee869d3d86e1556f\n")).diagnostics
+    assert (Path(diagnostic.file).name, diagnostic.nearest) == ("authkeys", "sha1")
 
 
 def test_nodeinfo_replaces_the_host_name(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    assert local_node_name(str(tmp_path)) != "wanted"
+    assert read_node_name(str(tmp_path)) != "wanted"
     (tmp_path / "nodeinfo").write_text("Wanted\nother\n")
-    assert local_node_name(str(tmp_path)) == "wanted"
+    assert read_node_name(str(tmp_path)) == "wanted"
 
 
 def test_hash_ignores_spelling_and_secrets(directory: Write) -> None:
-    first = valid(directory())
-    second = valid(
+    first = load_valid(directory())
+    second = load_valid(
         directory(
             "# comment\nauto_failback yes\nudpport 694\nnode Node1,node2\nkeepalive 1000ms\nucast eth0 10.0.0.2\n",
             "auth 1\n1 sha1 another-secret-key\n",
         )
     )
-    assert configuration_hash(first) == configuration_hash(second)
-    assert cluster_hash(first) == cluster_hash(second)
-    assert len(configuration_hash(first)) == 64
+    assert hash_configuration(first) == hash_configuration(second)
+    assert hash_cluster_settings(first) == hash_cluster_settings(second)
+    assert len(hash_configuration(first)) == 64
 
 
 @pytest.mark.parametrize(
@@ -160,24 +160,24 @@ def test_hash_ignores_spelling_and_secrets(directory: Write) -> None:
 )
 def test_hashes_notice(directory: Write, name: str, old: str, new: str) -> None:
     path = directory()
-    before = valid(path)
+    before = load_valid(path)
     file = Path(path) / name
     changed = file.read_text().replace(old, new)
     assert changed != file.read_text()
     file.write_text(changed)
-    after = valid(path)
-    assert configuration_hash(before) != configuration_hash(after)
-    assert cluster_hash(before) != cluster_hash(after)
+    after = load_valid(path)
+    assert hash_configuration(before) != hash_configuration(after)
+    assert hash_cluster_settings(before) != hash_cluster_settings(after)
 
 
 def test_cluster_hash_leaves_each_node_its_links(directory: Write) -> None:
-    one = valid(directory("node node1 node2\nucast eth0 10.0.0.2\nauto_failback on\nlogfile /a\n"))
-    two = valid(directory("node node2 node1\nucast ens3 10.0.0.1\nauto_failback on\nrtprio 5\n"))
-    assert configuration_hash(one) != configuration_hash(two)
-    assert cluster_hash(one) == cluster_hash(two)
+    first = load_valid(directory("node node1 node2\nucast eth0 10.0.0.2\nauto_failback on\nlogfile /a\n"))
+    second = load_valid(directory("node node2 node1\nucast ens3 10.0.0.1\nauto_failback on\nrtprio 5\n"))
+    assert hash_configuration(first) != hash_configuration(second)
+    assert hash_cluster_settings(first) == hash_cluster_settings(second)
 
 
 def test_hash_leaves_out_a_key_that_a_later_line_replaces(directory: Write) -> None:
-    one = valid(directory(authkeys="auth 1\n1 sha1 ee869d3d86e1556f\n"))
-    two = valid(directory(authkeys="auth 1\n1 md5 ee869d3d86e1556f\n1 sha1 ee869d3d86e1556f\n"))
-    assert configuration_hash(one) == configuration_hash(two)
+    first = load_valid(directory(authkeys="auth 1\n1 sha1 ee869d3d86e1556f\n"))
+    second = load_valid(directory(authkeys="auth 1\n1 md5 ee869d3d86e1556f\n1 sha1 ee869d3d86e1556f\n"))
+    assert hash_configuration(first) == hash_configuration(second)

@@ -14,9 +14,9 @@ from daemon.config.diagnostics import Diagnostic
 from daemon.config.directives import DIRECTIVES
 from daemon.config.ha_cf import parse_ha_cf
 from daemon.config.haresources import parse_haresources
-from daemon.config.staticnet import scan
+from daemon.config.staticnet import find_static_addresses
 from daemon.config.text import decode
-from daemon.config.values import Invalid, time_ms
+from daemon.config.values import Invalid, parse_time_ms
 
 WORDS = st.sampled_from([
     *DIRECTIVES, "eth0", "10.0.0.1", "10.0.0.9/24/eth0", "1s", "200ms", "2", "0", "on", "legacy", "node1", "#", "//x",
@@ -29,10 +29,10 @@ TEXTS = st.lists(LINES, max_size=10).flatmap(
 )
 
 
-def check(diagnostics: Sequence[Diagnostic], text: str) -> None:
+def check_positions(diagnostics: Sequence[Diagnostic], text: str) -> None:
     lines = text.split("\n")
-    places = [(item.line, item.column) for item in diagnostics]
-    assert places == sorted(places)
+    positions = [(item.line, item.column) for item in diagnostics]
+    assert positions == sorted(positions)
     for item in diagnostics:
         assert str(item).isprintable()
         line = lines[item.line - 1]
@@ -45,7 +45,7 @@ def check(diagnostics: Sequence[Diagnostic], text: str) -> None:
 @given(TEXTS)
 def test_ha_cf(text: str) -> None:
     result = parse_ha_cf(text, node_name="node1")
-    check(result.diagnostics, text)
+    check_positions(result.diagnostics, text)
     assert (result.settings is None) == any(item.severity.value == "error" for item in result.diagnostics)
 
 
@@ -53,7 +53,7 @@ def test_ha_cf(text: str) -> None:
 @given(TEXTS)
 def test_authkeys(text: str) -> None:
     result = parse_authkeys(text)
-    check(result.diagnostics, text)
+    check_positions(result.diagnostics, text)
     if result.keyring is not None:
         assert result.keyring.signing_key().id == result.keyring.active
 
@@ -62,11 +62,11 @@ def test_authkeys(text: str) -> None:
 @given(TEXTS, st.sampled_from([(), ("node1",), ("node1", "node2.hoo.com")]))
 def test_haresources(text: str, nodes: tuple[str, ...]) -> None:
     result = parse_haresources(text, nodes)
-    check(result.diagnostics, text)
+    check_positions(result.diagnostics, text)
     for group in result.groups:
         assert group.resources
         for resource in group.resources:
-            assert ("resource", group.key, resource.text) in result.places
+            assert ("resource", group.key, resource.text) in result.positions
 
 
 @settings(max_examples=200, deadline=None)
@@ -76,18 +76,18 @@ def test_any_bytes(data: bytes) -> None:
     parse_ha_cf(text)
     parse_authkeys(text)
     parse_haresources(text, ())
-    scan("/etc/netplan/x.yaml", text)
+    find_static_addresses("/etc/netplan/x.yaml", text)
 
 
 @given(st.integers(0, 10**6), st.integers(0, 999))
 def test_times_are_exact(seconds: int, thousandths: int) -> None:
-    assert time_ms(f"{seconds}.{thousandths:03d}") == seconds * 1000 + thousandths
-    assert time_ms(f"{seconds * 1000 + thousandths}ms") == seconds * 1000 + thousandths
+    assert parse_time_ms(f"{seconds}.{thousandths:03d}") == seconds * 1000 + thousandths
+    assert parse_time_ms(f"{seconds * 1000 + thousandths}ms") == seconds * 1000 + thousandths
 
 
 @given(st.text(max_size=12))
 def test_a_time_is_a_time_or_invalid(text: str) -> None:
     try:
-        assert time_ms(text) >= 0
+        assert parse_time_ms(text) >= 0
     except Invalid as problem:
         assert problem.message  # noqa: PT017 - both outcomes are right, a third is not

@@ -28,8 +28,8 @@ ping_group
 
 
 def test_page_is_current() -> None:
-    current = (DOCS / "configuration.md").read_text(encoding="utf-8")
-    assert current == render(), f"from plugins/module_utils: {COMMAND} > ../../docs/configuration.md"
+    current = (DOCS / "daemon/configuration.md").read_text(encoding="utf-8")
+    assert current == render(), f"from plugins/module_utils: {COMMAND} > ../../docs/daemon/configuration.md"
 
 
 @pytest.mark.parametrize("name", KNOWN)
@@ -43,8 +43,8 @@ def test_every_directive_is_on_the_page(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", [name for name, item in DIRECTIVES.items() if item.effect is not Effect.FULL])
-def test_what_is_different_is_said(name: str) -> None:
-    assert DIRECTIVES[name].here or name == "dialect"
+def test_each_difference_has_a_remark(name: str) -> None:
+    assert DIRECTIVES[name].remark or name == "dialect"
 
 
 @pytest.mark.parametrize(
@@ -58,13 +58,13 @@ def test_defaults_pass_their_own_checker(name: str) -> None:
 
 def test_defaults_of_the_table_are_those_of_the_settings() -> None:
     base = "node a b\nbcast eth0\n"
-    given = [
+    lines = [
         f"{name} {item.default}\n"
         for name, item in DIRECTIVES.items()
         if item.kind is Kind.OPTION and item.default and " " not in item.default and item.default != "deadtime"
     ]
-    assert len(given) > 20
-    implied, spelled = parse_ha_cf(base).draft, parse_ha_cf(base + "".join(given)).draft
+    assert len(lines) > 20
+    implied, spelled = parse_ha_cf(base).draft, parse_ha_cf(base + "".join(lines)).draft
     implied.parameters.clear()
     spelled.parameters.clear()
     assert implied == spelled

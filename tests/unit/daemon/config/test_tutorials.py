@@ -29,14 +29,14 @@ def tutorial(tmp_path: Path, request: pytest.FixtureRequest) -> Path:
     return copy
 
 
-def configuration(result: LoadResult) -> Configuration:
+def get_configuration(result: LoadResult) -> Configuration:
     assert result.configuration is not None, [str(item) for item in result.diagnostics]
     return result.configuration
 
 
 @pytest.mark.parametrize("tutorial", ["master"], indirect=True)
 def test_two_nodes_with_ucast_and_ipfail(tutorial: Path) -> None:
-    settings = configuration(load(tutorial, "master")).settings
+    settings = get_configuration(load(tutorial, "master")).settings
     assert settings.nodes == ("master", "slave")
     assert settings.media == (Ucast("eth0", "192.168.0.22", 694),)
     times = (settings.keepalive_ms, settings.deadtime_ms, settings.warntime_ms, settings.initdead_ms)
@@ -59,12 +59,12 @@ def test_slave_whose_node_names_differ(tutorial: Path) -> None:
 
 @pytest.mark.parametrize("tutorial", ["slave"], indirect=True)
 def test_slave_note_after_the_address_is_no_error(tutorial: Path) -> None:
-    assert configuration(load(tutorial, "lizheng")).settings.media == (Ucast("eth0", "192.168.0.21", 694),)
+    assert get_configuration(load(tutorial, "lizheng")).settings.media == (Ucast("eth0", "192.168.0.21", 694),)
 
 
 @pytest.mark.parametrize("tutorial", ["fqdn"], indirect=True)
 def test_full_names_multicast_and_a_warntime_above_deadtime(tutorial: Path) -> None:
-    loaded = configuration(load(tutorial, "node2.hoo.com"))
+    loaded = get_configuration(load(tutorial, "node2.hoo.com"))
     assert loaded.settings.media == (Mcast("eth0", "225.16.1.1", 694, 1, False),)
     assert (loaded.settings.deadtime_ms, loaded.settings.warntime_ms) == (8000, 10000)
     assert loaded.settings.initdead_ms == 16000
@@ -75,11 +75,11 @@ def test_full_names_multicast_and_a_warntime_above_deadtime(tutorial: Path) -> N
 @pytest.mark.parametrize("tutorial", ["annotated"], indirect=True)
 def test_comments_with_two_slashes_work_as_typed(tutorial: Path) -> None:
     result = load(tutorial, "node1.hoo.com")
-    loaded = configuration(result)
+    loaded = get_configuration(result)
     plain = tutorial.parent / "plain"
     shutil.copytree(FIXTURES / "fqdn", plain)
     (plain / "authkeys").chmod(0o600)
-    expected = configuration(load(plain, "node1.hoo.com"))
+    expected = get_configuration(load(plain, "node1.hoo.com"))
     without = {"parameters": {}}
     assert dataclasses.replace(loaded.settings, **without) == dataclasses.replace(expected.settings, **without)
     assert (loaded.keyring, loaded.groups) == (expected.keyring, expected.groups)

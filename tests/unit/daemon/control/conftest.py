@@ -10,27 +10,27 @@ from typing import Any, Callable
 
 import pytest
 
-from daemon.config.fingerprint import cluster_hash, configuration_hash
-from daemon.control.report import HostFacts, report
-from daemon.control.telemetry import Observation
+from daemon.config.fingerprint import hash_cluster_settings, hash_configuration
+from daemon.control.report import HostFacts, build_report
+from daemon.control.telemetry import Telemetry
 from daemon.host.loop import Lateness
 from daemon.protocol.effects import Level
-from daemon.protocol.reasons import sentence
-from daemon.simulator.samples import sample
+from daemon.protocol.reasons import format_reason
+from daemon.simulator.samples import build_sample
 from daemon.simulator.world import World
 
 SECOND = 1_000_000_000
 
 
 class QuietLog:
-    """A log that only tells its listener."""
+    """A log that only calls its listener."""
 
     listener: Callable[..., None]
 
     def emit(self, level: Level, code: str, facts: dict[str, str]) -> None:
-        self.listener(level, code, facts, sentence(code, facts))
+        self.listener(level, code, facts, format_reason(code, facts))
 
-    seldom = emit
+    emit_throttled = emit
 
 
 class StillLoop:
@@ -51,7 +51,7 @@ def numbers() -> dict[str, Any]:
 
 def after_a_takeover() -> dict[str, Any]:
     """n2 of two nodes with two ping nodes, after n1 lost its power."""
-    world = World(sample(pings=("gw", "dns")), random.Random(1), wire=True)
+    world = World(build_sample(pings=("gw", "dns")), random.Random(1), wire=True)
     for name in ("n1", "n2"):
         world.boot(name)
     world.run_until(10 * SECOND)
@@ -59,9 +59,9 @@ def after_a_takeover() -> dict[str, Any]:
     world.run_until(20 * SECOND)
     machine = world.machines["n2"]
     assert machine.node is not None
-    station: Any = machine.courier._station  # type: ignore[union-attr]
+    endpoint: Any = machine.transport._endpoint  # type: ignore[union-attr]
     log = QuietLog()
-    observation = Observation("n2", StillLoop(), None, log)  # type: ignore[arg-type]
+    telemetry = Telemetry("n2", StillLoop(), None, log)  # type: ignore[arg-type]
     log.emit(Level.NOTICE, "addresses-up", {"group": "10.0.0.9", "add_us": "70", "garp_us": "20"})
     log.emit(Level.WARNING, "peer-dead", {"peer": "n1", "silent_ms": "1012", "dead_ms": "1000"})
     log.emit(Level.NOTICE, "peer-silent", {"group": "10.0.0.9", "peer": "n1"})
@@ -72,12 +72,12 @@ def after_a_takeover() -> dict[str, Any]:
     host = HostFacts(
         pid=1,
         generation=2,
-        configuration_hash=configuration_hash(world.configuration),
-        cluster_hash=cluster_hash(world.configuration),
+        configuration_hash=hash_configuration(world.configuration),
+        cluster_hash=hash_cluster_settings(world.configuration),
         warnings=["a warning"],
         addresses={},
         counters={
-            "wire": station.counters(),
+            "wire": endpoint.counters(),
             "log_dropped": 0,
             "worker_restarts": 0,
             "links": {},
@@ -86,7 +86,7 @@ def after_a_takeover() -> dict[str, Any]:
         },
         loop={**lateness.snapshot(), "turns": 7, "scheduling": "other"},
     )
-    status = report(machine.node.snapshot(world.now), host)
-    reply = observation.numbers(status, station.traffic.as_list(), world.configuration.settings)
-    found: dict[str, Any] = json.loads(json.dumps(reply))  # as it comes through the socket
-    return found
+    status = build_report(machine.node.snapshot(world.now), host)
+    reply = telemetry.build_metrics_reply(status, endpoint.traffic.as_list(), world.configuration.settings)
+    decoded: dict[str, Any] = json.loads(json.dumps(reply))  # as it comes through the socket
+    return decoded

@@ -19,7 +19,7 @@ from daemon.cli import metrics as command
 from daemon.cli.main import DEGRADED, NOT_RUNNING, USAGE, main
 from daemon.cli.metrics_http import make_server
 from daemon.control.exposition import CONTENT_TYPE, Exposition
-from daemon.control.metrics import down, render
+from daemon.control.metrics import render_down_page, render_metrics
 from daemon.simulator.network import LINK
 
 SAMPLE = re.compile(r'([a-z_]+)(?:\{((?:[a-z]+="(?:[^"\\\n]|\\.)*",?)*)\})? (-?[0-9.e+-]+)')
@@ -27,34 +27,34 @@ LABEL = re.compile(r'([a-z]+)="((?:[^"\\]|\\.)*)"')
 SUFFIX = re.compile("_(bucket|sum|count)$")
 
 
-def families(page: str) -> dict[str, str]:
+def parse_families(page: str) -> dict[str, str]:
     """Name -> type, of a page."""
     return dict(re.findall(r"^# TYPE (\S+) (\S+)$", page, re.MULTILINE))
 
 
-def samples(page: str) -> dict[tuple[str, frozenset[tuple[str, str]]], float]:
+def parse_samples(page: str) -> dict[tuple[str, frozenset[tuple[str, str]]], float]:
     """(name, labels) -> value; fails on a line that is not of the format, or that comes twice."""
-    found: dict[tuple[str, frozenset[tuple[str, str]]], float] = {}
+    parsed: dict[tuple[str, frozenset[tuple[str, str]]], float] = {}
     for line in page.splitlines():
         if line.startswith("#"):
             continue
         match = SAMPLE.fullmatch(line)
         assert match, line
         key = match.group(1), frozenset(LABEL.findall(match.group(2) or ""))
-        assert key not in found, line
-        found[key] = float(match.group(3))
-    return found
+        assert key not in parsed, line
+        parsed[key] = float(match.group(3))
+    return parsed
 
 
 @pytest.fixture
 def page(numbers: dict[str, Any]) -> str:
-    return render(numbers)
+    return render_metrics(numbers)
 
 
 @pytest.fixture
 def value(page: str) -> Any:
-    found = samples(page)
-    return lambda name, **labels: found[name, frozenset(labels.items())]
+    parsed = parse_samples(page)
+    return lambda name, **labels: parsed[name, frozenset(labels.items())]
 
 
 def test_every_sample_belongs_to_the_family_above_it(page: str) -> None:
@@ -68,18 +68,18 @@ def test_every_sample_belongs_to_the_family_above_it(page: str) -> None:
             assert line.split()[2] == family
         else:
             name = re.split("[{ ]", line)[0]
-            assert name == family or (families(page)[family] == "histogram" and SUFFIX.sub("", name) == family)
+            assert name == family or (parse_families(page)[family] == "histogram" and SUFFIX.sub("", name) == family)
     assert len(announced) == len(set(announced))
 
 
 def test_names_follow_the_conventions(page: str) -> None:
-    for name, kind in families(page).items():
+    for name, kind in parse_families(page).items():
         assert name.startswith("hb_")
         assert name.endswith("_total") is (kind == "counter"), name
         assert not re.search("_(ms|us|milliseconds)(_|$)", name)
 
 
-def test_what_a_node_says_after_a_takeover(value: Any, numbers: dict[str, Any]) -> None:
+def test_the_metrics_after_a_takeover(value: Any, numbers: dict[str, Any]) -> None:
     assert value("hb_up") == 1
     assert value("hb_info", version=numbers["status"]["version"], node="n2", dialect="native") == 1
     assert value("hb_node_state", node="n2", state="active") == 1
@@ -111,8 +111,8 @@ def test_what_a_node_says_after_a_takeover(value: Any, numbers: dict[str, Any]) 
 
 def test_messages_by_peer_link_and_result(numbers: dict[str, Any]) -> None:
     numbers["traffic"] += [{"peer": "", "link": "eth1", "result": "badauth", "count": 3}]
-    found = samples(render(numbers))
-    ok = {labels: count for (name, labels), count in found.items() if name == "hb_messages_total"}
+    parsed = parse_samples(render_metrics(numbers))
+    ok = {labels: count for (name, labels), count in parsed.items() if name == "hb_messages_total"}
     assert ok[frozenset({("peer", ""), ("link", "eth1"), ("result", "badauth")})] == 3
     assert any(("peer", "n1") in labels and ("result", "ok") in labels and count > 40 for labels, count in ok.items())
 
@@ -132,20 +132,20 @@ def test_histograms_are_cumulative_and_in_seconds(value: Any) -> None:
 
 def test_standby_is_shown_as_maintenance(numbers: dict[str, Any]) -> None:
     numbers["status"]["standby"] = ["10.0.0.9"]
-    found = samples(render(numbers))
-    assert found["hb_maintenance", frozenset({("resource", "10.0.0.9")})] == 1
+    parsed = parse_samples(render_metrics(numbers))
+    assert parsed["hb_maintenance", frozenset({("resource", "10.0.0.9")})] == 1
     del numbers["status"]["standby"]  # the classic dialect has no such mark
-    assert samples(render(numbers))["hb_maintenance", frozenset({("resource", "10.0.0.9")})] == 0
+    assert parse_samples(render_metrics(numbers))["hb_maintenance", frozenset({("resource", "10.0.0.9")})] == 0
 
 
 def test_labels_are_escaped() -> None:
     page = Exposition()
-    page.family("x", "gauge", "back\\slash\nline.", [({"a": 'q"b\\s\nl'}, 1.5)])
-    assert page.text() == '# HELP x back\\\\slash\\nline.\n# TYPE x gauge\nx{a="q\\"b\\\\s\\nl"} 1.5\n'
+    page.add_family("x", "gauge", "back\\slash\nline.", [({"a": 'q"b\\s\nl'}, 1.5)])
+    assert page.render() == '# HELP x back\\\\slash\\nline.\n# TYPE x gauge\nx{a="q\\"b\\\\s\\nl"} 1.5\n'
 
 
 def test_a_daemon_that_is_down_has_one_sample_only() -> None:
-    assert samples(down()) == {("hb_up", frozenset()): 0.0}
+    assert parse_samples(render_down_page()) == {("hb_up", frozenset()): 0.0}
 
 
 # --- getting it out ----------------------------------------------------------------------------------------
@@ -153,33 +153,33 @@ def test_a_daemon_that_is_down_has_one_sample_only() -> None:
 
 def test_without_a_daemon_the_page_says_so(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["metrics", "--runtime-dir", str(tmp_path)]) == NOT_RUNNING
-    assert capsys.readouterr().out == down()
+    assert capsys.readouterr().out == render_down_page()
 
 
 def test_a_textfile_without_a_daemon_says_so_too(tmp_path: Path) -> None:
     path = tmp_path / "heartbeat.prom"
     path.write_text("hb_up 1\n")
     assert main(["metrics", "--runtime-dir", str(tmp_path), "--textfile", str(tmp_path)]) == NOT_RUNNING
-    assert path.read_text() == down()
+    assert path.read_text() == render_down_page()
     assert stat.S_IMODE(path.stat().st_mode) == 0o644
-    assert [found.name for found in tmp_path.iterdir()] == ["heartbeat.prom"]
+    assert [parsed.name for parsed in tmp_path.iterdir()] == ["heartbeat.prom"]
 
 
-def test_a_daemon_whose_answer_is_of_no_use_is_down(
+def test_a_daemon_whose_answer_is_invalid_is_down(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(command, "ask", lambda *_arguments: {"ok": False, "text": "unknown command"})
-    assert command.page("/nowhere") == (False, down())
-    assert "of no use" in capsys.readouterr().err
+    monkeypatch.setattr(command, "send_request", lambda *_arguments: {"ok": False, "text": "unknown command"})
+    assert command.fetch_page("/nowhere") == (False, render_down_page())
+    assert "cannot read the metrics" in capsys.readouterr().err
 
     def hang(*_arguments: object) -> None:
         raise TimeoutError("timed out")
 
-    monkeypatch.setattr(command, "ask", hang)
-    assert command.page("/nowhere") == (False, down())
+    monkeypatch.setattr(command, "send_request", hang)
+    assert command.fetch_page("/nowhere") == (False, render_down_page())
 
 
-def test_a_textfile_that_cannot_be_written_is_said_and_leaves_the_old_one(
+def test_a_textfile_that_cannot_be_written_is_reported_and_leaves_the_old_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert main(["metrics", "--runtime-dir", str(tmp_path), "--textfile", str(tmp_path / "missing")]) == DEGRADED
@@ -193,7 +193,7 @@ def test_a_textfile_that_cannot_be_written_is_said_and_leaves_the_old_one(
     monkeypatch.setattr(command.os, "replace", full)
     with pytest.raises(OSError, match="No space"):
         command.write_textfile(str(tmp_path), "new\n")
-    assert [(found.name, found.read_text()) for found in tmp_path.iterdir()] == [("heartbeat.prom", "old\n")]
+    assert [(parsed.name, parsed.read_text()) for parsed in tmp_path.iterdir()] == [("heartbeat.prom", "old\n")]
 
 
 @pytest.mark.parametrize("text", ["9694", "127.0.0.1", "127.0.0.1:http", "127.0.0.1:70000"])
@@ -206,7 +206,7 @@ def test_an_address_to_listen_on_has_a_port(text: str, capsys: pytest.CaptureFix
 
 @pytest.fixture(params=["127.0.0.1", "::1"])
 def url(request: pytest.FixtureRequest) -> Iterator[str]:
-    with make_server((request.param, 0), down) as server:
+    with make_server((request.param, 0), render_down_page) as server:
         thread = threading.Thread(target=server.serve_forever, args=(0.01,))
         thread.start()
         host = f"[{request.param}]" if ":" in request.param else request.param
@@ -220,7 +220,7 @@ def test_http_serves_one_page(url: str) -> None:
     for _scrape in range(3):
         with opener.open(f"{url}/metrics", timeout=10) as answer:
             assert answer.headers["Content-Type"] == CONTENT_TYPE
-            assert answer.read().decode() == down()
+            assert answer.read().decode() == render_down_page()
     with pytest.raises(urllib.error.HTTPError) as refused:
         opener.open(f"{url}/", timeout=10)
     assert refused.value.code == 404
@@ -235,11 +235,11 @@ def test_the_page_has_the_problems_and_services_of_the_status(
     services = [{"name": "web", "id": f"0000000{number}", "state": "stopped"} for number in (1, 2)]
     group = {**numbers["status"]["groups"][0], "key": "g", "services": services}
     status = {**numbers["status"], "problems": problems, "groups": [group], "monitoring_paused": True}
-    page = render({**numbers, "status": status})
-    assert samples(page)["hb_status_code", frozenset()] == exit_code
+    page = render_metrics({**numbers, "status": status})
+    assert parse_samples(page)["hb_status_code", frozenset()] == exit_code
     assert ('hb_problems{code="link-dead",resource=""} 2' in page) == bool(conflicts)
     assert 'hb_service_state{resource="g",service="web",state="stopped"} 1' in page
     assert 'hb_service_state{resource="g",service="web",state="running"} 0' in page
     assert "hb_monitoring_paused 1" in page
     del status["problems"]
-    assert ("hb_status_code", frozenset()) not in samples(render({**numbers, "status": status}))
+    assert ("hb_status_code", frozenset()) not in parse_samples(render_metrics({**numbers, "status": status}))

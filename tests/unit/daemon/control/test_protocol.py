@@ -29,7 +29,7 @@ def test_requests_are_understood() -> None:
         (b'{"command":"standby","scope":"all","key":"x"}', "take none"),
     ],
 )
-def test_what_is_wrong_is_said(line: bytes, says: str) -> None:
+def test_an_invalid_request_is_explained(line: bytes, says: str) -> None:
     with pytest.raises(RequestError, match=says):
         parse_request(line)
 

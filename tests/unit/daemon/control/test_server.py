@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from daemon.control.client import Busy, NotRunning, ask
+from daemon.control.client import Busy, NotRunning, send_request
 from daemon.control.protocol import LINE_LIMIT, Request
-from daemon.control.server import MAX_CLIENTS, ControlServer, Peer, Reply
+from daemon.control.server import MAX_CLIENTS, ControlServer, Credentials, Reply
 from daemon.host.loop import Loop
 
 if TYPE_CHECKING:
@@ -26,24 +26,24 @@ class Service:
     def __init__(self, directory: Path) -> None:
         self.path = directory / "control.sock"
         self.loop = Loop()
-        self.seen: list[tuple[Request, Peer]] = []
+        self.seen: list[tuple[Request, Credentials]] = []
         self.later: list[Reply] = []
         self.server = ControlServer(self.loop, self.serve)
         self.server.open(str(self.path))
 
-    def serve(self, request: Request, peer: Peer, reply: Reply) -> None:
+    def serve(self, request: Request, peer: Credentials, reply: Reply) -> None:
         self.seen.append((request, peer))
         if request.command == "status":
             reply({"schema_version": 1, "filler": "x" * 500_000})
         else:
             self.later.append(reply)
 
-    def turn_until(self, condition: Callable[[], object]) -> None:
+    def run_until(self, condition: Callable[[], object]) -> None:
         for _ in range(2000):
             if condition():
                 return
             self.loop.call_at(self.loop.now() + 5_000_000, lambda: None)
-            self.loop.turn(lambda: None, lambda late: None, lambda: None)
+            self.loop.run_once(lambda: None, lambda late: None, lambda: None)
         raise AssertionError("it never came")
 
     def ask(self, request: dict[str, Any]) -> dict[str, Any]:
@@ -51,16 +51,16 @@ class Service:
 
         def client() -> None:
             try:
-                answers.append(ask(request, str(self.path.parent)))
+                answers.append(send_request(request, str(self.path.parent)))
             except OSError as error:
                 answers.append(error)
 
         thread = threading.Thread(target=client)
         thread.start()
-        self.turn_until(lambda: answers or self.later)
+        self.run_until(lambda: answers or self.later)
         for reply in self.later:
             reply({"ok": True, "text": "done"})
-        self.turn_until(lambda: answers)
+        self.run_until(lambda: answers)
         thread.join()
         assert isinstance(answers[0], dict), answers
         return answers[0]
@@ -68,10 +68,10 @@ class Service:
 
 @pytest.fixture
 def service(tmp_path: Path) -> Iterator[Service]:
-    found = Service(tmp_path)
-    yield found
-    found.server.close()
-    found.loop.close()
+    instance = Service(tmp_path)
+    yield instance
+    instance.server.close()
+    instance.loop.close()
 
 
 def test_a_large_reply_arrives_whole(service: Service) -> None:
@@ -85,7 +85,7 @@ def test_an_answer_may_come_later_and_the_kernel_says_who_asks(service: Service)
     assert (peer.pid, peer.uid) == (os.getpid(), os.getuid())
 
 
-def test_nonsense_gets_a_reply_and_harms_nobody(service: Service) -> None:
+def test_nonsense_gets_a_reply_and_does_no_harm(service: Service) -> None:
     assert service.ask({"command": "explode"})["ok"] is False
     assert service.seen == []
 
@@ -104,34 +104,34 @@ def test_a_client_that_never_ends_its_line_is_dropped(service: Service) -> None:
             except ConnectionResetError:
                 return True
 
-        service.turn_until(dropped)
+        service.run_until(dropped)
 
 
-def test_a_client_that_leaves_before_its_answer_harms_nobody(service: Service) -> None:
+def test_a_client_that_leaves_before_its_answer_does_no_harm(service: Service) -> None:
     client = socket.socket(socket.AF_UNIX)
     client.connect(str(service.path))
     client.sendall(b'{"command":"standby"}\n')
-    service.turn_until(lambda: service.later)
+    service.run_until(lambda: service.later)
     client.close()
     service.later.pop()({"ok": True, "text": "too late"})
     assert service.ask({"command": "status"})["schema_version"] == 1
 
 
-def connected(service: Service, sends: bytes = b"") -> socket.socket:
+def connect_client(service: Service, sends: bytes = b"") -> socket.socket:
     """A client that the server has accepted, and whose request it has seen, if there was one."""
     before, seen = len(service.server._connections), len(service.seen)
     client = socket.socket(socket.AF_UNIX)
     client.settimeout(5)
     client.connect(str(service.path))
     client.sendall(sends)
-    service.turn_until(lambda: len(service.server._connections) > before or before == MAX_CLIENTS)
-    service.turn_until(lambda: len(service.seen) > seen or not sends)
+    service.run_until(lambda: len(service.server._connections) > before or before == MAX_CLIENTS)
+    service.run_until(lambda: len(service.seen) > seen or not sends)
     return client
 
 
-def everything(service: Service, client: socket.socket) -> bytes:
+def read_to_end(service: Service, client: socket.socket) -> bytes:
     """What a client can read until the server closes its end."""
-    found, ended = bytearray(), False
+    instance, ended = bytearray(), False
     client.setblocking(False)
 
     def read() -> bool:
@@ -143,34 +143,34 @@ def everything(service: Service, client: socket.socket) -> bytes:
         except ConnectionResetError:
             data = b""
         ended = not data
-        found.extend(data)
+        instance.extend(data)
         return ended
 
-    service.turn_until(read)
-    return bytes(found)
+    service.run_until(read)
+    return bytes(instance)
 
 
-def test_the_client_that_is_idle_for_longest_makes_room_and_is_told_why(service: Service) -> None:
-    clients = [connected(service) for _ in range(MAX_CLIENTS)]
+def test_the_client_that_is_idle_for_longest_makes_room_and_gets_the_reason(service: Service) -> None:
+    clients = [connect_client(service) for _ in range(MAX_CLIENTS)]
     assert service.ask({"command": "status"})["schema_version"] == 1
-    assert b"too many clients (64)" in everything(service, clients[0])
+    assert b"too many clients (64)" in read_to_end(service, clients[0])
     for client in clients:
         client.close()
 
 
-def test_where_all_are_busy_a_further_client_is_told_why(service: Service) -> None:
-    clients = [connected(service, b'{"command":"standby"}\n') for _ in range(MAX_CLIENTS)]
+def test_where_all_are_busy_a_further_client_gets_the_reason(service: Service) -> None:
+    clients = [connect_client(service, b'{"command":"standby"}\n') for _ in range(MAX_CLIENTS)]
     answers: list[BaseException] = []
 
     def client() -> None:
         try:
-            ask({"command": "status"}, str(service.path.parent))
+            send_request({"command": "status"}, str(service.path.parent))
         except OSError as error:
             answers.append(error)
 
     thread = threading.Thread(target=client)
     thread.start()
-    service.turn_until(lambda: answers)
+    service.run_until(lambda: answers)
     thread.join()
     assert isinstance(answers[0], Busy)
     assert "too many clients" in str(answers[0])
@@ -180,40 +180,42 @@ def test_where_all_are_busy_a_further_client_is_told_why(service: Service) -> No
 
 @pytest.mark.parametrize("command", ["status", "standby", "reload"])
 @pytest.mark.parametrize("end", [b"\n", b""])
-def test_who_ends_writing_early_gets_the_answer_and_then_the_end(service: Service, command: str, end: bytes) -> None:
+def test_a_client_that_ends_writing_early_gets_the_answer_and_then_the_end(
+    service: Service, command: str, end: bytes
+) -> None:
     """As ``nc -N`` and ``socat`` do."""
-    client = connected(service)
+    client = connect_client(service)
     client.sendall(b'{"command":"%b"}' % command.encode() + end)
     client.shutdown(socket.SHUT_WR)
-    service.turn_until(lambda: service.seen)
+    service.run_until(lambda: service.seen)
     for reply in service.later:
         reply({"ok": True, "text": "done"})
-    answer = everything(service, client)
+    answer = read_to_end(service, client)
     assert answer.endswith(b"}\n")
     assert answer.count(b"\n") == 1
     client.close()
 
 
-def test_who_follows_the_events_and_ends_writing_gets_them_until_it_hangs_up(service: Service) -> None:
-    client = connected(service, b'{"command":"events","follow":true}\n')
+def test_a_client_that_follows_the_events_and_ends_writing_gets_them_until_it_hangs_up(service: Service) -> None:
+    client = connect_client(service, b'{"command":"events","follow":true}\n')
     client.shutdown(socket.SHUT_WR)
     service.later.pop()({"schema_version": 1})
     for _ in range(5):
-        service.turn_until(lambda: True)
-        service.loop.turn(service.loop.now, lambda late: None, lambda: None)
+        service.run_until(lambda: True)
+        service.loop.run_once(service.loop.now, lambda late: None, lambda: None)
     service.server.publish({"code": "moved"})
-    service.turn_until(lambda: b"moved" in client.recv(1000))
+    service.run_until(lambda: b"moved" in client.recv(1000))
     client.close()
     service.server.publish({"code": "gone"})
-    service.turn_until(lambda: not service.server._connections)
+    service.run_until(lambda: not service.server._connections)
 
 
-class Impatient(Service):
+class SlowService(Service):
     """Each request costs as much as a large cluster's status. Notes how long timers had to wait for the requests."""
 
     COST_NS = 300_000
 
-    def serve(self, request: Request, peer: Peer, reply: Reply) -> None:
+    def serve(self, request: Request, peer: Credentials, reply: Reply) -> None:
         self.seen.append((request, peer))
         self.clock.now += self.COST_NS
         reply({"ok": True})
@@ -225,7 +227,7 @@ class Impatient(Service):
             return self.now
 
     def __init__(self, directory: Path) -> None:
-        self.clock = Impatient.Clock()
+        self.clock = SlowService.Clock()
         self.path = directory / "control.sock"
         self.loop = Loop(self.clock)
         self.seen, self.later = [], []
@@ -247,7 +249,7 @@ LINES = {
 def test_however_much_is_asked_at_once_heartbeats_get_their_turn(tmp_path: Path, shape: str, clients: int) -> None:
     """The clock moves with each request only, so this holds on any machine: no turn of the loop serves more than its
     share, and over all there is as much time for others."""
-    service = Impatient(tmp_path)
+    service = SlowService(tmp_path)
     asking = [socket.socket(socket.AF_UNIX) for _ in range(clients)]
     lines = (2000 // clients) or 1
     for client in asking:
@@ -255,11 +257,11 @@ def test_however_much_is_asked_at_once_heartbeats_get_their_turn(tmp_path: Path,
         client.setblocking(False)
         client.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 1 << 20)
         client.send(LINES[shape] * lines)
-        service.loop.turn(lambda: service.clock.now, lambda late: None, lambda: None)  # accepted
+        service.loop.run_once(lambda: service.clock.now, lambda late: None, lambda: None)  # accepted
     longest, answers, begin = 0, 0, service.clock.now
     for _turn in range(20_000):
         before = service.clock.now
-        service.loop.turn(lambda: service.clock.now, lambda late: None, lambda: None)  # a heartbeat is always due
+        service.loop.run_once(lambda: service.clock.now, lambda late: None, lambda: None)  # a heartbeat is always due
         longest = max(longest, service.clock.now - before)
         for client in asking:
             try:
@@ -269,8 +271,8 @@ def test_however_much_is_asked_at_once_heartbeats_get_their_turn(tmp_path: Path,
         service.clock.now += 50_000  # what others do in a turn
         if answers >= lines * clients:
             break
-    assert longest <= 2_000_000 + Impatient.COST_NS
-    assert len(service.seen) * Impatient.COST_NS <= (service.clock.now - begin) / 2 + 2_000_000 + Impatient.COST_NS
+    assert longest <= 2_000_000 + SlowService.COST_NS
+    assert len(service.seen) * SlowService.COST_NS <= (service.clock.now - begin) / 2 + 2_000_000 + SlowService.COST_NS
     assert answers == lines * clients or shape == "long"  # of long lines not all fit into the socket
     assert answers > 0
     for client in asking:
@@ -281,11 +283,11 @@ def test_however_much_is_asked_at_once_heartbeats_get_their_turn(tmp_path: Path,
 
 def test_the_socket_is_for_its_group_only_and_goes_with_the_server(tmp_path: Path) -> None:
     (tmp_path / "control.sock").touch()  # left behind by a crash
-    found = Service(tmp_path)
-    assert stat.S_IMODE(found.path.stat().st_mode) == 0o660
-    assert stat.S_ISSOCK(found.path.stat().st_mode)
-    found.server.close()
-    found.loop.close()
-    assert not found.path.exists()
+    instance = Service(tmp_path)
+    assert stat.S_IMODE(instance.path.stat().st_mode) == 0o660
+    assert stat.S_ISSOCK(instance.path.stat().st_mode)
+    instance.server.close()
+    instance.loop.close()
+    assert not instance.path.exists()
     with pytest.raises(NotRunning):
-        ask({"command": "status"}, str(tmp_path))
+        send_request({"command": "status"}, str(tmp_path))

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""docs/status.md names every key of the status report, and no other."""
+"""docs/daemon/status.md names every key of the status report, and no other."""
 
 from __future__ import annotations
 
@@ -8,13 +8,13 @@ import re
 from pathlib import Path
 
 from daemon.config.model import Address, Configuration, Group, Key, KeyRing, Method, Settings, Ucast
-from daemon.control.report import HostFacts, report
+from daemon.control.report import HostFacts, build_report
 from daemon.core.node import Node
 
-PAGE = Path(__file__).parents[4] / "docs" / "status.md"
+PAGE = Path(__file__).parents[4] / "docs/daemon/status.md"
 
 
-def documented(table: str) -> set[str]:
+def list_documented_keys(table: str) -> set[str]:
     rows = [line.split("|")[1] for line in table.splitlines() if line.startswith("| `")]
     return {name for row in rows for name in re.findall(r"`(\w+)`", row)}
 
@@ -23,11 +23,11 @@ def test_the_page_names_every_key() -> None:
     settings = Settings(nodes=("n1", "n2"), media=(Ucast("eth0", "10.0.0.2", 694),))
     group = Group("10.0.0.9", "n1", (Address("10.0.0.9", text="10.0.0.9"),))
     configuration = Configuration(settings, KeyRing(1, (Key(1, Method.SHA256, b"x"),)), (group,))
-    node = Node("n1", configuration, found=frozenset(), now=0)
+    node = Node("n1", configuration, leftover_keys=frozenset(), now=0)
     host = HostFacts(1, 1, "", "", [], {}, {}, {})
-    status = report(node.snapshot(0), host)
+    status = build_report(node.snapshot(0), host)
     text, of_a_duplicate = PAGE.read_text(encoding="utf-8").split("| key of a duplicate |")
     whole, of_a_group = text.split("| key of a group |")
-    assert documented(whole) == set(status)
-    assert documented(of_a_duplicate) == {"key", "address", "at", "code", "why", "conflict"}
-    assert documented(of_a_group) == set(status["groups"][0])
+    assert list_documented_keys(whole) == set(status)
+    assert list_documented_keys(of_a_duplicate) == {"key", "address", "at", "code", "why", "conflict"}
+    assert list_documented_keys(of_a_group) == set(status["groups"][0])

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A node to ask, event by event, and a host that starts and stops groups without delay."""
+"""Helpers that drive a node event by event, and a host that starts and stops groups without delay."""
 
 from __future__ import annotations
 
@@ -10,41 +10,41 @@ from typing import Any
 import pytest
 
 from daemon.config.model import Configuration
-from daemon.core import dialect_selection as steering
+from daemon.core import dialect_selection
 from daemon.core.node import Node
 from daemon.protocol.clock import MS
 from daemon.protocol.effects import Effects, Log, ReleaseGroup, Send, TakeGroup
-from daemon.protocol.events import Command, GroupReport, Heard, Stage, Tick
+from daemon.protocol.events import Command, GroupReport, MessageReceived, Stage, Tick
 from daemon.protocol.message import Message
-from daemon.simulator.samples import sample
+from daemon.simulator.samples import build_sample
 
 NATIVE = (("sf", "1"), ("sv", "1.1"))
 
 
-def status(st: str = "active", *pairs: tuple[str, str], dt: str = "3e8") -> Message:
+def build_status(st: str = "active", *pairs: tuple[str, str], dt: str = "3e8") -> Message:
     return Message.of(("t", "status"), ("st", st), ("dt", dt), ("protocol", "1"), *(pairs or NATIVE))
 
 
-def heard(peer: str, message: Message, **options: Any) -> Heard:
-    return Heard(peer, message, "eth1", **options)
+def build_event(peer: str, message: Message, **options: Any) -> MessageReceived:
+    return MessageReceived(peer, message, "eth1", **options)
 
 
-def peer_state(node: Node, name: str) -> Any:
+def get_peer_state(node: Node, name: str) -> Any:
     """A peer's status, or this node's own."""
     report: Any = node.snapshot(0)
     return {report["node"]: report["state"], **{peer["name"]: peer["state"] for peer in report["peers"]}}[name]
 
 
-def sent(effects: Effects, kind: str = "status") -> list[Message]:
+def list_sent(effects: Effects, kind: str = "status") -> list[Message]:
     return [effect.message for effect in effects if isinstance(effect, Send) and effect.message.kind == kind]
 
 
-def codes(effects: Effects) -> list[str]:
+def list_codes(effects: Effects) -> list[str]:
     return [effect.code for effect in effects if isinstance(effect, Log)]
 
 
-def started(configuration: Configuration | None = None, name: str = "n1", **options: Any) -> Node:
-    node = Node(name, configuration or sample(), now=0, **options)
+def start_node(configuration: Configuration | None = None, name: str = "n1", **options: Any) -> Node:
+    node = Node(name, configuration or build_sample(), now=0, **options)
     node.start(0)
     return node
 
@@ -56,7 +56,7 @@ def drive(node: Node, until: int) -> Effects:
     while True:
         deadline = node.next_deadline()
         assert deadline is not None
-        now = min(until, max(deadline, node._desk.now))
+        now = min(until, max(deadline, node._context.now))
         batch = [*node.handle(Tick(), now), *pending]
         pending = []
         for effect in batch:
@@ -70,26 +70,26 @@ def drive(node: Node, until: int) -> Effects:
             return tuple(effects)
 
 
-def alone() -> Node:
+def start_alone() -> Node:
     """n1, active, holding everything, its peer never heard."""
-    node = started()
+    node = start_node()
     drive(node, 2000 * MS)
     return node
 
 
-def pair(name: str = "n1", configuration: Configuration | None = None) -> Node:
+def start_pair(name: str = "n1", configuration: Configuration | None = None) -> Node:
     """A node that is active beside a live native peer that holds both groups."""
-    node = started(configuration, name)
+    node = start_node(configuration, name)
     peer = "n2" if name == "n1" else "n1"
-    node.handle(heard(peer, holding(node)), MS)
+    node.handle(build_event(peer, build_holder_status(node)), MS)
     return node
 
 
-def holding(node: Node, letter: str = "h", claim: int = 1, version: int = 1, echo: str = "") -> Message:
+def build_holder_status(node: Node, letter: str = "h", claim: int = 1, version: int = 1, echo: str = "") -> Message:
     """A peer's status: it holds both groups and hears us."""
     ids = node._dialect._views.ids.values()  # type: ignore[attr-defined]
     groups = ",".join(f"{gid}:{letter}{claim}" for gid in ids)
-    return status(
+    return build_status(
         "active", ("sf", "1"), ("sv", f"1.{version:x}"), ("se", f"{node.name}:{echo or '0.1'}"), ("sg", groups)
     )
 
@@ -98,16 +98,16 @@ def holding(node: Node, letter: str = "h", claim: int = 1, version: int = 1, ech
 def _kit() -> SimpleNamespace:
     """The functions above."""
     return SimpleNamespace(
-        status=status,
-        heard=heard,
-        sent=sent,
-        peer_state=peer_state,
-        codes=codes,
-        started=started,
+        build_status=build_status,
+        build_event=build_event,
+        list_sent=list_sent,
+        get_peer_state=get_peer_state,
+        list_codes=list_codes,
+        start_node=start_node,
         drive=drive,
-        alone=alone,
-        pair=pair,
-        holding=holding,
+        start_alone=start_alone,
+        start_pair=start_pair,
+        build_holder_status=build_holder_status,
     )
 
 
@@ -120,14 +120,16 @@ def _classic_stub(monkeypatch: pytest.MonkeyPatch) -> list[Any]:
     class Stub(NativeDialect):
         name = "classic"
 
-        def status_fields(self) -> Any:
+        def build_status_fields(self) -> Any:
             return ()
 
-        def commanded(self, command: Command) -> None:
+        def on_command(self, command: Command) -> None:
             calls.append(command)
-            super().commanded(command)
+            super().on_command(command)
 
     monkeypatch.setattr(
-        steering, "choose_dialect", lambda name, desk: Stub(desk) if name == "classic" else NativeDialect(desk)
+        dialect_selection,
+        "create_dialect",
+        lambda name, context: Stub(context) if name == "classic" else NativeDialect(context),
     )
     return calls

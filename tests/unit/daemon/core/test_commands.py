@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from daemon.core.commands import Requests, by_key, scope_keys
+from daemon.core.commands import Requests, resolve_group_key, resolve_scope
 from daemon.protocol.events import Command, Verb
-from daemon.simulator.samples import VIP, WEB, sample_groups
+from daemon.simulator.samples import VIP, WEB, build_sample_groups
 
 BOTH, MINE, YOURS = (VIP, WEB), (VIP,), (WEB,)
 
@@ -28,17 +28,17 @@ BOTH, MINE, YOURS = (VIP, WEB), (VIP,), (WEB,)
     ],
 )
 def test_scopes_as_n1_sees_them(verb: Verb, scope: str, key: str | None, keys: tuple[str, ...] | None) -> None:
-    assert scope_keys(Command(verb, scope, key), sample_groups(), "n1") == keys
+    assert resolve_scope(Command(verb, scope, key), build_sample_groups(), "n1") == keys
 
 
 @pytest.mark.parametrize("written", ["{ip}", "{ip}/24", "{ip}/24/eth9"])
 def test_a_group_may_be_named_by_any_of_its_addresses(written: str) -> None:
-    for group in sample_groups():
+    for group in build_sample_groups():
         for address in group.addresses():
             command = Command(Verb.STANDBY, "group", written.format(ip=address.ip))
-            assert by_key(command, sample_groups()).key == group.key
+            assert resolve_group_key(command, build_sample_groups()).key == group.key
     unknown = Command(Verb.STANDBY, "group", "10.9.9.9")
-    assert by_key(unknown, sample_groups()) == unknown
+    assert resolve_group_key(unknown, build_sample_groups()) == unknown
 
 
 @pytest.fixture(name="answers")
@@ -53,25 +53,25 @@ def _requests(answers: list[tuple[int, bool, str]]) -> Requests:
 
 def test_the_answer_comes_with_the_last_group(requests: Requests, answers: list[tuple[int, bool, str]]) -> None:
     requests.add(Command(Verb.STANDBY, request=7), BOTH, 0)
-    requests.settle(Verb.STANDBY, VIP, True, "moved to n2")
+    requests.set_result(Verb.STANDBY, VIP, True, "moved to n2")
     assert answers == []
-    requests.settle(Verb.TAKEOVER, WEB, True, "another verb")
+    requests.set_result(Verb.TAKEOVER, WEB, True, "another verb")
     assert answers == []
-    requests.settle(Verb.STANDBY, WEB, True, "moved to n2")
+    requests.set_result(Verb.STANDBY, WEB, True, "moved to n2")
     assert answers == [(7, True, f"{VIP}: moved to n2; {WEB}: moved to n2")]
-    requests.settle(Verb.STANDBY, WEB, False, "too late")
+    requests.set_result(Verb.STANDBY, WEB, False, "too late")
     assert len(answers) == 1
 
 
 def test_one_failure_makes_the_answer_no(requests: Requests, answers: list[tuple[int, bool, str]]) -> None:
     requests.add(Command(Verb.STANDBY, request=7), BOTH, 0)
-    requests.settle(Verb.STANDBY, VIP, True, "moved to n2")
-    requests.settle(Verb.STANDBY, WEB, False, "would not stop")
-    assert answers == [(7, False, f"{WEB}: would not stop")]
+    requests.set_result(Verb.STANDBY, VIP, True, "moved to n2")
+    requests.set_result(Verb.STANDBY, WEB, False, "failed to stop")
+    assert answers == [(7, False, f"{WEB}: failed to stop")]
 
 
 def test_nothing_to_do_is_an_answer(requests: Requests, answers: list[tuple[int, bool, str]]) -> None:
-    requests.finish(requests.add(Command(Verb.STANDBY, request=7), (), 0))
+    requests.answer_if_complete(requests.add(Command(Verb.STANDBY, request=7), (), 0))
     assert answers == [(7, True, "nothing to move")]
 
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The node as a function: start-up, who steers, deaths and returns."""
+"""The node as a function: start-up, dialect selection, deaths and returns."""
 
 from __future__ import annotations
 
@@ -9,54 +9,54 @@ from typing import Any
 import pytest
 
 from daemon.config.model import DialectChoice
-from daemon.core import dialect_selection as steering
-from daemon.core.context import Desk
+from daemon.core import dialect_selection
+from daemon.core.context import Context
 from daemon.core.node import Node
 from daemon.core.ownership import State
 from daemon.protocol.clock import MS
 from daemon.protocol.effects import BecameActive, Exit, PeerStatusChanged, TakeGroup
 from daemon.protocol.events import Command, Tick, Verb
 from daemon.protocol.message import Message
-from daemon.simulator.samples import VIP, WEB, sample, sample_groups
+from daemon.simulator.samples import VIP, WEB, build_sample, build_sample_groups
 
 # --- start-up ---------------------------------------------------------------------------------------------
 
 
-def test_the_first_words_are_init_and_up(kit: Any) -> None:
-    effects = Node("n1", sample(), now=0).start(0)
-    assert [message.get("st") for message in kit.sent(effects)] == ["init", "up"]
-    first = kit.sent(effects)[0]
+def test_the_first_statuses_are_init_and_up(kit: Any) -> None:
+    effects = Node("n1", build_sample(), now=0).start(0)
+    assert [message.get("st") for message in kit.list_sent(effects)] == ["init", "up"]
+    first = kit.list_sent(effects)[0]
     assert [field.name for field in first] == ["t", "st", "dt", "protocol", "sf", "sv", "sd", "sm"]
     assert first.get("dt") == "3e8"
 
 
-def test_in_classic_words_there_is_no_field_of_ours(kit: Any) -> None:
-    effects = Node("n1", sample(dialect=DialectChoice.CLASSIC), now=0).start(0)
-    assert {field.name for message in kit.sent(effects) for field in message} == {"t", "st", "dt", "protocol"}
+def test_a_classic_status_has_no_native_fields(kit: Any) -> None:
+    effects = Node("n1", build_sample(dialect=DialectChoice.CLASSIC), now=0).start(0)
+    assert {field.name for message in kit.list_sent(effects) for field in message} == {"t", "st", "dt", "protocol"}
 
 
 def test_lone_start_becomes_active_after_initdead_and_takes(kit: Any) -> None:
-    node = kit.started()
+    node = kit.start_node()
     effects = kit.drive(node, 1999 * MS)
-    assert {message.get("st") for message in kit.sent(effects)} == {"up"}
+    assert {message.get("st") for message in kit.list_sent(effects)} == {"up"}
     effects = node.handle(Tick(), 2000 * MS)
     assert effects[:2] == (TakeGroup(VIP), TakeGroup(WEB))
     assert BecameActive() in effects
     assert PeerStatusChanged("n2", "dead") in effects
-    assert "peer-never-heard" in kit.codes(effects)
+    assert "peer-never-heard" in kit.list_codes(effects)
 
 
 def test_a_native_peer_is_not_asked_for_its_node_list(kit: Any) -> None:
-    node = kit.started()
-    effects = node.handle(kit.heard("n2", kit.status("up")), MS)
+    node = kit.start_node()
+    effects = node.handle(kit.build_event("n2", kit.build_status("up")), MS)
     assert BecameActive() in effects
-    assert kit.sent(effects, "reqnodes") == []
+    assert kit.list_sent(effects, "reqnodes") == []
 
 
 def test_reqnodes_is_always_answered(kit: Any) -> None:
-    node = kit.started()
-    effects = node.handle(kit.heard("n2", Message.of(("t", "reqnodes"), ("dest", "n1"))), MS)
-    (answer,) = kit.sent(effects, "repnodes")
+    node = kit.start_node()
+    effects = node.handle(kit.build_event("n2", Message.of(("t", "reqnodes"), ("dest", "n1"))), MS)
+    (answer,) = kit.list_sent(effects, "repnodes")
     assert [(field.name, field.text()) for field in answer] == [
         ("dest", "n2"),
         ("t", "repnodes"),
@@ -67,145 +67,151 @@ def test_reqnodes_is_always_answered(kit: Any) -> None:
 
 @pytest.mark.usefixtures("classic_stub")
 def test_a_classic_peer_is_asked_each_keepalive_but_not_for_ever(kit: Any) -> None:
-    node = kit.started()
-    plain = kit.status("up", ("protocol", "1"))
-    effects = node.handle(kit.heard("n2", plain), MS)
-    assert [message.get("dest") for message in kit.sent(effects, "reqnodes")] == ["n2"]
+    node = kit.start_node()
+    plain = kit.build_status("up", ("protocol", "1"))
+    effects = node.handle(kit.build_event("n2", plain), MS)
+    assert [message.get("dest") for message in kit.list_sent(effects, "reqnodes")] == ["n2"]
     effects = ()
     for ms in range(100, 2101, 100):
-        assert kit.peer_state(node, "n1") == "up"
-        effects += (*node.handle(kit.heard("n2", plain), ms * MS), *node.handle(Tick(), ms * MS))
-    assert len(kit.sent(effects, "reqnodes")) == 9
-    assert "nodelist-unanswered" in kit.codes(effects)
-    assert kit.peer_state(node, "n1") == "active"
+        assert kit.get_peer_state(node, "n1") == "up"
+        effects += (*node.handle(kit.build_event("n2", plain), ms * MS), *node.handle(Tick(), ms * MS))
+    assert len(kit.list_sent(effects, "reqnodes")) == 9
+    assert "nodelist-unanswered" in kit.list_codes(effects)
+    assert kit.get_peer_state(node, "n1") == "active"
 
 
 @pytest.mark.usefixtures("classic_stub")
 def test_repnodes_ends_the_waiting(kit: Any) -> None:
-    node = kit.started()
-    node.handle(kit.heard("n2", kit.status("up", ("protocol", "1"))), MS)
-    effects = node.handle(kit.heard("n2", Message.of(("t", "repnodes"), ("dest", "n1"))), 2 * MS)
+    node = kit.start_node()
+    node.handle(kit.build_event("n2", kit.build_status("up", ("protocol", "1"))), MS)
+    effects = node.handle(kit.build_event("n2", Message.of(("t", "repnodes"), ("dest", "n1"))), 2 * MS)
     assert BecameActive() in effects
 
 
-# --- who steers -------------------------------------------------------------------------------------------
+# --- dialect selection -------------------------------------------------------------------------------------------
 
 
 def test_the_dialect_follows_the_peer_and_a_shutdown_goes_on(kit: Any, classic_stub: list[Any]) -> None:
-    node = kit.pair("n1")
+    node = kit.start_pair("n1")
     assert node.snapshot(MS)["dialect"] == "native"
     node.handle(Command(Verb.SHUTDOWN, request=1), 2 * MS)
-    effects = node.handle(kit.heard("n2", kit.status("init", ("protocol", "1")), restarted=True), 3 * MS)
+    effects = node.handle(kit.build_event("n2", kit.build_status("init", ("protocol", "1")), restarted=True), 3 * MS)
     assert node.snapshot(3 * MS)["dialect"] == "classic"
     assert [call.verb for call in classic_stub] == [Verb.SHUTDOWN]
     assert Exit() in effects
 
 
 @pytest.mark.usefixtures("classic_stub")
-def test_retiring_undoes_what_was_under_way(kit: Any) -> None:
-    node = kit.alone()
-    desk = node._desk
-    node.handle(kit.heard("n2", kit.status()), 2100 * MS)
+def test_a_dialect_change_cancels_moves(kit: Any) -> None:
+    node = kit.start_alone()
+    context = node._context
+    node.handle(kit.build_event("n2", kit.build_status()), 2100 * MS)
     node.handle(Command(Verb.STANDBY, request=1), 2101 * MS)
-    assert [node.state_of(key) for key in (VIP, WEB)] == [State.GIVING, State.GIVING]
-    desk.table.reconfigure(sample_groups(), desk.now)
-    effects = node.handle(kit.heard("n2", kit.status("init", ("protocol", "1")), restarted=True), 2102 * MS)
-    assert node.state_of(VIP) is State.TAKING
-    assert node.state_of(WEB) is State.RELEASING  # its services were still stopping
+    assert [node.get_group_state(key) for key in (VIP, WEB)] == [State.GIVING, State.GIVING]
+    context.table.reconfigure(build_sample_groups(), context.now)
+    effects = node.handle(kit.build_event("n2", kit.build_status("init", ("protocol", "1")), restarted=True), 2102 * MS)
+    assert node.get_group_state(VIP) is State.TAKING
+    assert node.get_group_state(WEB) is State.RELEASING  # its services were still stopping
     assert any(effect.request == 1 and not effect.ok for effect in effects if hasattr(effect, "request"))
 
 
 @pytest.mark.usefixtures("classic_stub")
-def test_retiring_withdraws_claims(kit: Any) -> None:
-    node = kit.started()
-    node.handle(kit.heard("n2", kit.status("active")), MS)
-    node._dialect.timer("look")
-    assert node.state_of(VIP) is State.CLAIMING
+def test_a_dialect_change_withdraws_claims(kit: Any) -> None:
+    node = kit.start_node()
+    node.handle(kit.build_event("n2", kit.build_status("active")), MS)
+    node._dialect.on_timer("look")
+    assert node.get_group_state(VIP) is State.CLAIMING
     assert node.snapshot(MS)["groups"][0]["state"] == "wanting"  # type: ignore[index]  # the word of the status document
-    node.handle(kit.heard("n2", kit.status("init", ("protocol", "1")), restarted=True), 2 * MS)
+    node.handle(kit.build_event("n2", kit.build_status("init", ("protocol", "1")), restarted=True), 2 * MS)
     assert node._dialect.name == "classic"
 
 
 def test_by_configuration_everybody_is_classic(kit: Any) -> None:
-    desk = Desk("n1", sample(dialect=DialectChoice.CLASSIC), 0)
-    assert steering.steering(desk) == "classic"
-    assert steering.learn_speech(desk, "n2", kit.status())
-    assert desk.membership.peers["n2"].speech.value == "classic"
+    context = Context("n1", build_sample(dialect=DialectChoice.CLASSIC), 0)
+    assert dialect_selection.select_dialect_name(context) == "classic"
+    assert dialect_selection.detect_peer_dialect(context, "n2", kit.build_status())
+    assert context.membership.peers["n2"].dialect.value == "classic"
 
 
 # --- deaths and returns -----------------------------------------------------------------------------------
 
 
 def test_on_the_death_of_the_only_peer_the_start_comes_first(kit: Any) -> None:
-    node = kit.pair("n1")
+    node = kit.start_pair("n1")
     kit.drive(node, 1000 * MS)
     effects = node.handle(Tick(), 1001 * MS)
     assert isinstance(effects[0], TakeGroup)
     assert isinstance(effects[1], TakeGroup)
-    assert "peer-dead" in kit.codes(effects)
+    assert "peer-dead" in kit.list_codes(effects)
     assert node.snapshot(1001 * MS)["last_move"]["code"] == "peer-silent"  # type: ignore[index]
 
 
-def test_late_heartbeats_are_told(kit: Any) -> None:
-    node = kit.pair("n1")
+def test_late_heartbeats_are_logged(kit: Any) -> None:
+    node = kit.start_pair("n1")
     kit.drive(node, 700 * MS)
-    assert "late-heartbeat" in kit.codes(node.handle(kit.heard("n2", kit.holding(node)), 700 * MS))
+    assert "late-heartbeat" in kit.list_codes(
+        node.handle(kit.build_event("n2", kit.build_holder_status(node)), 700 * MS)
+    )
 
 
 def test_a_peer_that_said_goodbye_is_not_missed(kit: Any) -> None:
-    node = kit.pair("n1")
-    effects = node.handle(kit.heard("n2", Message.of(("t", "shutdone"), ("st", "dead"))), 2 * MS)
-    assert "peer-left" in kit.codes(effects)
+    node = kit.start_pair("n1")
+    effects = node.handle(kit.build_event("n2", Message.of(("t", "shutdone"), ("st", "dead"))), 2 * MS)
+    assert "peer-left" in kit.list_codes(effects)
     assert effects[:2] == (TakeGroup(VIP), TakeGroup(WEB))
-    effects = node.handle(kit.heard("n2", kit.holding(node, version=9)), 3 * MS)  # a status that was overtaken
+    effects = node.handle(
+        kit.build_event("n2", kit.build_holder_status(node, version=9)), 3 * MS
+    )  # a status that was overtaken
     assert node.snapshot(3 * MS)["groups"][0]["holder"] == "n1"  # type: ignore[index]
     kit.drive(node, 900 * MS)
-    assert "peer-gone" in kit.codes(kit.drive(node, 1200 * MS))
+    assert "peer-gone" in kit.list_codes(kit.drive(node, 1200 * MS))
 
 
-def test_goodbye_of_a_stranger_is_harmless(kit: Any) -> None:
-    node = kit.started()
-    node.handle(kit.heard("n2", Message.of(("t", "shutdone"), ("st", "dead"))), MS)
-    assert node.handle(kit.heard("stranger", kit.status()), 2 * MS) is not None
-    assert (kit.peer_state(node, "n1"), kit.peer_state(node, "n2")) == ("up", "init")
+def test_shutdone_of_an_unknown_node_is_harmless(kit: Any) -> None:
+    node = kit.start_node()
+    node.handle(kit.build_event("n2", Message.of(("t", "shutdone"), ("st", "dead"))), MS)
+    assert node.handle(kit.build_event("unknown", kit.build_status()), 2 * MS) is not None
+    assert (kit.get_peer_state(node, "n1"), kit.get_peer_state(node, "n2")) == ("up", "init")
 
 
 def test_overtaken_gossip_is_ignored(kit: Any) -> None:
-    node = kit.pair("n2")
-    node.handle(kit.heard("n1", kit.holding(node, version=5)), 2 * MS)
-    node.handle(kit.heard("n1", kit.holding(node, "i", 0, version=4)), 3 * MS)
+    node = kit.start_pair("n2")
+    node.handle(kit.build_event("n1", kit.build_holder_status(node, version=5)), 2 * MS)
+    node.handle(kit.build_event("n1", kit.build_holder_status(node, "i", 0, version=4)), 3 * MS)
     assert node.snapshot(3 * MS)["groups"][0]["holder"] == "n1"  # type: ignore[index]
 
 
 def test_a_restarted_peer_holds_nothing(kit: Any) -> None:
-    node = kit.pair("n2")
-    effects = node.handle(kit.heard("n1", kit.status("init", ("sf", "1"), ("sv", "2.1")), restarted=True), 2 * MS)
-    assert "peer-restarted" in kit.codes(effects)
-    assert node.state_of(VIP) is State.CLAIMING
-    assert kit.sent(effects)
+    node = kit.start_pair("n2")
+    effects = node.handle(
+        kit.build_event("n1", kit.build_status("init", ("sf", "1"), ("sv", "2.1")), restarted=True), 2 * MS
+    )
+    assert "peer-restarted" in kit.list_codes(effects)
+    assert node.get_group_state(VIP) is State.CLAIMING
+    assert kit.list_sent(effects)
 
 
-def test_what_is_no_status_of_a_living_node_is_ignored(kit: Any) -> None:
-    node = kit.started()
-    node.handle(kit.heard("n2", kit.status("dead")), MS)
-    node.handle(kit.heard("n2", Message.of(("t", "resource"), ("rsc_hold", "all"))), 2 * MS)
-    node.handle(kit.heard("n2", Message.of(("t", "reqnodes"), ("dest", "n9")), for_us=False), 3 * MS)
-    assert kit.peer_state(node, "n2") == "init"
+def test_invalid_statuses_are_ignored(kit: Any) -> None:
+    node = kit.start_node()
+    node.handle(kit.build_event("n2", kit.build_status("dead")), MS)
+    node.handle(kit.build_event("n2", Message.of(("t", "resource"), ("rsc_hold", "all"))), 2 * MS)
+    node.handle(kit.build_event("n2", Message.of(("t", "reqnodes"), ("dest", "n9")), for_us=False), 3 * MS)
+    assert kit.get_peer_state(node, "n2") == "init"
 
 
 @pytest.mark.parametrize("dt", ["", "zz", "-5"])
 def test_without_a_sane_dead_time_our_own_counts(kit: Any, dt: str) -> None:
-    node = kit.started()
-    node.handle(kit.heard("n2", kit.status("active", dt=dt)), MS)
+    node = kit.start_node()
+    node.handle(kit.build_event("n2", kit.build_status("active", dt=dt)), MS)
     assert node.snapshot(MS)["peers"][0]["dead_ms"] == 1000  # type: ignore[index]
 
 
 @pytest.mark.parametrize("end", ["shutdown", "peer dead"])
 def test_a_question_that_is_given_up_is_not_due_for_ever(kit: Any, end: str) -> None:
-    """A deadline in the past keeps the daemon from sleeping. Nobody answers the question for the list of nodes."""
-    node = kit.started()
-    effects = node.handle(kit.heard("n2", kit.status("up", ("x", "y"), dt="1f4")), MS)
-    assert kit.sent(effects, "reqnodes")
+    """A deadline in the past keeps the daemon from sleeping. The request for the node list is never answered."""
+    node = kit.start_node()
+    effects = node.handle(kit.build_event("n2", kit.build_status("up", ("x", "y"), dt="1f4")), MS)
+    assert kit.list_sent(effects, "reqnodes")
     if end == "shutdown":
         node.handle(Command(Verb.SHUTDOWN), 2 * MS)
     for now in range(10 * MS, 4000 * MS, 10 * MS):

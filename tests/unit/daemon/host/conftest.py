@@ -38,8 +38,8 @@ class VirtualLoop:
         while self._timers and self._timers[0][0] <= moment:
             due, _order, timer = heapq.heappop(self._timers)
             self.time = max(self.time, due)
-            if timer.call is not None:
-                timer.call()
+            if timer.callback is not None:
+                timer.callback()
         self.time = moment
 
 

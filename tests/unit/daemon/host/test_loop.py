@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from daemon.host import loop as loop_module
-from daemon.host.loop import Lateness, Loop, drain
+from daemon.host.loop import Lateness, Loop, receive_datagrams
 from daemon.protocol.clock import MS
 
 
@@ -29,17 +29,17 @@ def contents(waiting: list[tuple[bytes, Any]]) -> list[bytes]:
     return [data for data, _source in waiting]
 
 
-def test_a_late_turn_tells_so_first_then_reads_then_judges(clock: Clock) -> None:
+def test_a_late_iteration_reports_the_delay_then_reads_then_ticks(clock: Clock) -> None:
     loop = Loop(clock)
     ours, theirs = socket.socketpair()
     ours.setblocking(False)
-    said: list[str] = []
-    loop.add_reader(ours, lambda: said.append(f"read {contents(drain(ours, 8))}"))
-    loop.call_at(clock.now, lambda: said.append("timer"))
+    calls: list[str] = []
+    loop.add_reader(ours, lambda: calls.append(f"read {contents(receive_datagrams(ours, 8))}"))
+    loop.call_at(clock.now, lambda: calls.append("timer"))
     theirs.send(b"x")
     clock.now += 40 * MS  # not run for 40 ms
-    loop.turn(lambda: 1_000, lambda late: said.append(f"woke {late}"), lambda: said.append("tick"))
-    assert said == [f"woke {40 * MS}", "read [b'x']", "tick", "timer"]
+    loop.run_once(lambda: 1_000, lambda late: calls.append(f"woke {late}"), lambda: calls.append("tick"))
+    assert calls == [f"woke {40 * MS}", "read [b'x']", "tick", "timer"]
     assert loop.lateness.snapshot()["late_ms_max"] == 40.0
     for end in (ours, theirs):
         end.close()
@@ -48,16 +48,16 @@ def test_a_late_turn_tells_so_first_then_reads_then_judges(clock: Clock) -> None
 def test_data_alone_causes_no_tick(clock: Clock) -> None:
     loop = Loop(clock)
     ours, theirs = socket.socketpair()
-    said: list[str] = []
-    loop.add_reader(ours, lambda: said.append("read"))
+    calls: list[str] = []
+    loop.add_reader(ours, lambda: calls.append("read"))
     theirs.send(b"x")
-    loop.turn(lambda: clock.now + 10**12, lambda late: said.append("woke"), lambda: said.append("tick"))
-    assert said == ["read"]
+    loop.run_once(lambda: clock.now + 10**12, lambda late: calls.append("woke"), lambda: calls.append("tick"))
+    assert calls == ["read"]
     for end in (ours, theirs):
         end.close()
 
 
-def test_a_reader_that_another_one_closed_in_the_same_turn_is_not_called(clock: Clock) -> None:
+def test_a_reader_that_another_one_closed_in_the_same_iteration_is_not_called(clock: Clock) -> None:
     loop = Loop(clock)
     pairs = [socket.socketpair(), socket.socketpair()]
     called: list[int] = []
@@ -71,14 +71,14 @@ def test_a_reader_that_another_one_closed_in_the_same_turn_is_not_called(clock: 
     for index, (ours, theirs) in enumerate(pairs):
         loop.add_reader(ours, lambda index=index: ready(index))
         theirs.send(b"x")
-    loop.turn(lambda: None, lambda late: None, lambda: None)
+    loop.run_once(lambda: None, lambda late: None, lambda: None)
     assert len(called) == 1
     for pair in pairs:
         for end in pair:
             end.close()
 
 
-def test_a_reader_whose_number_went_to_another_one_in_the_same_turn_is_not_called(clock: Clock) -> None:
+def test_a_reader_whose_number_went_to_another_one_in_the_same_iteration_is_not_called(clock: Clock) -> None:
     loop = Loop(clock)
     pairs = [socket.socketpair(), socket.socketpair()]
     called: list[str] = []
@@ -97,15 +97,13 @@ def test_a_reader_whose_number_went_to_another_one_in_the_same_turn_is_not_calle
     for index, (ours, theirs) in enumerate(pairs):
         loop.add_reader(ours, lambda index=index: ready(index))
         theirs.send(b"x")
-    loop.turn(lambda: None, lambda late: None, lambda: None)
+    loop.run_once(lambda: None, lambda late: None, lambda: None)
     assert len(called) == 1
     for end in (*(end for pair in pairs for end in pair), *fresh):
         end.close()
 
 
-def test_who_always_finds_something_to_do_sleeps_a_little_all_the_same(
-    clock: Clock, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_busy_loop_still_sleeps(clock: Clock, monkeypatch: pytest.MonkeyPatch) -> None:
     """Else the kernel takes a flood for an endless loop, and ends the process."""
     slept: list[int] = []
     monkeypatch.setattr(loop_module.time, "sleep", lambda _seconds: slept.append(clock.now))
@@ -119,7 +117,7 @@ def test_who_always_finds_something_to_do_sleeps_a_little_all_the_same(
 
     loop.add_reader(ours, work)  # never reads: always readable
     for _ in range(2000):
-        loop.turn(lambda: None, lambda late: None, lambda: None)
+        loop.run_once(lambda: None, lambda late: None, lambda: None)
     assert max(later - earlier for earlier, later in zip([begin, *slept], [*slept, clock.now])) <= 11 * MS
     for end in (ours, theirs):
         end.close()
@@ -130,17 +128,17 @@ def test_a_cancelled_timer_neither_runs_nor_wakes(clock: Clock) -> None:
     ran: list[str] = []
     loop.call_at(clock.now, lambda: ran.append("no")).cancel()
     loop.call_at(clock.now, lambda: ran.append("yes"))
-    loop.turn(lambda: None, lambda late: None, lambda: None)
+    loop.run_once(lambda: None, lambda late: None, lambda: None)
     assert ran == ["yes"]
 
 
-def test_drain_stops_at_its_limit() -> None:
+def test_receiving_stops_at_its_limit() -> None:
     ours, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_DGRAM)
     ours.setblocking(False)
     for number in range(5):
         theirs.send(b"%d" % number)
-    assert contents(drain(ours, 3)) == [b"0", b"1", b"2"]
-    assert contents(drain(ours, 9)) == [b"3", b"4"]
+    assert contents(receive_datagrams(ours, 3)) == [b"0", b"1", b"2"]
+    assert contents(receive_datagrams(ours, 9)) == [b"3", b"4"]
     for end in (ours, theirs):
         end.close()
 
@@ -157,17 +155,17 @@ class FailingSocket:
         return self.waiting.pop(0), None
 
 
-def test_an_error_of_the_device_does_not_take_back_what_has_come() -> None:
+def test_an_error_of_the_device_keeps_the_received_datagrams() -> None:
     source: Any = FailingSocket(b"0", b"1")
-    assert contents(drain(source, 9)) == [b"0", b"1"]
+    assert contents(receive_datagrams(source, 9)) == [b"0", b"1"]
     with pytest.raises(OSError, match="Network is down"):
-        drain(source, 9)
+        receive_datagrams(source, 9)
 
 
 def test_the_histogram_is_cumulative() -> None:
     late = Lateness()
     for value in (50_000, 300_000, 5_000_000_000):
         late.record(value)
-    found = late.snapshot()["late_us_le"]
-    assert isinstance(found, dict)
-    assert (found["100"], found["500"], found["1000000"], found["inf"]) == (1, 2, 2, 3)
+    histogram = late.snapshot()["late_us_le"]
+    assert isinstance(histogram, dict)
+    assert (histogram["100"], histogram["500"], histogram["1000000"], histogram["inf"]) == (1, 2, 2, 3)

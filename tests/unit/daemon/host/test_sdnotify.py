@@ -28,20 +28,20 @@ def systemd(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[socket.
 def test_without_systemd_everything_is_silent(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("NOTIFY_SOCKET", raising=False)
     notifier = Notifier()
-    notifier.ready("x")
-    assert not notifier.wanted
+    notifier.send_ready("x")
+    assert not notifier.is_enabled
 
 
 def test_messages_have_systemd_s_form_and_scripts_do_not_inherit_the_socket(systemd: socket.socket) -> None:
     notifier = Notifier()
     assert "NOTIFY_SOCKET" not in os.environ
-    notifier.ready("serving")
+    notifier.send_ready("serving")
     assert systemd.recv(999).decode().split("\n") == ["READY=1", "STATUS=serving", f"MAINPID={os.getpid()}"]
-    notifier.reloading()
+    notifier.send_reloading()
     first, second = systemd.recv(999).decode().split("\n")
     assert first == "RELOADING=1"
     assert int(second.partition("MONOTONIC_USEC=")[2]) > 0
-    notifier.stopping("handing over")
+    notifier.send_stopping("handing over")
     assert systemd.recv(999).startswith(b"STOPPING=1\n")
     notifier.close()
 
@@ -53,8 +53,8 @@ def test_the_watchdog_is_petted_at_half_time_and_only_when_it_is_ours(
     monkeypatch.setenv("WATCHDOG_PID", str(os.getpid()))
     notifier = Notifier()
     assert notifier.watchdog_ns == 5 * 10**9
-    notifier.alive()
-    notifier.alive()
+    notifier.send_watchdog()
+    notifier.send_watchdog()
     assert systemd.recv(999) == b"WATCHDOG=1"
     with pytest.raises(BlockingIOError):
         systemd.recv(999)
@@ -63,8 +63,8 @@ def test_the_watchdog_is_petted_at_half_time_and_only_when_it_is_ours(
     monkeypatch.setenv("WATCHDOG_PID", "1")
     other = Notifier()
     assert other.watchdog_ns == 0
-    for one in (notifier, other):
-        one.close()
+    for instance in (notifier, other):
+        instance.close()
 
 
 def test_a_daemon_that_is_alive_extends_its_stop_timeout(
@@ -72,7 +72,7 @@ def test_a_daemon_that_is_alive_extends_its_stop_timeout(
 ) -> None:
     monkeypatch.setenv("WATCHDOG_USEC", "10000000")
     notifier = Notifier()
-    notifier.stopping("handing over")
-    notifier.alive()
+    notifier.send_stopping("handing over")
+    notifier.send_watchdog()
     notifier.close()
     assert [systemd.recv(999) for _message in range(3)][1:] == [b"WATCHDOG=1", b"EXTEND_TIMEOUT_USEC=20000000"]

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""ha.cf and haresources as variables of the role pacemaker: golden files, the fate of every line, and a valid CIB."""
+"""ha.cf and haresources as variables of the role pacemaker: golden files, the result of every line, and a valid CIB."""
 
 from __future__ import annotations
 
@@ -22,13 +22,13 @@ from module_utils.systems.pacemaker.cib.existing import (
 )
 from pacemaker_variables import compose_variables
 
-from daemon.cli.migrate import as_yaml, run
+from daemon.cli.migrate import format_yaml, run
 from daemon.config.classic_scripts import SCRIPTS
 from daemon.config.directives import DIRECTIVES
 from daemon.migrate import yaml_text
 from daemon.migrate.conversion import Conversion, Verdict
 from daemon.migrate.directives import RULES
-from daemon.migrate.pacemaker import convert, token
+from daemon.migrate.pacemaker import compute_token_ms, convert_files
 
 HERE = Path(__file__).parent
 FIXTURES = HERE.parent / "config" / "fixtures"
@@ -40,15 +40,15 @@ SOURCES = {
 }
 
 
-def converted(name: str) -> Conversion:
+def convert_example(name: str) -> Conversion:
     texts = [(SOURCES[name] / file).read_text(encoding="utf-8") for file in ("ha.cf", "haresources")]
-    return convert(*texts)
+    return convert_files(*texts)
 
 
 @pytest.mark.parametrize("name", sorted(SOURCES))
 def test_golden(name: str) -> None:
     golden = HERE / "golden" / f"{name}.yml"
-    text = as_yaml(converted(name), "pacemaker")
+    text = format_yaml(convert_example(name), "pacemaker")
     if os.environ.get("UPDATE_GOLDEN"):
         golden.write_text(text, encoding="utf-8")
     assert text == golden.read_text(encoding="utf-8")
@@ -56,32 +56,34 @@ def test_golden(name: str) -> None:
 
 @pytest.mark.parametrize("name", sorted(SOURCES))
 def test_the_file_says_what_was_converted(name: str) -> None:
-    found = converted(name)
-    assert yaml.safe_load(as_yaml(found, "pacemaker")) == found.variables
+    conversion = convert_example(name)
+    assert yaml.safe_load(format_yaml(conversion, "pacemaker")) == conversion.variables
 
 
 @pytest.mark.parametrize("name", sorted(SOURCES))
 def test_what_comes_out_is_a_configuration(name: str) -> None:
-    """Everything but the decision about fencing, which is for somebody to take."""
-    variables = converted(name).variables
+    """Everything but the decision about fencing, which the operator has to take."""
+    variables = convert_example(name).variables
     keys = ("resource_defaults", "resources", "groups", "clones", "locations")
-    given_ = {key: variables.get(f"pacemaker_{key}") for key in keys}
+    cib_variables = {key: variables.get(f"pacemaker_{key}") for key in keys}
     with pytest.raises(ValidationError, match="Without fencing"):
-        compose_variables(given_, {}, {}, ExistingObjects())
-    around = ExistingObjects(nodes=variables["pacemaker_members"])
-    found = compose_variables({**given_, "without_fencing": WITHOUT_FENCING}, {}, {}, around)
-    assert [top.get("id") for top in found.resources if top.tag == "group"] == [
+        compose_variables(cib_variables, {}, {}, ExistingObjects())
+    existing = ExistingObjects(nodes=variables["pacemaker_members"])
+    cib = compose_variables({**cib_variables, "without_fencing": WITHOUT_FENCING}, {}, {}, existing)
+    assert [top.get("id") for top in cib.resources if top.tag == "group"] == [
         group["name"] for group in variables["pacemaker_groups"]
     ]
 
 
-def test_every_line_and_every_resource_has_one_fate() -> None:
-    fates = converted("kitchen").fates
+def test_every_line_and_every_resource_has_one_result() -> None:
+    results = convert_example("kitchen").lines
     lines = [line for line in (SOURCES["kitchen"] / "ha.cf").read_text().splitlines() if line and line[0] != "#"]
-    assert [fate.text for fate in fates if fate.file == "ha.cf"] == lines
+    assert [result.text for result in results if result.file == "ha.cf"] == lines
     words = (SOURCES["kitchen"] / "haresources").read_text().replace("\\\n", " ").split()
-    assert [fate.text for fate in fates if fate.file == "haresources"] == [w for w in words if w not in ("db1", "db2")]
-    assert all(fate.reason for fate in fates)
+    assert [result.text for result in results if result.file == "haresources"] == [
+        w for w in words if w not in ("db1", "db2")
+    ]
+    assert all(result.reason for result in results)
 
 
 def test_every_directive_has_a_rule_of_its_own_or_is_a_plugin() -> None:
@@ -93,17 +95,17 @@ def test_every_directive_has_a_rule_of_its_own_or_is_a_plugin() -> None:
     }  # fmt: skip
 
 
-def test_what_nobody_can_convert_is_left_to_do() -> None:
-    told = {fate.text: fate for fate in converted("kitchen").fates}
+def test_unconvertible_lines_need_action() -> None:
+    results = {result.text: result for result in convert_example("kitchen").lines}
     for text in ("drbddisk::r0", "custom::one::two", "stonith_host * ssh db1 db2", "watchdog /dev/watchdog"):
-        assert (told[text].verdict, told[text].is_open) == (Verdict.DROPPED, True)
-    assert told["postgresql"].verdict is Verdict.MAPPED
+        assert (results[text].verdict, results[text].needs_action) == (Verdict.DROPPED, True)
+    assert results["postgresql"].verdict is Verdict.MAPPED
 
 
 @pytest.mark.parametrize("failback", ["on", "off", "legacy"])
 def test_a_group_goes_back_only_where_it_did(failback: str) -> None:
     text = f"ucast eth0 192.0.2.2\nauto_failback {failback}\nnode a b\n"
-    variables = convert(text, "a 192.0.2.9\n").variables
+    variables = convert_files(text, "a 192.0.2.9\n").variables
     score = variables["pacemaker_locations"][0]["score"]
     stickiness = variables["pacemaker_resource_defaults"]["resource-stickiness"]
     assert (score > stickiness) is (failback != "off")
@@ -111,20 +113,20 @@ def test_a_group_goes_back_only_where_it_did(failback: str) -> None:
 
 @given(st.integers(min_value=2200, max_value=600_000))
 def test_a_dead_node_is_noticed_within_deadtime(deadtime_ms: int) -> None:
-    assert token(deadtime_ms) * 2.2 <= deadtime_ms
+    assert compute_token_ms(deadtime_ms) * 22 <= deadtime_ms * 10
 
 
-def test_errors_are_told_and_give_no_variables() -> None:
-    found = convert("node a b\nucast eth0 192.0.2.2\ndeadtiem 3\n", "c 192.0.2.9\n")
-    assert found.variables == {}
-    told = [str(diagnostic) for diagnostic in found.diagnostics]
-    assert any("deadtime" in text for text in told)
-    assert any("bad node name 'c'" in text for text in told)
+def test_errors_are_reported_and_give_no_variables() -> None:
+    conversion = convert_files("node a b\nucast eth0 192.0.2.2\ndeadtiem 3\n", "c 192.0.2.9\n")
+    assert conversion.variables == {}
+    messages = [str(diagnostic) for diagnostic in conversion.diagnostics]
+    assert any("deadtime" in text for text in messages)
+    assert any("bad node name 'c'" in text for text in messages)
 
 
 @given(st.text(), st.text())
 def test_it_never_raises(ha_cf: str, haresources: str) -> None:
-    convert(ha_cf, haresources)
+    convert_files(ha_cf, haresources)
 
 
 PLAIN = st.recursive(
@@ -136,7 +138,7 @@ PLAIN = st.recursive(
 
 @given(st.dictionaries(st.sampled_from(["a", "b_c", "no"]), PLAIN))
 def test_what_is_written_is_read_again(variables: dict[str, Any]) -> None:
-    assert (yaml.safe_load(yaml_text.document(variables, ["a comment"])) or {}) == variables
+    assert (yaml.safe_load(yaml_text.format_document(variables, ["a comment"])) or {}) == variables
 
 
 def test_the_command(project: Path) -> None:
@@ -149,9 +151,9 @@ def test_the_command(project: Path) -> None:
             check=False,
         )
 
-    done = run("--config-dir", str(SOURCES["kitchen"]))
-    assert done.returncode == 0
-    assert done.stdout == (HERE / "golden" / "kitchen.yml").read_text(encoding="utf-8")
+    process = run("--config-dir", str(SOURCES["kitchen"]))
+    assert process.returncode == 0
+    assert process.stdout == (HERE / "golden" / "kitchen.yml").read_text(encoding="utf-8")
     assert '"is_open": true' in run("--config-dir", str(SOURCES["kitchen"]), "--json").stdout
     missing = run("--config-dir", str(HERE))
     assert missing.returncode == 6
@@ -161,7 +163,7 @@ def test_the_command(project: Path) -> None:
 @pytest.mark.parametrize("name", sorted(SCRIPTS))
 def test_every_script_of_linux_ha_becomes_an_agent(name: str) -> None:
     resource = "::".join([name, *("x" for _key in range(SCRIPTS[name].needed))])
-    conversion = convert("node n1 n2\nbcast eth0\n", f"n1 192.0.2.1 {resource}\n", [name])
+    conversion = convert_files("node n1 n2\nbcast eth0\n", f"n1 192.0.2.1 {resource}\n", [name])
     assert conversion.variables["pacemaker_resources"][-1]["agent"].startswith("ocf:heartbeat:")
 
 

@@ -40,7 +40,7 @@ not_auth = st.lists(string_fields | binary_fields, max_size=12).map(
 rings = st.sampled_from([KeyRing(key.id, RING.keys) for key in RING.keys])
 
 
-def reason_of(datagram: bytes, keyring: KeyRing = RING) -> Reason:
+def get_rejection_reason(datagram: bytes, keyring: KeyRing = RING) -> Reason:
     with pytest.raises(WireError) as caught:
         decode(datagram, keyring)
     assert str(caught.value) == caught.value.text
@@ -56,7 +56,7 @@ def test_netstring_form_round_trips(message: Message, ring: KeyRing, msgfmt: Mes
     decoded = decode(datagram, ring)
     assert decoded.message.without(["auth"]) == message
     assert decoded.message.has("auth") == (msgfmt is MessageFormat.CLASSIC)
-    assert decoded.verdict.method is ring.signing_key().method
+    assert decoded.signer.method is ring.signing_key().method
     assert encode(decoded.message, ring, msgfmt=msgfmt) == datagram
 
 
@@ -107,62 +107,65 @@ def test_duplicate_names_are_kept_and_the_first_one_counts() -> None:
 # --- who signed -------------------------------------------------------------------------------------------
 
 
-def signed_by(key: Key) -> bytes:
+def encode_with_key(key: Key) -> bytes:
     return encode(STATUS, KeyRing(key.id, (key,)))
 
 
 def test_a_listed_key_is_accepted_though_another_is_active() -> None:
-    assert decode(signed_by(MD5), RING).verdict.id == 2
+    assert decode(encode_with_key(MD5), RING).signer.id == 2
 
 
 def test_the_active_keys_secret_is_accepted_under_another_id() -> None:
     # what a C daemon sends whose id 2 is md5 is verified there with the active key: it must work here as well
-    assert decode(signed_by(Key(2, Method.MD5, SHA1.secret)), RING).verdict.method is Method.MD5
+    assert decode(encode_with_key(Key(2, Method.MD5, SHA1.secret)), RING).signer.method is Method.MD5
 
 
 def test_listing_crc_does_not_let_unsigned_packets_in() -> None:
-    assert reason_of(signed_by(CRC)) is Reason.CRC_NOT_ACTIVE
-    assert decode(signed_by(CRC), KeyRing(4, RING.keys)).verdict.method is Method.CRC
+    assert get_rejection_reason(encode_with_key(CRC)) is Reason.CRC_NOT_ACTIVE
+    assert decode(encode_with_key(CRC), KeyRing(4, RING.keys)).signer.method is Method.CRC
 
 
 def test_an_active_crc_key_does_not_void_the_others() -> None:
     empty = encode(STATUS, KeyRing(1, (Key(1, Method.SHA1, b""),)))
-    assert reason_of(empty, KeyRing(4, (SHA1, CRC))) is Reason.BAD_DIGEST
-    assert decode(signed_by(SHA1), KeyRing(4, (SHA1, CRC))).verdict.id == 1
+    assert get_rejection_reason(empty, KeyRing(4, (SHA1, CRC))) is Reason.BAD_DIGEST
+    assert decode(encode_with_key(SHA1), KeyRing(4, (SHA1, CRC))).signer.id == 1
 
 
 def test_unknown_ids_and_wrong_keys() -> None:
-    assert reason_of(signed_by(Key(9, Method.SHA1, b"x"))) is Reason.UNKNOWN_KEY
-    assert reason_of(signed_by(Key(1, Method.SHA1, b"x"))) is Reason.BAD_DIGEST
-    assert reason_of(signed_by(Key(15, Method.SHA1, b"x")).replace(b"43:15 ", b"43:16 ")) is Reason.NO_AUTH
+    assert get_rejection_reason(encode_with_key(Key(9, Method.SHA1, b"x"))) is Reason.UNKNOWN_KEY
+    assert get_rejection_reason(encode_with_key(Key(1, Method.SHA1, b"x"))) is Reason.BAD_DIGEST
+    assert (
+        get_rejection_reason(encode_with_key(Key(15, Method.SHA1, b"x")).replace(b"43:15 ", b"43:16 "))
+        is Reason.NO_AUTH
+    )
 
 
 def test_keys_longer_than_a_hash_block() -> None:
     long = KeyRing(1, (Key(1, Method.SHA1, b"k" * 100),))
-    assert decode(encode(STATUS, long), long).verdict.id == 1
+    assert decode(encode(STATUS, long), long).signer.id == 1
 
 
 def test_text_form_needs_its_auth_line() -> None:
     datagram = encode(STATUS, RING, framing=Framing.TEXT)
     lines = [line for line in datagram.split(b"\n") if not line.startswith(b"auth=")]
-    assert reason_of(b"\n".join(lines)) is Reason.NO_AUTH
-    assert reason_of(datagram.replace(b"st=up", b"st=in")) is Reason.BAD_DIGEST
+    assert get_rejection_reason(b"\n".join(lines)) is Reason.NO_AUTH
+    assert get_rejection_reason(datagram.replace(b"st=up", b"st=in")) is Reason.BAD_DIGEST
 
 
 def test_text_form_with_two_auth_lines_is_refused() -> None:
     lines = encode(STATUS, RING, framing=Framing.TEXT).splitlines(keepends=True)
-    assert reason_of(b"".join(line * 2 if line.startswith(b"auth=") else line for line in lines)) is not None
+    assert get_rejection_reason(b"".join(line * 2 if line.startswith(b"auth=") else line for line in lines)) is not None
 
 
 # --- damage -----------------------------------------------------------------------------------------------
 
 
 def sign_raw(framed: bytes) -> bytes:
-    """A datagram with a valid signature around bytes that are no message."""
+    """Return a datagram with a valid signature around bytes that are no message."""
     from daemon.wire.digest import sign
 
-    stamp = sign(RING, framed).encode()
-    return framed + b"%d:%b," % (len(stamp), stamp)
+    signature = sign(RING, framed).encode()
+    return framed + b"%d:%b," % (len(signature), signature)
 
 
 @pytest.mark.parametrize(
@@ -182,7 +185,7 @@ def sign_raw(framed: bytes) -> bytes:
     ],
 )
 def test_signed_nonsense(body: bytes, reason: Any) -> None:
-    assert reason_of(sign_raw(b"###\n" + body + b"%%%\n")) is reason
+    assert get_rejection_reason(sign_raw(b"###\n" + body + b"%%%\n")) is reason
 
 
 def test_signed_nonsense_in_text_form() -> None:
@@ -190,18 +193,18 @@ def test_signed_nonsense_in_text_form() -> None:
 
     for line in (b"no equals sign", b"=x", b"(7)n=AA==", b"(1)n=AA", b"(1)n=A\x80==", b"(1)n=AB=="):
         auth = sign(RING, line + b"\n").encode()
-        assert reason_of(b">>>\n" + line + b"\nauth=" + auth + b"\n<<<\n") is Reason.BAD_FIELD, line
+        assert get_rejection_reason(b">>>\n" + line + b"\nauth=" + auth + b"\n<<<\n") is Reason.BAD_FIELD, line
 
 
 def test_too_many_fields() -> None:
     datagram = sign_raw(b"###\n" + b"6:(0)a=b," * 5000 + b"%%%\n")
-    assert reason_of(datagram) is Reason.TOO_MANY_FIELDS
+    assert get_rejection_reason(datagram) is Reason.TOO_MANY_FIELDS
 
 
 def test_sizes() -> None:
-    assert reason_of(b"") is Reason.EMPTY
-    assert reason_of(b"#" * (MAX_DATAGRAM + 1)) is Reason.TOO_LARGE
-    assert reason_of(b"#" * MAX_DATAGRAM) is Reason.BAD_FRAME
+    assert get_rejection_reason(b"") is Reason.EMPTY
+    assert get_rejection_reason(b"#" * (MAX_DATAGRAM + 1)) is Reason.TOO_LARGE
+    assert get_rejection_reason(b"#" * MAX_DATAGRAM) is Reason.BAD_FRAME
     with pytest.raises(WireError) as caught:
         encode(STATUS.plus(("big", Random(1).randbytes(MAX_DATAGRAM))), RING)
     assert caught.value.reason is Reason.TOO_LARGE
@@ -226,34 +229,34 @@ def test_the_state_of_thousands_of_groups_fits_into_a_datagram() -> None:
     assert decode(encode(STATUS.plus(("sg", groups)), RING), RING).message.get("sg") == groups
 
 
-def outer(payload: bytes, algorithm: str) -> bytes:
+def wrap_compressed(payload: bytes, algorithm: str) -> bytes:
     return encode(Message.of((PAYLOAD, payload), (ALGORITHM, algorithm)), RING, msgfmt=MessageFormat.NETSTRING)
 
 
 def test_decompression_has_a_limit() -> None:
     bomb = b"\0" * (MAX_MESSAGE + 1)
-    assert reason_of(outer(zlib.compress(bomb), "zlib")) is Reason.TOO_LARGE
-    assert reason_of(outer(bz2.compress(bomb), "bz2")) is Reason.TOO_LARGE
+    assert get_rejection_reason(wrap_compressed(zlib.compress(bomb), "zlib")) is Reason.TOO_LARGE
+    assert get_rejection_reason(wrap_compressed(bz2.compress(bomb), "bz2")) is Reason.TOO_LARGE
 
 
 def test_damaged_compression() -> None:
     good = zlib.compress(b"###\n%%%\n")
-    assert decode(outer(good, "zlib"), RING).message == Message()
-    assert reason_of(outer(good[:-3], "zlib")) is Reason.BAD_COMPRESSION
-    assert reason_of(outer(b"\xff" + good, "zlib")) is Reason.BAD_COMPRESSION
-    assert reason_of(outer(bz2.compress(b"x")[:-1], "bz2")) is Reason.BAD_COMPRESSION
-    assert reason_of(outer(b"nonsense", "bz2")) is Reason.BAD_COMPRESSION
-    assert reason_of(outer(good, "lzo")) is Reason.BAD_COMPRESSION
-    assert reason_of(outer(zlib.compress(b"no message"), "zlib")) is Reason.BAD_FRAME
+    assert decode(wrap_compressed(good, "zlib"), RING).message == Message()
+    assert get_rejection_reason(wrap_compressed(good[:-3], "zlib")) is Reason.BAD_COMPRESSION
+    assert get_rejection_reason(wrap_compressed(b"\xff" + good, "zlib")) is Reason.BAD_COMPRESSION
+    assert get_rejection_reason(wrap_compressed(bz2.compress(b"x")[:-1], "bz2")) is Reason.BAD_COMPRESSION
+    assert get_rejection_reason(wrap_compressed(b"nonsense", "bz2")) is Reason.BAD_COMPRESSION
+    assert get_rejection_reason(wrap_compressed(good, "lzo")) is Reason.BAD_COMPRESSION
+    assert get_rejection_reason(wrap_compressed(zlib.compress(b"no message"), "zlib")) is Reason.BAD_FRAME
 
 
 def test_an_inner_text_message_needs_no_auth_line() -> None:
     plain = b">>>\nt=status\n<<<\n\0"
-    assert decode(outer(zlib.compress(plain), "zlib"), RING).message.kind == "status"
+    assert decode(wrap_compressed(zlib.compress(plain), "zlib"), RING).message.kind == "status"
 
 
-def decodes_or_refuses(datagram: bytes) -> bool:
-    """Any other exception than WireError fails the test."""
+def can_decode(datagram: bytes) -> bool:
+    """Return whether the datagram is accepted. Any exception but WireError fails the test."""
     try:
         decode(datagram, RING)
     except WireError:
@@ -264,8 +267,8 @@ def decodes_or_refuses(datagram: bytes) -> bool:
 def test_every_truncation_is_refused() -> None:
     for framing in Framing:
         datagram = encode(STATUS, RING, framing=framing)
-        assert decodes_or_refuses(datagram)
-        assert not any(decodes_or_refuses(datagram[:length]) for length in range(len(datagram)))
+        assert can_decode(datagram)
+        assert not any(can_decode(datagram[:length]) for length in range(len(datagram)))
 
 
 def test_every_bit_flip_is_refused() -> None:
@@ -274,22 +277,22 @@ def test_every_bit_flip_is_refused() -> None:
         for position in range(len(datagram) * 8):
             flipped = bytearray(datagram)
             flipped[position // 8] ^= 1 << position % 8
-            assert not decodes_or_refuses(bytes(flipped)), position
+            assert not can_decode(bytes(flipped)), position
 
 
 @given(st.binary(max_size=300))
 def test_noise_is_refused(noise: bytes) -> None:
-    assert not decodes_or_refuses(noise)
+    assert not can_decode(noise)
 
 
 @given(st.binary(max_size=200), st.sampled_from([b"###\n%b%%%%%%\n", b">>>\n%b<<<\n", b"###\n%b"]))
 def test_framed_noise_is_refused(noise: bytes, shape: bytes) -> None:
-    decodes_or_refuses(shape % noise)
+    can_decode(shape % noise)
 
 
 @given(st.binary(max_size=200))
 def test_signed_noise_never_raises_anything_else(noise: bytes) -> None:
-    decodes_or_refuses(sign_raw(b"###\n" + noise + b"%%%\n"))
+    can_decode(sign_raw(b"###\n" + noise + b"%%%\n"))
 
 
 @given(st.text(max_size=5), st.binary(max_size=10), st.sampled_from([STRING, BINARY, STRUCT]))

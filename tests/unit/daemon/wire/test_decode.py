@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The decode command against every recorded datagram, and against files that are none."""
+"""The decode command against every recorded datagram, and against invalid files."""
 
 from __future__ import annotations
 
@@ -72,7 +72,7 @@ def test_one_bad_file_does_not_hide_the_others(run: Any, keys: Path, vectors: Pa
     assert [line["ok"] for line in lines] == [False, False, True]
     assert lines[0]["error"] == "the digest does not match key id 1"
     assert lines[0]["auth"] == {"id": 1, "method": "sha1", "valid": False}
-    assert lines[0]["fields"]["st"] == "dead"  # shown, though nobody should believe it
+    assert lines[0]["fields"]["st"] == "dead"  # shown, although it is not authentic
     assert lines[1]["error"] == "No such file or directory"
 
 
@@ -86,7 +86,7 @@ def test_unknown_key(run: Any, keys: Path, vectors: Path) -> None:
 @pytest.mark.parametrize(
     "content", [b"", b"noise", b"#" * 70000, b"###\n%%%\n", b">>>\n<<<\n", b"###\n\xff%%%\n3:1 0,"]
 )
-def test_what_is_no_datagram(run: Any, keys: Path, tmp_path: Path, content: bytes) -> None:
+def test_an_invalid_file_is_reported(run: Any, keys: Path, tmp_path: Path, content: bytes) -> None:
     path = tmp_path / "x"
     path.write_bytes(content)
     code, (line,), err = run("--authkeys", keys, path)

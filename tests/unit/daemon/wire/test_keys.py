@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A key is changed file by file, or is wrong in one file: nobody becomes deaf. In the end the new key alone counts."""
+"""Nodes keep hearing each other while a key is changed file by file, or is wrong in one file."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ import random
 import pytest
 
 from daemon.config.model import Configuration, Key, KeyRing, Method, Settings
-from daemon.protocol.events import Heard
+from daemon.protocol.events import MessageReceived
 from daemon.protocol.message import Message
-from daemon.wire.endpoint import Station
+from daemon.wire.endpoint import Endpoint
 from daemon.wire.envelope import Identity
 
 NAMES = ("n1", "n2", "n3")
@@ -21,34 +21,34 @@ NEW = Key(1, Method.SHA1, b"the-secret-from-now-on")  # under the same number, a
 OTHER = Key(2, Method.SHA256, b"the-secret-from-now-on")
 
 
-def configuration(*keys: Key) -> Configuration:
+def make_configuration(*keys: Key) -> Configuration:
     return Configuration(Settings(nodes=NAMES, media=()), KeyRing(keys[0].id, keys), ())
 
 
 class Cluster:
     def __init__(self, *keys: Key, native: bool = True) -> None:
         self.status = STATUS if native else STATUS.without(["sf"])
-        self.stations = {
-            name: Station(
-                Identity(name, name.encode().ljust(16, b"-"), 100), configuration(*keys), random.Random(1).randint
+        self.endpoints = {
+            name: Endpoint(
+                Identity(name, name.encode().ljust(16, b"-"), 100), make_configuration(*keys), random.Random(1).randint
             )
             for name in NAMES
         }
-        for station in self.stations.values():
+        for endpoint in self.endpoints.values():
             for peer in NAMES:
-                station.peer_status(peer, "active")
+                endpoint.set_peer_status(peer, "active")
 
-    def keepalive(self) -> bool:
-        """Everybody speaks once. Is everybody heard by all?"""
-        heard = 0
-        for name, station in self.stations.items():
-            (datagram,) = station.send(self.status, 0, 0x6B002F0D, "")
-            for other, listener in self.stations.items():
-                heard += other != name and isinstance(listener.receive(datagram, "eth0", 0).event, Heard)
-        return heard == 6
+    def exchange_statuses(self) -> bool:
+        """Send one status from each node. Return whether all others have accepted it."""
+        accepted = 0
+        for name, endpoint in self.endpoints.items():
+            (datagram,) = endpoint.send(self.status, 0, 0x6B002F0D, "")
+            for other, listener in self.endpoints.items():
+                accepted += other != name and isinstance(listener.receive(datagram, "eth0", 0).event, MessageReceived)
+        return accepted == 6
 
-    def troubles(self) -> list[str]:
-        return [text for station in self.stations.values() for text in station.troubles(0)]
+    def list_warnings(self) -> list[str]:
+        return [text for endpoint in self.endpoints.values() for text in endpoint.list_warnings(0)]
 
 
 @pytest.mark.parametrize(
@@ -58,37 +58,39 @@ class Cluster:
 def test_a_key_that_is_changed_file_by_file_is_used_when_all_have_it(changed: tuple[Key, ...], seed: int) -> None:
     rng = random.Random(seed)
     cluster = Cluster(OLD)
-    assert cluster.keepalive()
+    assert cluster.exchange_statuses()
     for name in rng.sample(NAMES, 3):
-        cluster.stations[name].reconfigure(configuration(*changed))
+        cluster.endpoints[name].reconfigure(make_configuration(*changed))
         for _ in range(rng.randint(0, 3)):
-            assert cluster.keepalive()
-            done = all(station._keys._ring.keys == changed for station in cluster.stations.values())
-            assert done or "authkeys has another key" in cluster.troubles()[0]
-    assert all(cluster.keepalive() for _ in range(4))
-    assert cluster.troubles() == []
-    assert {station._keys.known() for station in cluster.stations.values()} == {changed}  # the former one is void
+            assert cluster.exchange_statuses()
+            is_complete = all(endpoint._keys._ring.keys == changed for endpoint in cluster.endpoints.values())
+            assert is_complete or "authkeys has another key" in cluster.list_warnings()[0]
+    assert all(cluster.exchange_statuses() for _ in range(4))
+    assert cluster.list_warnings() == []
+    assert {endpoint._keys.list_accepted_keys() for endpoint in cluster.endpoints.values()} == {
+        changed
+    }  # the former one is void
 
 
-def test_a_key_that_is_wrong_in_one_file_is_told_on_all_nodes_and_waits() -> None:
+def test_a_wrong_key_in_one_file_is_reported_and_not_used() -> None:
     cluster = Cluster(OLD)
-    cluster.keepalive()
-    cluster.stations["n2"].reconfigure(configuration(NEW))
-    assert all(cluster.keepalive() for _ in range(50))
-    assert ["on n2 than here" in text for text in cluster.troubles()].count(True) == 2
-    cluster.stations["n2"].reconfigure(configuration(OLD))
-    assert all(cluster.keepalive() for _ in range(3))
-    assert cluster.troubles() == []
+    cluster.exchange_statuses()
+    cluster.endpoints["n2"].reconfigure(make_configuration(NEW))
+    assert all(cluster.exchange_statuses() for _ in range(50))
+    assert ["on n2 than here" in text for text in cluster.list_warnings()].count(True) == 2
+    cluster.endpoints["n2"].reconfigure(make_configuration(OLD))
+    assert all(cluster.exchange_statuses() for _ in range(3))
+    assert cluster.list_warnings() == []
 
 
-def test_nobody_waits_for_the_dead_or_for_those_who_tell_nothing() -> None:
+def test_a_key_change_does_not_wait_for_dead_or_classic_peers() -> None:
     cluster = Cluster(OLD)
-    cluster.keepalive()
+    cluster.exchange_statuses()
     for name in ("n2", "n3"):
-        cluster.stations["n1"].peer_status(name, "dead")
-    cluster.stations["n1"].reconfigure(configuration(NEW))
-    assert cluster.stations["n1"]._keys.known() == (NEW,)
+        cluster.endpoints["n1"].set_peer_status(name, "dead")
+    cluster.endpoints["n1"].reconfigure(make_configuration(NEW))
+    assert cluster.endpoints["n1"]._keys.list_accepted_keys() == (NEW,)
     classic = Cluster(OLD, native=False)
-    classic.keepalive()
-    classic.stations["n1"].reconfigure(configuration(NEW))
-    assert classic.stations["n1"]._keys.known() == (NEW,)
+    classic.exchange_statuses()
+    classic.endpoints["n1"].reconfigure(make_configuration(NEW))
+    assert classic.endpoints["n1"]._keys.list_accepted_keys() == (NEW,)

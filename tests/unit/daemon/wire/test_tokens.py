@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The kernel looks for tokens at a fixed place: whoever has the key knows the next ones, and nobody else does."""
+"""The kernel looks for tokens at a fixed offset. Only a node with the key can predict them."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ import pytest
 from daemon.config.model import Configuration, Key, KeyRing, MessageFormat, Method, Settings
 from daemon.protocol.clock import SECOND
 from daemon.protocol.message import Message
-from daemon.protocol.token import LENGTH, PLACE
-from daemon.wire.endpoint import Station
+from daemon.protocol.token import LENGTH, OFFSET
+from daemon.wire.endpoint import Endpoint
 from daemon.wire.envelope import Identity
 
 OLD, NEW = Key(1, Method.SHA1, b"the-old-secret"), Key(2, Method.SHA256, b"the-new-secret")
@@ -21,50 +21,50 @@ SETTINGS = Settings(nodes=("n1", "n2"), media=())
 STATUS = Message.of(("t", "status"), ("st", "active"), ("dt", "7d0"), ("protocol", "1"), ("sf", "1"), ("sv", "1.1"))
 
 
-def station(name: str, ring: KeyRing, settings: Settings = SETTINGS, generation: int = 100) -> Station:
+def make_endpoint(name: str, ring: KeyRing, settings: Settings = SETTINGS, generation: int = 100) -> Endpoint:
     identity = Identity(name, name.encode().ljust(16, b"-"), generation)
-    return Station(identity, Configuration(settings, ring, ()), random.Random(name).randint)
+    return Endpoint(identity, Configuration(settings, ring, ()), random.Random(name).randint)
 
 
-def say(speaker: Station, message: Message = STATUS) -> bytes:
-    (datagram,) = speaker.send(message, 0, 0x6B002F0D, "0.1 0.2 0.3 1/99 5")
+def send(sender: Endpoint, message: Message = STATUS) -> bytes:
+    (datagram,) = sender.send(message, 0, 0x6B002F0D, "0.1 0.2 0.3 1/99 5")
     return datagram
 
 
-def at_its_place(datagram: bytes) -> bytes:
-    return datagram[PLACE : PLACE + LENGTH]
+def extract_token(datagram: bytes) -> bytes:
+    return datagram[OFFSET : OFFSET + LENGTH]
 
 
 @pytest.mark.parametrize("msgfmt", list(MessageFormat))
 @pytest.mark.parametrize("active", [1, 2], ids=["same key", "while the key is changed"])
 def test_the_next_tokens_of_a_peer_are_known(msgfmt: MessageFormat, active: int) -> None:
-    one = station("n1", KeyRing(1, (OLD, NEW)))
+    n1 = make_endpoint("n1", KeyRing(1, (OLD, NEW)))
     for generation in (100, 101):  # also after its restart
-        two = station("n2", KeyRing(active, (OLD, NEW)), replace(SETTINGS, msgfmt=msgfmt), generation)
+        n2 = make_endpoint("n2", KeyRing(active, (OLD, NEW)), replace(SETTINGS, msgfmt=msgfmt), generation)
         for _number in range(100):
-            one.receive(say(two), "eth0", 10 * generation * SECOND)
-            coming = [at_its_place(say(two)) for _ in range(random.Random(1).randint(1, 9))]
-            assert list(one.foretell("n2")[: len(coming)]) == coming
+            n1.receive(send(n2), "eth0", 10 * generation * SECOND)
+            next_tokens = [extract_token(send(n2)) for _ in range(random.Random(1).randint(1, 9))]
+            assert list(n1.predict_tokens("n2")[: len(next_tokens)]) == next_tokens
 
 
-def test_nobody_else_knows_them() -> None:
-    two = station("n2", KeyRing(1, (OLD,)))
-    one = station("n1", KeyRing(1, (OLD,)))
-    one.receive(say(two), "eth0", 0)
+def test_another_key_gives_other_tokens() -> None:
+    n2 = make_endpoint("n2", KeyRing(1, (OLD,)))
+    n1 = make_endpoint("n1", KeyRing(1, (OLD,)))
+    n1.receive(send(n2), "eth0", 0)
     other_key = replace(OLD, secret=b"another-secret")
-    stranger = station("n2", KeyRing(1, (other_key,)))
-    assert not {at_its_place(say(stranger)) for _ in range(200)} & set(one.foretell("n2"))
+    foreign_host = make_endpoint("n2", KeyRing(1, (other_key,)))
+    assert not {extract_token(send(foreign_host)) for _ in range(200)} & set(n1.predict_tokens("n2"))
 
 
-def test_peers_that_use_none_are_known_otherwise() -> None:
+def test_no_tokens_are_predicted_for_peers_that_send_none() -> None:
     ring = KeyRing(1, (OLD,))
-    one, two = station("n1", ring), station("n2", ring)
-    assert one.foretell("n2") == ()
-    one.receive(say(two, STATUS.without(["sf"])), "eth0", 0)  # a C daemon, or the classic dialect
-    assert one.foretell("n2") == ()
-    one.receive(say(two), "eth0", 0)
-    assert one.foretell("n2")
+    n1, n2 = make_endpoint("n1", ring), make_endpoint("n2", ring)
+    assert n1.predict_tokens("n2") == ()
+    n1.receive(send(n2, STATUS.without(["sf"])), "eth0", 0)  # a C daemon, or the classic dialect
+    assert n1.predict_tokens("n2") == ()
+    n1.receive(send(n2), "eth0", 0)
+    assert n1.predict_tokens("n2")
     compressed = replace(SETTINGS, traditional_compression=True, compression_threshold_kib=0)
-    one.receive(say(station("n2", ring, compressed, 101)), "eth0", 10 * SECOND)
-    assert one.foretell("n2") == ()
-    assert one.foretell("n9") == ()
+    n1.receive(send(make_endpoint("n2", ring, compressed, 101)), "eth0", 10 * SECOND)
+    assert n1.predict_tokens("n2") == ()
+    assert n1.predict_tokens("n9") == ()

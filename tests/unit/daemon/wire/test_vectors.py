@@ -14,7 +14,7 @@ from daemon.wire.codec import Framing, decode, encode
 from daemon.wire.compression import Compression
 from daemon.wire.digest import crc32_msb, sign
 from daemon.wire.errors import Reason, WireError
-from daemon.wire.text import text_lines
+from daemon.wire.text import encode_signed_lines
 
 
 def test_the_recording_is_complete(recorded: Any) -> None:
@@ -56,7 +56,7 @@ def test_the_inner_auth_field_covers_the_text_form(recorded: Any) -> None:
         keyring = recorded.keyring(packet.run)
         message = decode(packet.datagram, keyring).message
         if message.has("auth"):
-            assert message.get("auth") == sign(keyring, text_lines(message)), packet.file
+            assert message.get("auth") == sign(keyring, encode_signed_lines(message)), packet.file
             seen += 1
     assert seen > 300
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a tool gets and what it returns."""
+"""The input and the result of a Linux-HA tool."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ VERSION = f"3.0.6 (steadfast.ha {__version__})"
 
 
 class Call(NamedTuple):
-    """``is_relayed``: the command was given on another node, which has told all nodes."""
+    """One call of a tool. ``is_relayed``: it was started on another node, which has notified all nodes."""
 
     name: str
     arguments: list[str]

@@ -8,7 +8,7 @@ import getopt
 import socket
 from typing import Any
 
-from ...control.client import NotRunning, public_view
+from ...control.client import NotRunning, fetch_public_status
 from .call import VERSION, Call, Result
 
 FAILED, BAD_PARAMETER, TIMEOUT, OTHER_ERROR = 1, 11, 12, 13
@@ -49,38 +49,38 @@ _USAGE = (
 
 
 def run(call: Call) -> Result:
-    """Ask the daemon. One that still waits for its peers counts as stopped, as the C daemon does."""
+    """Run a cl_status sub-command. A daemon that still waits for its peers counts as stopped, as in the C daemon."""
     name = call.arguments[0] if call.arguments else "-h"
     if name == "-h":
         return Result(0, _USAGE)
     if name not in _COMMANDS:
         return Result(BAD_PARAMETER, message=f"{name}: invalid sub-command. See 'cl_status -h'")
     try:
-        view = public_view(call.runtime_directory)
+        view = fetch_public_status(call.runtime_directory)
     except NotRunning:
-        return _stopped(name, call.arguments, "it is not running")
+        return _report_stopped(name, call.arguments, "it is not running")
     except socket.timeout:
         return Result(TIMEOUT, message="heartbeat does not answer. See 'systemctl status heartbeat'")
     if not view["is_started"]:
-        return _stopped(name, call.arguments, "it is still starting")
-    return _answer(view, name, call.arguments[1:])
+        return _report_stopped(name, call.arguments, "it is still starting")
+    return _run_subcommand(view, name, call.arguments[1:])
 
 
-def _flags(arguments: list[str]) -> Options:
-    """For hbstatus, which ignores options that it does not know."""
+def _parse_flags(arguments: list[str]) -> Options:
+    """Parse single-letter options without validation: hbstatus ignores unknown options."""
     return {f"-{letter}": "" for word in arguments if word.startswith("-") for letter in word[1:]}
 
 
-def _stopped(name: str, arguments: list[str], why: str) -> Result:
+def _report_stopped(name: str, arguments: list[str], reason: str) -> Result:
     if name != "hbstatus":
-        return Result(FAILED, message=f"Cannot signon with heartbeat: {why}")
-    reason = ("(hb_api_signon: Can't initiate connection to heartbeat)",) if "-v" in _flags(arguments) else ()
-    return Result(FAILED, ("Heartbeat is stopped on this machine.", *reason))
+        return Result(FAILED, message=f"Cannot signon with heartbeat: {reason}")
+    details = ("(hb_api_signon: Can't initiate connection to heartbeat)",) if "-v" in _parse_flags(arguments) else ()
+    return Result(FAILED, ("Heartbeat is stopped on this machine.", *details))
 
 
-def _answer(view: View, name: str, arguments: list[str]) -> Result:
+def _run_subcommand(view: View, name: str, arguments: list[str]) -> Result:
     if name == "hbstatus":
-        return Result(0, _overview(view, _flags(arguments)))
+        return Result(0, _format_overview(view, _parse_flags(arguments)))
     letters, usage, _prints = _COMMANDS[name]
     try:
         pairs, words = getopt.gnu_getopt(arguments, letters)
@@ -90,28 +90,28 @@ def _answer(view: View, name: str, arguments: list[str]) -> Result:
     if len(words) < sum(word.isupper() for word in usage.split()) or (name == "hbparameter" and "-p" not in options):
         return Result(BAD_PARAMETER, message=f"Not enough parameters. Usage: cl_status {name} {usage}")
     if "NODE" in usage:
-        return _about_node(view, name, options, words)
-    return _about_cluster(view, name, options)
+        return _query_node(view, name, options, words)
+    return _query_cluster(view, name, options)
 
 
-def _about_cluster(view: View, name: str, options: Options) -> Result:
+def _query_cluster(view: View, name: str, options: Options) -> Result:
     if name == "listnodes":
-        return Result(0, _nodes(view, options))
+        return Result(0, _format_nodes(view, options))
     if name == "rscstatus":
-        return Result(0, _told(name, options, view["rscstatus"]))
+        return Result(0, _format_value(name, options, view["rscstatus"]))
     value = {**view["parameters"], "hbversion": VERSION}.get(options["-p"])
     if value is None:
         return Result(FAILED, message=f"Cannot get parameter {options['-p']}'s value")
-    return Result(0, _told(name, options, value, options["-p"]))
+    return Result(0, _format_value(name, options, value, options["-p"]))
 
 
-def _about_node(view: View, name: str, options: Options, words: list[str]) -> Result:
+def _query_node(view: View, name: str, options: Options, words: list[str]) -> Result:
     node = next((node for node in view["nodes"] if node["name"].lower() == words[0].lower()), None)
     if node is None:
         code = BAD_PARAMETER if name.startswith("node") else OTHER_ERROR
         return Result(code, message=f"incorrect node name '{words[0]}'. See 'cl_status listnodes'")
     if name == "listhblinks":
-        return Result(0, _links(node, options))
+        return Result(0, _format_links(node, options))
     if name == "hblinkstatus":
         value = node["links"].get(words[1])
         if value is None:
@@ -120,31 +120,36 @@ def _about_node(view: View, name: str, options: Options, words: list[str]) -> Re
         value = "online" if words[1] == "ipfail" and view["ipfail"] and node["status"] == "active" else "offline"
     else:
         value = {"nodestatus": node["status"], "nodetype": node["type"], "nodeweight": "100", "nodesite": ""}[name]
-    return Result(FAILED if value in ("dead", "init", "offline") else 0, _told(name, options, value, *words))
+    return Result(FAILED if value in ("dead", "init", "offline") else 0, _format_value(name, options, value, *words))
 
 
-def _told(name: str, options: Options, value: str, *words: str) -> tuple[str, ...]:
+def _format_value(name: str, options: Options, value: str, *words: str) -> tuple[str, ...]:
+    """Return the output line for a value: a whole sentence with ``-m``, else only the value."""
     return (_SENTENCES[name].format(value, *words) if "-m" in options else value,)
 
 
-def _overview(view: View, options: Options) -> tuple[str, ...]:
+def _format_overview(view: View, options: Options) -> tuple[str, ...]:
     if "-v" not in options:
         return ("Heartbeat is running on this machine.",)
     if "-m" in options:
-        return (f"Heartbeat version {VERSION}", 'Resources controlled by "haresources"', *_nodes(view, options))
-    return (f"version:\t{VERSION}", 'managed by:\t"haresources"', *_nodes(view, options))
+        return (f"Heartbeat version {VERSION}", 'Resources controlled by "haresources"', *_format_nodes(view, options))
+    return (f"version:\t{VERSION}", 'managed by:\t"haresources"', *_format_nodes(view, options))
 
 
-def _nodes(view: View, options: Options) -> tuple[str, ...]:
+def _format_nodes(view: View, options: Options) -> tuple[str, ...]:
     types = [kind for option, kind in (("-n", "normal"), ("-p", "ping")) if option in options] or ["normal", "ping"]
     lines = ["The nodes are as follow:"] if "-m" in options else []
     for node in (node for node in reversed(view["nodes"]) if node["type"] in types):
-        long = ["", f"{node['name']}\t{node['status']}\t(nodetype: {node['type']})", *_links(node, options)]
-        lines += long if "-v" in options else [node["name"]]
+        verbose_lines = [
+            "",
+            f"{node['name']}\t{node['status']}\t(nodetype: {node['type']})",
+            *_format_links(node, options),
+        ]
+        lines += verbose_lines if "-v" in options else [node["name"]]
     return tuple(lines)
 
 
-def _links(node: View, options: Options) -> tuple[str, ...]:
+def _format_links(node: View, options: Options) -> tuple[str, ...]:
     title = ["\tthis node has the following heartbeat links:"] if "-m" in options else []
     links = reversed(node["links"].items())
     return (*title, *(f"\t{name}\t{state}" if "-v" in options else f"\t{name}" for name, state in links))

@@ -12,8 +12,8 @@ import signal
 import subprocess
 
 from ...config.directives import DIRECTIVES
-from ...config.load import local_node_name
-from ...control.client import RUNTIME_DIRECTORY, ask, daemon_pid
+from ...config.load import read_node_name
+from ...control.client import RUNTIME_DIRECTORY, find_daemon_pid, send_request
 from .call import VERSION, Call, Result
 
 _USAGE = (
@@ -23,7 +23,7 @@ _USAGE = (
 
 
 def run(call: Call) -> Result:
-    """Do what the first option says."""
+    """Run the action of the first option: start, status, stop, reload, version or defaults."""
     try:
         options, rest = getopt.gnu_getopt(call.arguments, "skrRVD")
     except getopt.GetoptError:
@@ -36,32 +36,34 @@ def run(call: Call) -> Result:
     if option == "-D":
         rows = (f"{name:24} {item.default}" for name, item in DIRECTIVES.items() if item.default)
         return Result(0, (f"{'Directive':24} Default", "-" * 80, *rows))
-    action = {"": _start, "-s": _status, "-k": _stop, "-r": _reload, "-R": _reload}[option]
-    return action(call, daemon_pid(call.runtime_directory))
+    action = {"": _start_daemon, "-s": _report_status, "-k": _stop_daemon, "-r": _reload_daemon, "-R": _reload_daemon}[
+        option
+    ]
+    return action(call, find_daemon_pid(call.runtime_directory))
 
 
-def _status(call: Call, pid: int | None) -> Result:
+def _report_status(call: Call, pid: int | None) -> Result:
     if pid is None:
         return Result(3, ("heartbeat is stopped. No process",))
-    names = f"{os.uname().nodename} [{local_node_name(call.config_directory)}]"
+    names = f"{os.uname().nodename} [{read_node_name(call.config_directory)}]"
     return Result(0, (f"heartbeat OK [pid {pid} et al] is running on {names}...",))
 
 
-def _start(call: Call, pid: int | None) -> Result:
+def _start_daemon(call: Call, pid: int | None) -> Result:
     if pid is not None:
         return Result(0, message=f"heartbeat: already running [pid {pid}].")
     if not _is_service(call):
-        return Result(1, message="heartbeat is not running, and it is no systemd service here. Use 'hbctl run'")
-    return Result(_systemctl("start"))
+        return Result(1, message="heartbeat is not running, and it is not a systemd service here. Use 'hbctl run'")
+    return Result(_run_systemctl("start"))
 
 
-def _stop(call: Call, pid: int | None) -> Result:
+def _stop_daemon(call: Call, pid: int | None) -> Result:
     message = "INFO: Heartbeat already stopped." if pid is None else ""
     if _is_service(call):  # after a signal, systemd would start it again
-        code = _systemctl("stop")
+        code = _run_systemctl("stop")
         if code:
             return Result(code)
-        pid = daemon_pid(call.runtime_directory)  # one that was started by hand
+        pid = find_daemon_pid(call.runtime_directory)  # one that was started by hand
     if pid is not None:
         with contextlib.suppress(ProcessLookupError), open(os.pidfd_open(pid), "rb") as process:
             signal.pidfd_send_signal(process.fileno(), signal.SIGTERM)
@@ -69,16 +71,16 @@ def _stop(call: Call, pid: int | None) -> Result:
     return Result(0, message=message)
 
 
-def _reload(call: Call, pid: int | None) -> Result:
+def _reload_daemon(call: Call, pid: int | None) -> Result:
     if pid is None:
-        return _start(call, pid)  # as the C daemon does
-    answer = ask({"command": "reload"}, call.runtime_directory, 30.0)
-    return Result(0 if answer["ok"] else 6, message="\n".join([*answer["diagnostics"], answer["text"]]))
+        return _start_daemon(call, pid)  # as the C daemon does
+    reply = send_request({"command": "reload"}, call.runtime_directory, 30.0)
+    return Result(0 if reply["ok"] else 6, message="\n".join([*reply["diagnostics"], reply["text"]]))
 
 
 def _is_service(call: Call) -> bool:
     return call.runtime_directory == RUNTIME_DIRECTORY and os.path.isdir("/run/systemd/system")
 
 
-def _systemctl(verb: str) -> int:
+def _run_systemctl(verb: str) -> int:
     return subprocess.run(["systemctl", verb, "heartbeat.service"], check=False).returncode

@@ -1,14 +1,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tools that have no counterpart. Each says what to use instead."""
+"""Linux-HA tools that this daemon does not have. Each prints what to use instead."""
 
 from __future__ import annotations
 
-from ...config.api_clients import USE_FENCING, USE_HBCTL, USE_PACEMAKER
+from ...config.resolve import USE_FENCING, USE_HBCTL, USE_PACEMAKER
 from .call import Call, Result
 
 _NO_WEIGHTS = "Weights and sites have no effect with haresources. For a quorum, use the role steadfast.ha.pacemaker"
-INSTEAD = {
+REPLACEMENTS = {
     "hb_setweight": _NO_WEIGHTS,
     "hb_setsite": _NO_WEIGHTS,
     "mach_down": "The daemon takes the groups of a dead node itself. If fencing fails, use 'hbctl confirm-off NODE'",
@@ -26,6 +26,6 @@ _CODES = {"ccm": 100, "dopd": 100, "drbd-peer-outdater": 5}
 
 
 def run(call: Call) -> Result:
-    """Do nothing, and say so."""
-    instead = INSTEAD.get(call.name, "See 'hbctl --help'")
-    return Result(_CODES.get(call.name, 1), message=f"{call.name} is not available with this heartbeat. {instead}.")
+    """Report that the tool is not available, and name its replacement."""
+    replacement = REPLACEMENTS.get(call.name, "See 'hbctl --help'")
+    return Result(_CODES.get(call.name, 1), message=f"{call.name} is not available with this heartbeat. {replacement}.")

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """ipfail, built in: the node that reaches fewer ping nodes gives everything to the one that reaches more.
 
-Speaks with an ipfail client of a C daemon as with another one of us.
+The peer may be this daemon, or the ipfail client of a C daemon.
 Source: Linux-HA heartbeat 3.0.6, ipfail, as measured.
 """
 
@@ -14,7 +14,7 @@ from typing import Callable
 from ...protocol.clock import MS
 from ...protocol.effects import Level
 from ...protocol.message import Message
-from ..context import Desk
+from ..context import Context
 from . import messages
 from .messages import Holding
 
@@ -23,75 +23,74 @@ _COUNT = re.compile("[0-9]{1,9}")
 
 
 class Ipfail:
-    """``offer(what, code)`` begins a hand-over and returns why not; ``failback()``: do groups return home?"""
+    """Compares ping counts with the peer. ``offer(classes, code)`` starts a hand-over or returns an error."""
 
-    def __init__(self, desk: Desk, offer: Callable[[Holding, str], str], failback: Callable[[], bool]) -> None:
-        self._desk = desk
+    def __init__(self, context: Context, offer: Callable[[Holding, str], str]) -> None:
+        self._context = context
         self._offer = offer
-        self._failback = failback
         self._pending: Holding | None = None
 
-    def wanted(self) -> bool:
-        """Does the configuration ask for it?"""
-        return self._desk.configuration.settings.ipfail
+    def is_enabled(self) -> bool:
+        """Return whether ha.cf enables ipfail."""
+        return self._context.configuration.settings.ipfail
 
-    def joined(self) -> None:
-        """We are active: say that our ipfail is there."""
-        if self.wanted():
-            self._desk.send(*messages.client_status("join", self._desk.name, "signon"))
+    def send_join(self) -> None:
+        """Inform the peer that ipfail runs on this node."""
+        if self.is_enabled():
+            self._context.send(*messages.build_client_status("join", self._context.name, "signon"))
 
-    def compare(self, peer: str | None) -> None:
-        """Something has changed: tell the other node how many ping nodes we reach."""
-        if self.wanted() and peer is not None:
-            self._desk.send(*messages.num_ping_nodes(self._desk.name, peer, self._count()))
+    def send_ping_count(self, peer: str | None) -> None:
+        """Send the number of ping nodes that we reach to the peer."""
+        if self.is_enabled() and peer is not None:
+            self._context.send(*messages.build_num_ping_nodes(self._context.name, peer, self._count_pings_up()))
 
-    def heard(self, peer: str, message: Message) -> None:
-        """A message of the other node's ipfail, or a question about ours."""
+    def on_message(self, peer: str, message: Message) -> None:
+        """Handle a message from the peer's ipfail, or a query about ours."""
         if message.kind == "query-cstatus":
             client = message.get("cn")
-            online = self.wanted() and client == "ipfail"
-            self._desk.send(*messages.client_answer(peer, client, message.get("from_id"), online=online))
-        elif not self.wanted():
+            online = self.is_enabled() and client == "ipfail"
+            self._context.send(*messages.build_client_answer(peer, client, message.get("from_id"), online=online))
+        elif not self.is_enabled():
             return
         elif message.kind == "hbapi-clstat":
             if message.get("from_id") == "ipfail" and message.get("st") == "join":
-                self.compare(peer)
+                self.send_ping_count(peer)
         elif message.kind == "num_ping_nodes":
-            self._compared(peer, message.get("num_ping"))
+            self._compare_ping_counts(peer, message.get("num_ping"))
         elif message.kind == "you_are_dead":
-            self._give_up(Holding.ALL)
+            self._schedule_handover(Holding.ALL)
         elif message.kind == "abort_giveup":
-            self._keep()
+            self._cancel_handover()
 
-    def timer(self) -> None:
-        """The delay is over and nothing has changed: give up."""
-        what, self._pending = self._pending, None
-        if what is None:
+    def on_timer(self) -> None:
+        """Start the scheduled hand-over. Schedule it again if it is refused."""
+        classes, self._pending = self._pending, None
+        if classes is None:
             return
-        refusal = self._offer(what, "failback" if what is Holding.FOREIGN else "ping-better")
-        if refusal:
-            self._desk.log(Level.INFO, "classic-standby-refused", why=refusal)
-            self._give_up(what)
+        error = self._offer(classes, "failback" if classes is Holding.FOREIGN else "ping-better")
+        if error:
+            self._context.log(Level.INFO, "classic-standby-refused", why=error)
+            self._schedule_handover(classes)
 
-    def _compared(self, peer: str, text: str) -> None:
+    def _compare_ping_counts(self, peer: str, text: str) -> None:
         if _COUNT.fullmatch(text) is None:
             return
-        ours, theirs = self._count(), int(text)
+        ours, theirs = self._count_pings_up(), int(text)
         if ours > theirs:
-            self._desk.send(*messages.you_are_dead(peer))
+            self._context.send(*messages.build_you_are_dead(peer))
         elif ours < theirs:
-            self._give_up(Holding.ALL)
+            self._schedule_handover(Holding.ALL)
         else:
-            self._keep()
-            self._desk.send(*messages.abort_giveup(self._desk.name, peer))
+            self._cancel_handover()
+            self._context.send(*messages.build_abort_giveup(self._context.name, peer))
 
-    def _give_up(self, what: Holding) -> None:
-        self._pending = what
-        self._desk.arm(TIMER, self._desk.now + 2 * self._desk.configuration.settings.keepalive_ms * MS)
+    def _schedule_handover(self, classes: Holding) -> None:
+        self._pending = classes
+        self._context.set_timer(TIMER, self._context.now + 2 * self._context.configuration.settings.keepalive_ms * MS)
 
-    def _keep(self) -> None:
+    def _cancel_handover(self) -> None:
         self._pending = None
-        self._desk.disarm(TIMER)
+        self._context.cancel_timer(TIMER)
 
-    def _count(self) -> int:
-        return self._desk.membership.pings_up()
+    def _count_pings_up(self) -> int:
+        return self._context.membership.count_pings_up()

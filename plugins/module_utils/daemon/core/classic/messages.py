@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The messages of the classic resource protocol: names and order of fields as the C daemon sends them.
 
-Each function returns (name, value) pairs for ``desk.send``; the station adds the control fields.
+Each function returns (name, value) pairs for ``context.send``; the endpoint adds the control fields.
 Source: Linux-HA heartbeat 3.0.6, message catalogue, as measured.
 """
 
@@ -22,12 +22,12 @@ class Holding(enum.Flag):
     FOREIGN = 2
     ALL = 3
 
-    def word(self) -> str:
-        """As the protocol writes it."""
+    def to_wire(self) -> str:
+        """Return the name that the protocol uses."""
         return _WORDS[self]
 
-    def mirrored(self) -> Holding:
-        """The same classes as the other node of two calls them."""
+    def to_peer_view(self) -> Holding:
+        """Return the same classes as the peer sees them: local and foreign are swapped."""
         swapped = Holding.NONE
         if self & Holding.LOCAL:
             swapped |= Holding.FOREIGN
@@ -46,7 +46,7 @@ _HOLDINGS = {word: holding for holding, word in _WORDS.items()}
 
 
 def parse_holding(word: str) -> Holding | None:
-    """The classes a message names, None for any other word."""
+    """Parse all, local, foreign or none. Return None for any other text."""
     return _HOLDINGS.get(word)
 
 
@@ -61,50 +61,50 @@ MACH_DOWN: Pairs = (("t", "resource"), ("rsc_hold", "foreign"), ("info", "mach_d
 OWN_TAKEN = "req_our_resources()"
 
 
-def resource(mine: Holding, *, stable: bool, info: str = "") -> Pairs:
-    """What we hold, and whether that may still change."""
+def build_resource(classes: Holding, *, stable: bool, info: str = "") -> Pairs:
+    """Build the report of the classes that we hold, and whether that may still change."""
     pairs: Pairs = (
         ("t", "resource"),
-        ("rsc_hold", mine.word()),
+        ("rsc_hold", classes.to_wire()),
         ("rtype", "full"),
         ("isstable", "1" if stable else "0"),
     )
     return (*pairs, ("info", info)) if info else pairs
 
 
-def ask_resources(what: Holding, info: str) -> Pairs:
-    """The hand-over protocol: ``me`` offers, ``other`` accepts, ``done`` says a side's work is done."""
-    return (("t", "ask_resources"), ("rsc_hold", what.word()), ("info", info))
+def build_ask_resources(classes: Holding, info: str) -> Pairs:
+    """Build a hand-over message. ``info``: ``me`` offers, ``other`` accepts, ``done`` ends the sender's part."""
+    return (("t", "ask_resources"), ("rsc_hold", classes.to_wire()), ("info", info))
 
 
-def reqnodes(dest: str) -> Pairs:
-    """Ask for the list of nodes; every daemon that hears it answers ``repnodes``."""
+def build_reqnodes(dest: str) -> Pairs:
+    """Build the request for the node list. The receiver answers with ``repnodes``."""
     return (("t", "reqnodes"), ("dest", dest))
 
 
-def hb_takeover(what: Holding) -> Pairs:
-    """Ask the other node to stand by."""
-    return (("t", "hb_takeover"), ("rsc_hold", what.word()))
+def build_hb_takeover(classes: Holding) -> Pairs:
+    """Build the request that the peer hands these classes over."""
+    return (("t", "hb_takeover"), ("rsc_hold", classes.to_wire()))
 
 
-def stonith(node: str, *, needed: bool) -> Pairs:
-    """What was done about a dead node: no fencing device is configured, or none was needed."""
+def build_stonith(node: str, *, needed: bool) -> Pairs:
+    """Build the report about a dead node: no fence device is configured, or none was needed."""
     return (("t", "stonith"), ("node", node), ("result", "n_stnth" if needed else "unneeded"))
 
 
-def ip_request(key: str) -> Pairs:
-    """auto_failback legacy: please give up this group."""
+def build_ip_request(key: str) -> Pairs:
+    """Build the request that the peer releases a group (auto_failback legacy)."""
     return (("t", "ip-request"), ("ipaddr", key))
 
 
-def ip_request_resp(dest: str, key: str, *, owned: bool) -> Pairs:
-    """auto_failback legacy: the answer; ``owned``: it was ours and is released."""
+def build_ip_request_resp(dest: str, key: str, *, owned: bool) -> Pairs:
+    """Build the answer to ``ip-request``. ``owned``: this node held the group and has released it."""
     answer = "yes" if owned else "no"
     return (("t", "ip-request-resp"), ("dest", dest), ("ipaddr", key), ("weown", answer), ("ok", "OK"))
 
 
-def client_status(state: str, node: str, info: str) -> Pairs:
-    """A named client (here: ipfail) came or went."""
+def build_client_status(state: str, node: str, info: str) -> Pairs:
+    """Build the notice that the ipfail client has joined or left."""
     return (
         ("t", "hbapi-clstat"),
         ("st", state),
@@ -116,31 +116,31 @@ def client_status(state: str, node: str, info: str) -> Pairs:
     )
 
 
-def client_answer(dest: str, client: str, asker: str, *, online: bool) -> Pairs:
-    """Is this client running here?"""
+def build_client_answer(dest: str, client: str, requester: str, *, online: bool) -> Pairs:
+    """Build the answer to the question whether a client runs on this node."""
     state = "online" if online else "offline"
     return (
         ("t", "respond-cstatus"),
         ("dest", dest),
         ("result", "OK"),
         ("cn", client),
-        ("to_id", asker),
+        ("to_id", requester),
         ("cs", state),
     )
 
 
-def num_ping_nodes(node: str, dest: str, count: int) -> Pairs:
-    """ipfail: how many ping nodes answer us."""
-    to = (("dest", dest), ("from_id", "ipfail"), ("to_id", "ipfail"), ("client_gen", "0"))
-    return (("t", "num_ping_nodes"), ("src", node), ("num_ping", str(count)), *to)
+def build_num_ping_nodes(node: str, dest: str, count: int) -> Pairs:
+    """Build the ipfail message with the number of ping nodes that we reach."""
+    routing = (("dest", dest), ("from_id", "ipfail"), ("to_id", "ipfail"), ("client_gen", "0"))
+    return (("t", "num_ping_nodes"), ("src", node), ("num_ping", str(count)), *routing)
 
 
-def you_are_dead(dest: str) -> Pairs:
-    """ipfail: we see more ping nodes than you."""
+def build_you_are_dead(dest: str) -> Pairs:
+    """Build the ipfail message for a peer that reaches fewer ping nodes than we do."""
     return (("t", "you_are_dead"), ("dest", dest), ("from_id", "ipfail"), ("to_id", "ipfail"), ("client_gen", "0"))
 
 
-def abort_giveup(node: str, dest: str) -> Pairs:
-    """ipfail: we see the same number."""
-    to = (("dest", dest), ("from_id", "ipfail"), ("to_id", "ipfail"), ("client_gen", "0"))
-    return (("t", "abort_giveup"), ("src", node), *to)
+def build_abort_giveup(node: str, dest: str) -> Pairs:
+    """Build the ipfail message for a peer that reaches as many ping nodes as we do."""
+    routing = (("dest", dest), ("from_id", "ipfail"), ("to_id", "ipfail"), ("client_gen", "0"))
+    return (("t", "abort_giveup"), ("src", node), *routing)

@@ -1,22 +1,22 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the files of two nodes say differently, in the words of the files."""
+"""Compare the configurations of two nodes."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from ...config.identity import Relatives, identity
+from ...config.identity import GroupIndex, identify_group
 from ...config.model import Address, Group
-from .config_summary import Outline
+from .config_summary import ConfigSummary
 
-NOTHING = "not given"
+NOT_SET = "not given"
 
 
 @dataclass(frozen=True)
 class Difference:
-    """``where``: a group, or ``ha.cf``. ``field``: what of it; ``ours`` and ``theirs``: what each file says."""
+    """One setting that differs. ``where``: a group or ``ha.cf``. ``ours`` and ``theirs``: the two values."""
 
     peer: str
     where: str
@@ -24,8 +24,8 @@ class Difference:
     ours: str
     theirs: str
 
-    def facts(self) -> dict[str, str]:
-        """For its sentence."""
+    def to_facts(self) -> dict[str, str]:
+        """Return the values for the placeholders of the message."""
         return {
             "peer": self.peer,
             "where": self.where,
@@ -35,34 +35,34 @@ class Difference:
         }
 
 
-def differences(peer: str, ours: Outline, theirs: Outline) -> tuple[Difference, ...]:
-    """Everything that matters; the spelling of a line does not. An outline without settings was never understood."""
+def find_differences(peer: str, ours: ConfigSummary, theirs: ConfigSummary) -> tuple[Difference, ...]:
+    """Return the differences in meaning, ignoring notation. Return none if the peer's summary was invalid."""
     if not theirs.settings:
         return ()
-    found = [
-        Difference(peer, "ha.cf", name, ours.settings.get(name) or NOTHING, theirs.settings[name] or NOTHING)
+    differences = [
+        Difference(peer, "ha.cf", name, ours.settings.get(name) or NOT_SET, theirs.settings[name] or NOT_SET)
         for name in theirs.settings
         if name in ours.settings and ours.settings[name] != theirs.settings[name]
     ]
-    relatives = Relatives(theirs.groups)
+    peer_groups = GroupIndex(theirs.groups)
     paired: set[str] = set()
     for group in ours.groups:
-        other = relatives.closest(group)
+        other = peer_groups.find_closest(group)
         if other is None:
-            found.append(Difference(peer, group.key, "the group", "in haresources", NOTHING))
+            differences.append(Difference(peer, group.key, "the group", "in haresources", NOT_SET))
             continue
-        paired |= identity(other)
-        found += [Difference(peer, group.key, *what) for what in _compare(group, other)]
+        paired |= identify_group(other)
+        differences += [Difference(peer, group.key, *difference) for difference in _compare_groups(group, other)]
     for group in theirs.groups:
-        if not identity(group) & paired:
-            found.append(Difference(peer, group.key, "the group", NOTHING, "in haresources"))
-    return tuple(found)
+        if not identify_group(group) & paired:
+            differences.append(Difference(peer, group.key, "the group", NOT_SET, "in haresources"))
+    return tuple(differences)
 
 
-def _compare(ours: Group, theirs: Group) -> Iterator[tuple[str, str, str]]:
+def _compare_groups(ours: Group, theirs: Group) -> Iterator[tuple[str, str, str]]:
     if ours.preferred != theirs.preferred:
         yield "the preferred node", ours.preferred, theirs.preferred
-    here, there = _names(ours), _names(theirs)
+    here, there = _list_resource_names(ours), _list_resource_names(theirs)
     if here != there:
         yield "the order" if sorted(here) == sorted(there) else "the list of resources", " ".join(here), " ".join(there)
     others = {address.ip: address for address in theirs.addresses()}
@@ -71,14 +71,14 @@ def _compare(ours: Group, theirs: Group) -> Iterator[tuple[str, str, str]]:
         if other is None:
             continue
         if address.prefix != other.prefix:
-            yield f"the mask of {address.ip}", _value(address.prefix), _value(other.prefix)
+            yield f"the mask of {address.ip}", _format_value(address.prefix), _format_value(other.prefix)
         if address.device != other.device:
-            yield f"the interface of {address.ip}", _value(address.device), _value(other.device)
+            yield f"the interface of {address.ip}", _format_value(address.device), _format_value(other.device)
 
 
-def _names(group: Group) -> list[str]:
+def _list_resource_names(group: Group) -> list[str]:
     return [item.ip if isinstance(item, Address) else item.text or item.name for item in group.resources]
 
 
-def _value(value: object) -> str:
-    return NOTHING if value is None else str(value)
+def _format_value(value: object) -> str:
+    return NOT_SET if value is None else str(value)

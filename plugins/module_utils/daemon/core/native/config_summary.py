@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a node was configured with, as it tells its peers: enough to know its groups again, and to say what differs.
+"""The summary of a node's configuration. Peers use it to match groups and to report differences.
 
-An outline is known by its digest, which travels in every status. The outline itself travels while a peer with another
-digest has not confirmed it, and now and then. Reading is total.
+Every status carries the digest. The summary itself is sent periodically, and while a peer with another digest has
+not confirmed it. Parsing never raises.
 """
 
 from __future__ import annotations
@@ -16,16 +16,16 @@ import zlib
 from dataclasses import dataclass
 from typing import Any
 
-from ...config.addresses import as_written
+from ...config.addresses import strip_derived_parts
 from ...config.model import Address, Configuration, Group, Resource, Service
 
-#: An outline that is longer when packed is not sent: a status has to fit into one datagram.
+#: A summary that is longer after compression is not sent, because a status must fit into one datagram.
 MAX_PACKED = 32 * 1024
-MAX_PLAIN = 1024 * 1024
+MAX_UNPACKED = 1024 * 1024
 
 
 @dataclass(frozen=True)
-class Outline:
+class ConfigSummary:
     """``groups`` in file order; ``settings``: directive -> value, of those that have to be the same on all nodes."""
 
     digest: str
@@ -34,8 +34,8 @@ class Outline:
     packed: str = ""
 
 
-def outline(configuration: Configuration) -> Outline:
-    """Of our own configuration."""
+def summarize_config(configuration: Configuration) -> ConfigSummary:
+    """Build the summary of the local configuration."""
     settings = configuration.settings
     shared = {
         "node": " ".join(sorted(settings.nodes)),
@@ -45,44 +45,46 @@ def outline(configuration: Configuration) -> Outline:
         "auto_failback": settings.auto_failback.value,
         "ping": " ".join(sorted(ping.name for ping in settings.pings)),
     }
-    text = json.dumps({"groups": [_told(group) for group in configuration.groups], "settings": shared}, sort_keys=True)
+    text = json.dumps(
+        {"groups": [_encode_group(group) for group in configuration.groups], "settings": shared}, sort_keys=True
+    )
     packed = base64.b64encode(zlib.compress(text.encode("utf-8", "surrogateescape"))).decode("ascii")
     digest = hashlib.sha256(text.encode("utf-8", "surrogateescape")).hexdigest()[:16]
-    groups = tuple(_group(_told(group)) for group in configuration.groups)
-    return Outline(digest, groups, shared, packed if len(packed) <= MAX_PACKED else "")
+    groups = tuple(_decode_group(_encode_group(group)) for group in configuration.groups)
+    return ConfigSummary(digest, groups, shared, packed if len(packed) <= MAX_PACKED else "")
 
 
-def read(digest: str, packed: str) -> Outline:
-    """What a peer told; without groups when it cannot be understood."""
+def parse_summary(digest: str, packed: str) -> ConfigSummary:
+    """Parse a peer's compressed summary. Return an empty summary if it is invalid."""
     try:
-        machine = zlib.decompressobj()
-        plain = machine.decompress(base64.b64decode(packed, validate=True), MAX_PLAIN)
-        told = json.loads(plain.decode("utf-8", "surrogateescape"))
-        groups = tuple(_group(item) for item in told["groups"])
-        settings = {str(name): str(value) for name, value in told["settings"].items()}
+        decompressor = zlib.decompressobj()
+        json_bytes = decompressor.decompress(base64.b64decode(packed, validate=True), MAX_UNPACKED)
+        encoded = json.loads(json_bytes.decode("utf-8", "surrogateescape"))
+        groups = tuple(_decode_group(item) for item in encoded["groups"])
+        settings = {str(name): str(value) for name, value in encoded["settings"].items()}
     except (binascii.Error, zlib.error, ValueError, LookupError, TypeError, AttributeError, RecursionError):
-        return Outline(digest, (), {})
-    return Outline(digest, groups, settings)
+        return ConfigSummary(digest, (), {})
+    return ConfigSummary(digest, groups, settings)
 
 
-def _told(group: Group) -> list[Any]:
-    return [group.key, group.preferred, [_written(resource) for resource in group.resources]]
+def _encode_group(group: Group) -> list[Any]:
+    return [group.key, group.preferred, [_encode_resource(resource) for resource in group.resources]]
 
 
-def _written(resource: Resource) -> Any:
+def _encode_resource(resource: Resource) -> Any:
     if not isinstance(resource, Address):
         return resource.text or resource.name
-    address = as_written(resource)
+    address = strip_derived_parts(resource)
     return [address.ip, address.prefix, address.device]
 
 
-def _group(told: list[Any]) -> Group:
-    key, preferred, resources = told
-    return Group(str(key), str(preferred), tuple(_resource(item) for item in resources))
+def _decode_group(encoded: list[Any]) -> Group:
+    key, preferred, resources = encoded
+    return Group(str(key), str(preferred), tuple(_decode_resource(item) for item in resources))
 
 
-def _resource(told: Any) -> Address | Service:
-    if not isinstance(told, list):
-        return Service(str(told), text=str(told))
-    ip, prefix, device = told
+def _decode_resource(encoded: Any) -> Address | Service:
+    if not isinstance(encoded, list):
+        return Service(str(encoded), text=str(encoded))
+    ip, prefix, device = encoded
     return Address(str(ip), None if prefix is None else int(prefix), None if device is None else str(device))

@@ -1,450 +1,410 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The native dialect: level-triggered gossip among our own nodes.
+"""The native dialect: level-triggered gossip between nodes that all run this daemon.
 
-Every status carries the whole ownership state of its sender (:mod:`.gossip`); after every event the groups that it
-concerns (:mod:`.agenda`) are reconciled by one pure function (:mod:`.reconcile`) and a changed state is told at once.
-Nothing depends on any single message, so any loss heals with the next keepalive.
+Every status carries the full ownership state of its sender (:mod:`.gossip`). After each event, a pure function
+(:mod:`.reconcile`) decides the affected groups. Changes are sent at once. The next keepalive repairs any loss.
 """
 
 from __future__ import annotations
 
-from ...config.identity import successors
+from ...config.identity import find_renamed_groups
 from ...config.model import Configuration
 from ...protocol.clock import MS, SECOND
 from ...protocol.effects import Level
 from ...protocol.events import Command, GroupReport, ServiceState, Verb
 from ...protocol.message import Message
-from ...protocol.reasons import sentence
-from .. import gossip
-from ..arbitration import Party, has_successor, prevailing
-from ..context import Desk
+from ...protocol.reasons import Problem, format_reason
+from ..context import Context
 from ..dialect import Pairs
-from ..gossip import Entry, Gossip, Letter
-from ..membership import ACTIVE, DEAD
-from ..ownership import State
-from ..problems import Problem
-from ..snapshot import rscstatus
-from .conditions import ClueKeeper
-from .hold_time import Tenure
-from .operator_requests import Errands
-from .own_state import OwnState, compute_haste_ns
-from .pending_groups import Agenda
+from ..ownership import Action, State
+from ..peers.membership import DEAD
+from ..status.snapshot import compute_rscstatus
+from . import gossip
+from .arbitration import choose_winner, has_successor
+from .candidates import CandidateBuilder
+from .conditions import ConditionTracker
+from .gossip import Gossip, WireState
+from .hold_time import HoldTimes
+from .operator_requests import OperatorRequests
+from .own_state import OwnState, compute_resend_interval_ns
+from .peer_views import PeerViews
+from .pending_groups import PendingGroups
 from .problems import NativeProblems
-from .reannounce import Rivals
-from .reconcile import Act, Decision, decide
-from .view import Views
+from .reannounce import Reannouncer
+from .reconcile import Decision, decide
 
-#: The kernel repeats its question for the hardware address of a neighbour this often.
+#: The interval at which the kernel repeats ARP requests and neighbour solicitations.
 NEIGHBOUR_NS = SECOND
 
 
 class NativeDialect:
-    """Rules among our own nodes; see :class:`~.dialect.Dialect` for the hooks."""
+    """Implements :class:`~..dialect.Dialect` between nodes that run this daemon."""
 
     name = "native"
 
-    def __init__(self, desk: Desk) -> None:
-        self._desk = desk
-        self._state = OwnState(desk.now & 0xFFFFFFFFFFFFFFFF)
-        self._untold: set[str] = set()  # groups of which the state may have to be told anew
-        self._told_ns = 0
-        self._views = Views(desk)
-        self._agenda = Agenda()
+    def __init__(self, context: Context) -> None:
+        self._context = context
+        self._state = OwnState(context.now & 0xFFFFFFFFFFFFFFFF)
+        self._unsent: set[str] = set()  # groups whose state may have to be sent again
+        self._last_sent_ns = 0
+        self._views = PeerViews(context)
+        self._pending = PendingGroups()
         self._claims: dict[str, int] = {}  # our own
-        self._rivals = Rivals(desk, self._raise_claim)
-        self._clues = ClueKeeper(desk)
-        self._tenure = Tenure(desk, self._clues.earshot)
-        self._errands = Errands(desk)
-        self._problems = NativeProblems(desk, self._views, self._clues)
-        self._reply = False
-        self._groups_changed()
+        self._reannouncer = Reannouncer(context, self._raise_claim)
+        self._conditions = ConditionTracker(context)
+        self._hold_times = HoldTimes(context, self._conditions.isolation)
+        self._requests = OperatorRequests(context)
+        self._builder = CandidateBuilder(
+            context, self._state, self._views, self._conditions, self._hold_times, self._requests, self._claims
+        )
+        self._problems = NativeProblems(context, self._views, self._conditions)
+        self._must_send = False
+        self._configure_groups()
 
-    # --- what our own status says -------------------------------------------------------------------------
+    # --- our status message -------------------------------------------------------------------------------
 
-    def status_fields(self) -> Pairs:
-        """The native fields; telling a changed state raises the version."""
-        self._notice_changes()
-        self._bring_up_to_date()
-        self._told_ns = self._desk.now
-        return self._state.fields({peer.name: view.stamp for peer, view in self._views.company()})
+    def build_status_fields(self) -> Pairs:
+        """Return the native fields. A changed state increases the version."""
+        self._collect_changes()
+        self._update_own_state()
+        self._last_sent_ns = self._context.now
+        return self._state.build_fields({peer.name: view.stamp for peer, view in self._views.list_live_peers()})
 
-    def announced_dt_ms(self) -> int:
-        """Our deadtime, plainly; classic adds 2 s at first because its start-up may block."""
-        return self._desk.configuration.settings.deadtime_ms
+    def get_announced_deadtime_ms(self) -> int:
+        """Return the configured deadtime."""
+        return self._context.configuration.settings.deadtime_ms
 
-    # --- life ---------------------------------------------------------------------------------------------
+    # --- membership events --------------------------------------------------------------------------------
 
-    def activated(self) -> None:
-        """Nothing to say: the state travels with the status."""
+    def on_activated(self) -> None:
+        """Do nothing. The status already carries the state."""
 
-    def peer_changed(self, peer: str, before: str, after: str) -> None:
-        """A peer that appears gets our state at once instead of with the next keepalive."""
-        self._agenda.touch_all()
+    def on_peer_changed(self, peer: str, before: str, after: str) -> None:
+        """Check all groups, and send our state at once to a peer that has just appeared."""
+        self._pending.add_all()
         if before == DEAD:
-            self._rivals.returned.add(peer)
+            self._reannouncer.returned.add(peer)
         if before == DEAD or peer not in self._views:
-            self._reply = True
+            self._must_send = True
 
-    def peer_died(self, peer: str) -> None:
-        """Its groups are free now; reconciliation follows."""
-        self._agenda.touch_all()
-        self._orphan(peer, self._views.forget(peer), "peer-silent")
+    def on_peer_died(self, peer: str) -> None:
+        """Record that the groups of a dead peer have no holder."""
+        self._pending.add_all()
+        self._mark_orphaned_groups(peer, self._views.forget(peer), "peer-silent")
 
-    def peer_returned(self, peer: str, *, restarted: bool, after_partition: bool) -> None:
-        """A new life of a peer: what its former one told is void."""
-        self._agenda.touch_all()
-        self._reply = True
+    def on_peer_returned(self, peer: str, *, restarted: bool, after_partition: bool) -> None:
+        """Send our state to the peer. If it has restarted, discard its previous state."""
+        self._pending.add_all()
+        self._must_send = True
         if restarted:
-            self._rivals.forget_giver(peer)
-            self._orphan(peer, self._views.forget(peer), "peer-gave-up")
+            self._reannouncer.forget_giver(peer)
+            self._mark_orphaned_groups(peer, self._views.forget(peer), "peer-gave-up")
 
-    def heard(self, peer: str, message: Message) -> None:
-        """Take in a peer's gossip, or its goodbye."""
+    def on_message(self, peer: str, message: Message) -> None:
+        """Process a peer's ``status`` or ``shutdone``."""
         if message.kind == "shutdone":
-            self._agenda.touch_all()
-            self._orphan(peer, self._views.goodbye(peer), "peer-gave-up")
+            self._pending.add_all()
+            self._mark_orphaned_groups(peer, self._views.record_shutdown(peer), "peer-gave-up")
         if message.kind != "status":
             return
-        known, news = self._views.get(peer), self._views.take_in(peer, message)
-        if news is None:
+        previous, update = self._views.get(peer), self._views.record_status(peer, message)
+        if update is None:
             return
-        told, concerned = news
-        self._agenda.touch(concerned)
-        if known is None or known.echoes.get(self._desk.name) != told.echoes.get(self._desk.name):
-            self._agenda.touch(self._state.claims())
-        if known is None or told.stamp != known.stamp:
+        view, affected_keys = update
+        self._pending.add(affected_keys)
+        if previous is None or previous.echoes.get(self._context.name) != view.echoes.get(self._context.name):
+            self._pending.add(self._state.list_claimed())
+        if previous is None or view.stamp != previous.stamp:
             # a claim waits for our echo
-            self._reply = self._reply or any(entry.letter in gossip.CONTENDERS for entry in told.entries.values())
-            self._reply = self._reply or ServiceState.WAITING in told.more.services.values()
+            self._must_send = self._must_send or any(
+                entry.state in gossip.CONTENDERS for entry in view.entries.values()
+            )
+            self._must_send = self._must_send or ServiceState.WAITING in view.extensions.services.values()
 
-    def link_changed(self, peer: str, link: str, up: bool) -> None:
-        """A group is only given to a peer that is heard by an interface with carrier."""
-        self._agenda.touch_all()
+    def on_link_changed(self, peer: str, link: str, up: bool) -> None:
+        """Check all groups, because a hand-over needs a live link to its target."""
+        self._pending.add_all()
 
-    def pings_changed(self) -> None:
-        """Reconciliation compares the counts."""
-        self._agenda.touch_all()
+    def on_pings_changed(self) -> None:
+        """Check all groups with the new ping count."""
+        self._pending.add_all()
 
-    def carrier_changed(self, device: str, up: bool) -> None:
-        """Reconciliation looks at ``desk.carrier_lost``. What is held is announced again, but only once a peer that has
-        taken it meanwhile would have been heard: until then the host keeps quiet on that interface."""
-        self._agenda.touch_all()
-        self._clues.earshot.carrier_changed(device, up)
+    def on_carrier_changed(self, device: str, up: bool) -> None:
+        """Check all groups. When the carrier returns, announce them after a new holder would have been heard."""
+        self._pending.add_all()
+        self._conditions.isolation.on_carrier_changed(device, up)
         if up:
-            keepalive = self._desk.configuration.settings.keepalive_ms * MS
-            self._desk.arm("back", self._desk.now + NEIGHBOUR_NS + 2 * keepalive)
+            keepalive = self._context.configuration.settings.keepalive_ms * MS
+            self._context.set_timer("carrier-back", self._context.now + NEIGHBOUR_NS + 2 * keepalive)
 
-    def addresses_seen(self) -> None:
-        """A stranger may have come or gone, or the address that this machine speaks from."""
-        self._clues.earshot.voice_changed()
-        self._agenda.touch_all()
+    def on_addresses_changed(self) -> None:
+        """Check all groups, because a foreign host or our own address may have appeared or gone."""
+        self._conditions.isolation.on_own_address_changed()
+        self._pending.add_all()
 
-    def fencing_changed(self) -> None:
-        """Reconciliation asks whom to fence."""
-        self._agenda.touch_all()
+    def on_fencing_changed(self) -> None:
+        """Check all groups, to take them or to repeat the fencing."""
+        self._pending.add_all()
 
     # --- groups, operators, configuration -----------------------------------------------------------------
 
-    def reported(self, report: GroupReport) -> None:
-        """Remember what the clock is needed for; reconciliation does the rest."""
-        self._clues.reported(report)
-        self._agenda.touch((report.key,))
+    def on_group_report(self, report: GroupReport) -> None:
+        """Record the time of a failure, and check the group."""
+        self._conditions.on_group_report(report)
+        self._pending.add((report.key,))
 
-    def services_changed(self) -> None:
-        """Tell the peers at once."""
-        self._agenda.touch(key for keys in self._desk.services.groups.values() for key in keys)
-        waiting = self._desk.services.list_waiting()
+    def on_services_changed(self) -> None:
+        """Check the groups that have services, and send our state at once."""
+        self._pending.add(key for keys in self._context.services.groups.values() for key in keys)
+        waiting = self._context.services.list_waiting()
         self._state.waiting = {label: version for label, version in self._state.waiting.items() if label in waiting}
-        self._reply = True
+        self._must_send = True
 
     def is_start_acknowledged(self, label: str) -> bool:
-        """By the echoes of our state."""
-        name = self._desk.name
-        return not self._desk.hushed() and all(
-            self._state.is_wait_echoed(label, view.echoes.get(name)) or self._clues.deaf(peer, name in view.echoes)
-            for peer, view in self._views.company()
+        """Return whether all peers that hear this node have acknowledged that the service waits here."""
+        name = self._context.name
+        return not self._context.is_suppressed() and all(
+            self._state.is_wait_echoed(label, view.echoes.get(name))
+            or self._conditions.is_deaf(peer, name in view.echoes)
+            for peer, view in self._views.list_live_peers()
         )
 
     def has_target(self, key: str) -> bool:
-        """Also a node in standby serves better than one on which a service is dead."""
-        return has_successor(*self.parties(key), self._clues.earshot.list_linked(self._desk.table.groups[key]))
+        """Return whether another node can take the group, even one in standby."""
+        return has_successor(
+            *self._builder.list_candidates(key), self._conditions.isolation.list_linked(self._context.table.groups[key])
+        )
 
-    def commanded(self, command: Command) -> None:
-        """Accept or refuse; the answer comes when the groups have settled."""
-        self._errands.commanded(command, self.parties)
+    def on_command(self, command: Command) -> None:
+        """Accept or refuse a command. It is answered when all its groups have a result."""
+        self._requests.on_command(command, self._builder.list_candidates)
         if command.verb is Verb.SHUTDOWN:
-            self._agenda.touch_all()
-            self._clues.leaving()
+            self._pending.add_all()
+            self._conditions.on_shutdown()
 
-    def reloaded(self, before: Configuration) -> None:
-        """Groups may have come and gone; a held one whose line changed starts what is new in it."""
-        self._views.renumber()
-        self._groups_changed()
-        for former, key in successors(before.groups, self._desk.configuration.groups).items():
-            self._tenure.renamed(former, key)
-            self._errands.renamed(former, key)
+    def on_reload(self, before: Configuration) -> None:
+        """Apply renamed, changed and removed groups."""
+        self._views.reconfigure()
+        self._configure_groups()
+        for former, key in find_renamed_groups(before.groups, self._context.configuration.groups).items():
+            self._hold_times.rename_group(former, key)
+            self._requests.rename_group(former, key)
             if former in self._claims:
                 self._claims[key] = self._claims[former]
         old = {group.key: group for group in before.groups}
-        for key, group in self._desk.table.groups.items():
-            if key in old and old[key].resources != group.resources and self._desk.hold(key).changeable():
-                self._desk.take(key, "changed", origin=self._desk.name)
+        for key, group in self._context.table.groups.items():
+            if (
+                key in old
+                and old[key].resources != group.resources
+                and self._context.get_group(key).can_apply_changes()
+            ):
+                self._context.take(key, "changed", origin=self._context.name)
         for key in set(old) - set(self._views.ids):
-            self._errands.vanished(key)
-            self._clues.forget(key)
-            self._tenure.forget(key)
+            self._requests.remove_group(key)
+            self._conditions.forget(key)
+            self._hold_times.forget(key)
             self._claims.pop(key, None)
-            self._rivals.forget(key)
+            self._reannouncer.forget(key)
             self._problems.forget(key)
 
-    def woke(self, gap_ms: int) -> None:
-        """After a pause longer than a dead time peers may hold what we held: say nothing before they were heard."""
-        self._agenda.touch_all()
-        settings = self._desk.configuration.settings
-        if self._desk.membership.given_up(gap_ms):
-            self._clues.earshot.woke()
-            self._desk.hush(self._desk.now + 2 * settings.keepalive_ms * MS)
-            self._desk.arm("woke", self._desk.now + 2 * settings.keepalive_ms * MS)
+    def on_process_resumed(self, gap_ms: int) -> None:
+        """Listen before sending, if the pause was long enough for peers to take over."""
+        self._pending.add_all()
+        settings = self._context.configuration.settings
+        if self._context.membership.may_be_declared_dead(gap_ms):
+            self._conditions.isolation.on_process_resumed()
+            self._context.suppress_until(self._context.now + 2 * settings.keepalive_ms * MS)
+            self._context.set_timer("woke", self._context.now + 2 * settings.keepalive_ms * MS)
 
     # --- time ---------------------------------------------------------------------------------------------
 
-    def timer(self, name: str) -> None:
-        """``look``: a group is due. ``tell``: it is time to tell what changed. ``haste``: somebody waits for our state,
-        or we for theirs. ``woke``, ``back``: peers would have been heard by now, so what is still held may be announced
-        again."""
-        if name in ("woke", "back"):
-            self._agenda.touch_all()
-            for key in self._desk.table.held():
-                hold = self._desk.hold(key)
-                if hold.address and hold.state in (State.TAKING, State.HELD):
-                    self._desk.announce(key)
-                    self._desk.log(Level.NOTICE, "woke-holding" if name == "woke" else "back-holding", group=key)
-            self._reply = True
-        if name == "haste":
-            self._reply = True
+    def on_timer(self, name: str) -> None:
+        """Announce the held groups after a pause or carrier loss, or repeat a status that a peer waits for."""
+        if name in ("woke", "carrier-back"):
+            self._pending.add_all()
+            for key in self._context.table.list_held():
+                group = self._context.get_group(key)
+                if group.has_addresses and group.state in (State.TAKING, State.HELD):
+                    self._context.announce(key)
+                    self._context.log(Level.NOTICE, "woke-holding" if name == "woke" else "back-holding", group=key)
+            self._must_send = True
+        if name == "quick-resend":
+            self._must_send = True
 
-    def settle(self) -> None:
-        """Reconcile every group that is due, settle what operators wait for, tell what changed, arm the next look."""
-        self._notice_changes()
-        keys = self._agenda.due(self._desk.now)
+    def reconcile(self) -> None:
+        """Decide the pending groups, answer finished commands, send changes and set the timers."""
+        self._collect_changes()
+        keys = self._pending.pop_batch(self._context.now)
         for key in keys:
-            self._clues.begin()
-            self._reconcile(key)
-            self._agenda.look_again(key, self._clues.next_moment())
-        self._untold.update(keys)
-        self._errands.settle(keys, self.parties)
-        self._notice_changes()
-        self._tell()
-        if not self._agenda.unfinished:
-            self._rivals.returned.clear()
-        self._errands.leave(self._clues.stop_tried)
-        self._arm()
+            self._conditions.reset_deadlines()
+            self._reconcile_group(key)
+            self._pending.set_deadline(key, self._conditions.next_deadline())
+        self._unsent.update(keys)
+        self._requests.answer_finished(keys, self._builder.list_candidates)
+        self._collect_changes()
+        self._send_changes()
+        if not self._pending.has_backlog:
+            self._reannouncer.returned.clear()
+        self._requests.exit_if_released(self._conditions.has_retried_stop)
+        self._set_timers()
 
-    def retire(self) -> None:
+    def deactivate(self) -> None:
         """Leave the table in states that any dialect understands."""
-        for key in self._desk.table.configured():
-            state = self._desk.hold(key).state
+        for key in self._context.table.list_configured():
+            state = self._context.get_group(key).state
             if state is State.CLAIMING:
-                self._desk.withdraw(key, "claim-withdrawn", peer="?")
-            if state is State.GIVING and not self._desk.keep(key, "target-gone", peer="?"):
-                self._desk.release(key, "shutdown-alone")
-        self._desk.disarm("look")
-        self._desk.disarm("haste")
-        self._errands.abandon()
+                self._context.withdraw(key, "claim-withdrawn", peer="?")
+            if state is State.GIVING and not self._context.keep(key, "target-gone", peer="?"):
+                self._context.release(key, "shutdown-alone")
+        self._context.cancel_timer("reconcile")
+        self._context.cancel_timer("quick-resend")
+        self._requests.cancel_all()
 
     # --- reports ------------------------------------------------------------------------------------------
 
-    def leaving(self) -> bool:
-        """Is a shutdown under way?"""
-        return self._errands.leaving
+    def is_leaving(self) -> bool:
+        """Return whether a shutdown is in progress."""
+        return self._requests.leaving
 
-    def holder(self, key: str) -> str | None:
-        """The live holder; of several the one that will stay."""
-        me, others = self.parties(key)
-        holder = prevailing([party for party in (me, *others) if party.holds()])
-        return self._views.witness(key) if holder is None else holder.name
+    def find_holder(self, key: str) -> str | None:
+        """Return the live holder. In a conflict, return the one that will keep the group."""
+        me, others = self._builder.list_candidates(key)
+        holder = choose_winner([candidate for candidate in (me, *others) if candidate.is_holder()])
+        return self._views.find_relayed_holder(key) if holder is None else holder.name
 
-    def holders(self, key: str) -> tuple[str, ...]:
-        """All live holders; who has stopped the services and offers the group is none."""
-        me, others = self.parties(key)
-        return tuple(p.name for p in (me, *others) if p.addressed() and p.entry.letter is not Letter.OFFERED)
+    def list_holders(self, key: str) -> tuple[str, ...]:
+        """Return all live holders, except one that has stopped the services and offers the group."""
+        me, others = self._builder.list_candidates(key)
+        return tuple(
+            node.name for node in (me, *others) if node.has_addresses() and node.entry.state is not WireState.OFFERED
+        )
 
     def explain_no_holder(self, key: str) -> Problem:
-        """By the same facts that the decision uses."""
-        return self._problems.explain_no_holder(key, *self.parties(key))
+        """Return the reason why no node holds the group."""
+        return self._problems.explain_no_holder(key, *self._builder.list_candidates(key))
 
     def list_problems(self) -> list[Problem]:
-        """Peers that are deaf, unable or have failed, and files that differ."""
+        """Return deaf, unable and failed peers, and differences between configuration files."""
         return self._problems.list_all()
 
-    def claim(self, key: str) -> int:
-        """Our claim on the group."""
+    def get_claim(self, key: str) -> int:
+        """Return our claim number for the group."""
         return self._claims.get(key, 0)
 
-    def rscstatus(self) -> str:
-        """As the C daemon counts."""
-        return rscstatus(self._desk, alone=not self._views.company())
+    def compute_rscstatus(self) -> str:
+        """Return all, local, foreign, none or transition, by the rules of the C daemon."""
+        return compute_rscstatus(self._context, alone=not self._views.list_live_peers())
 
-    def facts(self) -> dict[str, object]:
-        """The groups that do not come back by themselves, because an operator moved them away from here, and what the
-        files of peers say differently."""
+    def build_status_details(self) -> dict[str, object]:
+        """Return the groups in standby, the configuration differences and the isolation warnings."""
         return {
-            "standby": [key for key in self._desk.table.configured() if key in self._errands.standby],
-            "differences": self._views.differences(),
-            "warnings": [sentence(code, {}) for code in self._clues.earshot.doubts()],
+            "standby": [key for key in self._context.table.list_configured() if key in self._requests.standby],
+            "differences": self._views.list_differences(),
+            "warnings": [format_reason(code, {}) for code in self._conditions.isolation.list_warning_codes()],
         }
 
-    def parties(self, key: str) -> tuple[Party, tuple[Party, ...]]:
-        """Ourselves and every live peer that can still act, as seen for one group."""
-        desk, preferred = self._desk, self._desk.preferred(key)
-        me = Party(
-            name=desk.name,
-            rank=desk.membership.rank(desk.name),
-            entry=self._entry(key),
-            active=desk.status == ACTIVE,
-            leaving=self._errands.leaving,
-            preferred=preferred == desk.name,
-            pings=self._pings(),
-            steady=self._clues.earshot.steady(),
-            held_ms=self._tenure.told.get(key),
-            **desk.services.judge_group(desk.table.groups[key]),
-        )
-        return me, tuple(
-            Party(
-                name=peer.name,
-                rank=desk.membership.rank(peer.name),
-                entry=self._views.entry(view, key),
-                active=peer.status == ACTIVE,
-                leaving=view.leaving,
-                preferred=preferred == peer.name,
-                pings=view.pings,
-                deaf=self._clues.deaf(peer, desk.name in view.echoes),
-                echoed=self._state.echoed(key, view.echoes.get(desk.name)) and self._views.understood(view),
-                settled=self._clues.settled(peer),
-                steady=not view.more.unsteady,
-                agrees=self._views.agrees(view, key),
-                reachable=peer.reachable(desk.carrier_lost),
-                held_ms=self._views.held_ms(view, key),
-                old=not view.more.digest,
-                isolated=self._views.is_isolated(view),
-                **desk.services.judge_group(desk.table.groups[key], peer.name),
-            )
-            for peer, view in self._views.company()
-            if self._views.concerned(view, key)
-        )
+    # --- helpers ------------------------------------------------------------------------------------------
 
-    # --- inside -------------------------------------------------------------------------------------------
-
-    def _groups_changed(self) -> None:
+    def _configure_groups(self) -> None:
         self._state.configure(self._views.ids)
-        self._agenda.configure(self._views.ids)
-        self._untold.update(self._views.ids)
+        self._pending.configure(self._views.ids)
+        self._unsent.update(self._views.ids)
 
-    def _notice_changes(self) -> None:
-        """What changed in the table or by an operator's word is decided with the next event, and told."""
-        for changed in (self._desk.table.changed, self._errands.changed):
-            self._agenda.touch(changed)
-            self._untold.update(changed)
+    def _collect_changes(self) -> None:
+        """Mark the groups that the table or an operator has changed, to decide and send them."""
+        for changed in (self._context.table.changed, self._requests.changed):
+            self._pending.add(changed)
+            self._unsent.update(changed)
             changed.clear()
 
-    def _tell(self) -> None:
-        """Tell the peers at once if there is news; after a long status not before its pause is over."""
-        if not self._untold and not self._reply:
+    def _send_changes(self) -> None:
+        """Send our status if it has changed or a peer needs it. Long statuses are rate-limited."""
+        if not self._unsent and not self._must_send:
             return
-        ready = self._told_ns + self._state.pause_ns()
-        if self._desk.now < ready:
-            self._desk.arm("tell", ready)
+        ready = self._last_sent_ns + self._state.compute_pause_ns()
+        if self._context.now < ready:
+            self._context.set_timer("send", ready)
             return
-        if self._bring_up_to_date() or self._reply:
-            self._desk.send_status()
-        self._reply = False
+        if self._update_own_state() or self._must_send:
+            self._context.send_status()
+        self._must_send = False
 
-    def _bring_up_to_date(self) -> bool:
-        more = self._views.more(steady=self._clues.earshot.steady(), tenures=self._tenure.told)
-        news = self._state.update(self._untold, self._entry, self._pings(), self._errands.leaving, more)
-        self._untold.clear()
-        self._state.note_waiting(self._desk.services.list_waiting())
-        return news
+    def _update_own_state(self) -> bool:
+        extensions = self._views.build_extensions(
+            steady=self._conditions.isolation.is_steady(), hold_times=self._hold_times.reported_ms
+        )
+        has_changed = self._state.update(
+            self._unsent, self._builder.build_entry, self._builder.count_pings(), self._requests.leaving, extensions
+        )
+        self._unsent.clear()
+        self._state.record_waiting(self._context.services.list_waiting())
+        return has_changed
 
-    def _reconcile(self, key: str) -> None:
-        me, others = self.parties(key)
-        me = self._tenure.compare(key, me, others)
-        claimed, witness = self._views.greatest_claim(key) > 0, self._views.witness(key)
-        decision = decide(me, others, self._clues.read(key, me, others, claimed, witness))
-        self._rivals.watch(key, me, others, self._clues.is_due, departing=decision.act in (Act.RELEASE, Act.GIVE))
-        if decision.act is Act.NOTHING:
+    def _reconcile_group(self, key: str) -> None:
+        me, others = self._builder.list_candidates(key)
+        me = self._hold_times.add_hold_time(key, me, others)
+        claimed, relayed_holder = self._views.get_greatest_claim(key) > 0, self._views.find_relayed_holder(key)
+        decision = decide(me, others, self._conditions.compute_conditions(key, me, others, claimed, relayed_holder))
+        self._reannouncer.announce_if_needed(
+            key, me, others, self._conditions.is_due, departing=decision.action in (Action.RELEASE, Action.GIVE)
+        )
+        if decision.action is Action.NOTHING:
             self._problems.log_no_holder(key, me, others)
-        if decision.act is Act.NOTHING or (self._desk.hushed() and decision.act is not Act.RELEASE):
+        if decision.action is Action.NOTHING or (
+            self._context.is_suppressed() and decision.action is not Action.RELEASE
+        ):
             return
-        self._carry_out(key, decision)
+        self._execute_decision(key, decision)
 
-    def _carry_out(self, key: str, decision: Decision) -> None:
-        desk, peer, code = self._desk, decision.peer or "?", decision.code
-        if decision.act is Act.CLAIM:
+    def _execute_decision(self, key: str, decision: Decision) -> None:
+        context, peer, code = self._context, decision.peer or "?", decision.code
+        if decision.action is Action.CLAIM:
             self._raise_claim(key)
-            desk.claim(key, code)
-        elif decision.act is Act.WITHDRAW:
-            desk.withdraw(key, code, peer=peer)
-        elif decision.act is Act.TAKE:
-            if desk.hold(key).state is not State.CLAIMING:
+            context.claim(key, code)
+        elif decision.action is Action.WITHDRAW:
+            context.withdraw(key, code, peer=peer)
+        elif decision.action is Action.TAKE:
+            if context.get_group(key).state is not State.CLAIMING:
                 self._raise_claim(key)
-            self._tenure.took(key)
-            desk.take(key, code, origin=decision.peer, peer=peer)
-            self._rivals.givers[key] = peer if code == "handed" else ""
-            self._errands.taken(key)
-        elif decision.act is Act.GIVE:
-            ours, theirs = str(self._pings()), str(self._views[peer].pings)
-            desk.give(key, peer, code, peer=peer, ours=ours, theirs=theirs)
-            self._errands.given(key, code)
-        elif decision.act is Act.KEEP:
-            desk.keep(key, code, peer=peer)
-            self._errands.kept(key, code, peer)
-        elif decision.act is Act.RELEASE:
-            desk.release(key, code, to=decision.peer, peer=peer)
-        elif decision.act is Act.FENCE:
-            desk.fence(peer)
-        elif decision.act is Act.FORGIVE and desk.forgive(key, code):
-            self._reconcile(key)  # it is idle now, and may be taken at once
-        self._clues.decided(key, decision)
+            self._hold_times.record_take(key)
+            context.take(key, code, origin=decision.peer, peer=peer)
+            self._reannouncer.givers[key] = peer if code == "handed" else ""
+            self._requests.on_group_taken(key)
+        elif decision.action is Action.GIVE:
+            ours, theirs = str(self._builder.count_pings()), str(self._views[peer].pings)
+            context.give(key, peer, code, peer=peer, ours=ours, theirs=theirs)
+            self._requests.on_group_given(key, code)
+        elif decision.action is Action.KEEP:
+            context.keep(key, code, peer=peer)
+            self._requests.on_move_cancelled(key, code, peer)
+        elif decision.action is Action.RELEASE:
+            context.release(key, code, to=decision.peer, peer=peer)
+        elif decision.action is Action.FENCE:
+            context.fence(peer)
+        elif decision.action is Action.CLEAR_FAILURE and context.clear_failure(key, code):
+            self._reconcile_group(key)  # it is idle now, and may be taken at once
+        self._conditions.record_decision(key, decision)
 
     def _raise_claim(self, key: str) -> None:
-        self._claims[key] = self._views.greatest_claim(key) + 1
-        self._views.saw_claim(key, self._claims[key])
+        self._claims[key] = self._views.get_greatest_claim(key) + 1
+        self._views.record_claim(key, self._claims[key])
 
-    def _entry(self, key: str) -> Entry:
-        hold = self._desk.hold(key)
-        claim = self._claims.get(key, 0) if hold.holding() or hold.state is State.CLAIMING else 0
-        lost, group, earshot = self._desk.carrier_lost, self._desk.table.groups[key], self._clues.earshot
-        is_unfit = self._desk.resetting or (bool(lost) and any(item.device in lost for item in group.addresses()))
-        is_unfit |= self._clues.battered(key) or earshot.is_unlinked(group, self._views.list_running)
-        is_former_here = not hold.holding() and self._desk.table.awaits(key)  # under its name before a reload
-        return Entry(
-            letter=Letter.RELEASING if is_former_here else gossip.letter(hold),
-            claim=claim,
-            to=hold.to,
-            standby=key in self._errands.standby,
-            asked=key in self._errands.asked,
-            unable=is_unfit or earshot.is_firewalled(),
-        )
+    def _mark_orphaned_groups(self, peer: str, view: Gossip | None, code: str) -> None:
+        """Record that the groups of a peer have lost their holder, with the reason code."""
+        for key in self._views.list_held_groups(view) if view is not None else ():
+            self._conditions.record_lost_holder(key, peer, code)
 
-    def _pings(self) -> int:
-        settings = self._desk.configuration.settings
-        return self._desk.membership.pings_up() if settings.ipfail else 0
-
-    def _orphan(self, peer: str, view: Gossip | None, code: str) -> None:
-        """What a peer held last is free now, and why."""
-        for key in self._views.held_in(view) if view is not None else ():
-            self._clues.orphaned(key, peer, code)
-
-    def _arm(self) -> None:
-        look = self._agenda.next_moment(self._desk.now)
-        if look is None:
-            self._desk.disarm("look")
+    def _set_timers(self) -> None:
+        deadline = self._pending.next_deadline(self._context.now)
+        if deadline is None:
+            self._context.cancel_timer("reconcile")
         else:
-            self._desk.arm("look", look)
-        keepalive = self._desk.configuration.settings.keepalive_ms * MS
-        if not (self._state.hasty or self._tenure.told) and all(map(self.is_start_acknowledged, self._state.waiting)):
-            self._desk.disarm("haste")
-        elif self._desk.armed("haste") is None:
-            self._desk.arm("haste", self._desk.now + compute_haste_ns(keepalive))
+            self._context.set_timer("reconcile", deadline)
+        keepalive = self._context.configuration.settings.keepalive_ms * MS
+        if not (self._state.urgent_keys or self._hold_times.reported_ms) and all(
+            map(self.is_start_acknowledged, self._state.waiting)
+        ):
+            self._context.cancel_timer("quick-resend")
+        elif self._context.get_timer("quick-resend") is None:
+            self._context.set_timer("quick-resend", self._context.now + compute_resend_interval_ns(keepalive))

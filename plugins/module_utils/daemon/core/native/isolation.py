@@ -1,11 +1,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Can this node hear the others? Silence only means that a group is free if it can.
+"""Detect whether this node is isolated. If it is, a silent peer may still hold its groups.
 
-What speaks against it: no interface of the group has had carrier for the last dead time; no
-ping node answers; or this machine has no address of its own to speak from. Whoever cannot hear takes nothing, however
-long that lasts: an operator may know better (``hbctl takeover``). Only the interfaces of the groups' addresses count:
-between two nodes with a direct cable for the heartbeat, the power loss of one takes the carrier of that cable along.
+Signs of isolation:
+
+* No interface of the group has had carrier for the whole last dead time.
+* No ping node answers.
+* This machine has no address of its own to send from.
+
+An isolated node takes no group unless an operator runs ``hbctl takeover``. Only the interfaces of group addresses
+count, because a direct heartbeat cable also loses its carrier when the peer loses power.
 """
 
 from __future__ import annotations
@@ -15,201 +19,214 @@ from typing import Callable
 from ...config.model import Group
 from ...protocol.clock import MS, SECOND
 from ...protocol.effects import Level
-from ..context import Desk
-from ..membership import DEAD, PING
+from ..context import Context
+from ..peers.membership import DEAD, PING
 
-#: A node whose interface comes and goes gets nothing back until that has been quiet for a while: a dead time, doubled
-#: by each interruption within the window.
+#: A node with a flapping interface gets no group back until the interface has been stable for a dead time. Each
+#: interruption within the window doubles that wait.
 WINDOW_NS = 600 * SECOND
-CALM_MAX_NS = 30 * SECOND
-_MAX_BREAKS = 16
+MAX_STABLE_WAIT_NS = 30 * SECOND
+_MAX_INTERRUPTIONS = 16
 
 
-def devices(group: Group) -> frozenset[str]:
-    """The interfaces of a group's addresses."""
+def get_group_devices(group: Group) -> frozenset[str]:
+    """Return the interfaces of a group's addresses."""
     return frozenset(address.device for address in group.addresses() if address.device is not None)
 
 
-class Earshot:
-    """One per native dialect. ``due(moment)``: has it come? If not, it is to be asked again then."""
+class IsolationDetector:
+    """Tracks interruptions of the local network. ``is_due(time_ns)`` checks a deadline, and schedules it if not due."""
 
-    def __init__(self, desk: Desk, due: Callable[[int], bool]) -> None:
-        self._desk, self._due = desk, due
-        self._lost: dict[str, int] = {}  # interface -> since when it has no carrier
-        self._back: dict[str, int] = {}  # interface -> since when it has its carrier again
+    def __init__(self, context: Context, is_due: Callable[[int], bool]) -> None:
+        self._context, self._is_due = context, is_due
+        self._carrier_lost_ns: dict[str, int] = {}  # interface -> since when it has no carrier
+        self._carrier_back_ns: dict[str, int] = {}  # interface -> since when it has its carrier again
         self._silent: dict[str, frozenset[str]] = {}  # interface -> peers that were dead before it was lost
-        self._breaks: list[int] = []  # when an interruption ended, newest last
-        self._slept = 0  # until then this process did not run
-        self._mute = self._dark = False
-        self._used: tuple[object, frozenset[str]] = (None, frozenset())
+        self._interruptions: list[int] = []  # when an interruption ended, newest last
+        self._resumed_ns = 0  # until then this process did not run
+        self._mute = self._pings_lost = False
+        self._device_cache: tuple[object, frozenset[str]] = (None, frozenset())
 
-    # --- what happens -------------------------------------------------------------------------------------
+    # --- events -------------------------------------------------------------------------------------------
 
-    def carrier_changed(self, device: str, up: bool) -> None:
-        """An interface lost its carrier, or has it again."""
-        now = self._desk.now
+    def on_carrier_changed(self, device: str, up: bool) -> None:
+        """Record when an interface lost or regained its carrier."""
+        now = self._context.now
         if up:
-            self._back[device] = now
-            if device in self._interfaces():
-                self._breaks = [*self._breaks, now][-_MAX_BREAKS:]
+            self._carrier_back_ns[device] = now
+            if device in self._get_vip_devices():
+                self._interruptions = [*self._interruptions, now][-_MAX_INTERRUPTIONS:]
             return
-        if now >= self._back.get(device, 0) + self._deadtime():  # else nobody was given the time to be heard
-            peers = self._desk.membership.peers.values()
+        if (
+            now >= self._carrier_back_ns.get(device, 0) + self._get_deadtime_ns()
+        ):  # otherwise peers had no time to be heard
+            peers = self._context.membership.peers.values()
             self._silent[device] = frozenset(peer.name for peer in peers if peer.status == DEAD)
-        self._lost[device] = now
+        self._carrier_lost_ns[device] = now
 
-    def voice_changed(self) -> None:
-        """``desk.mute`` may have changed: to be without an own address is like being without carrier."""
-        if self._mute is not self._desk.mute:
-            self._mute = self._desk.mute
-            for device in sorted(self._interfaces()):
-                self.carrier_changed(device, not self._mute)
+    def on_own_address_changed(self) -> None:
+        """Treat the loss or return of this machine's own address like a carrier change."""
+        if self._mute is not self._context.mute:
+            self._mute = self._context.mute
+            for device in sorted(self._get_vip_devices()):
+                self.on_carrier_changed(device, not self._mute)
 
-    def woke(self) -> None:
-        """This process was not run for longer than a dead time."""
-        self._slept = self._desk.now
-        self._breaks = [*self._breaks, self._desk.now][-_MAX_BREAKS:]
+    def on_process_resumed(self) -> None:
+        """Record a pause of this process, longer than a dead time, as an interruption."""
+        self._resumed_ns = self._context.now
+        self._interruptions = [*self._interruptions, self._context.now][-_MAX_INTERRUPTIONS:]
 
-    # --- questions ----------------------------------------------------------------------------------------
+    # --- queries ------------------------------------------------------------------------------------------
 
-    def cut_off(self, group: Group) -> bool:
-        """The same as :meth:`is_cut_off`, for a decision: it also logs when the ping nodes become the reason."""
-        if not self._list_missing():
-            self._dark = False
+    def check_cut_off(self, group: Group) -> bool:
+        """Return the same as :meth:`is_cut_off`, and log when the ping nodes become the reason."""
+        if not self._list_missing_peers():
+            self._pings_lost = False
             return self._has_fault(group)
         if self._has_fault(group):
             return True
-        before, self._dark = self._dark, self.in_the_dark()
-        if self._dark and not before:
-            self._desk.log(Level.WARNING, "cut-off")
-        return self._dark
+        before, self._pings_lost = self._pings_lost, self.has_lost_pings_and_peers()
+        if self._pings_lost and not before:
+            self._context.log(Level.WARNING, "cut-off")
+        return self._pings_lost
 
     def is_cut_off(self, group: Group) -> bool:
-        """Is a peer silent that this node may only be unable to hear?"""
-        return self._has_fault(group) or (bool(self._list_missing()) and self.in_the_dark())
+        """Return whether a fault of this node could be the reason why a peer is silent."""
+        return self._has_fault(group) or (bool(self._list_missing_peers()) and self.has_lost_pings_and_peers())
 
     def _has_fault(self, group: Group) -> bool:
-        """All reasons but the ping nodes."""
-        desk = self._desk
-        if desk.stands_back():
+        """Return whether this node has a clone, lacks its own address or lacks carrier, so that it must not take
+        over.
+        """
+        context = self._context
+        if context.must_yield_to_clone():
             return True
-        missing = self._list_missing()
+        missing = self._list_missing_peers()
         if not missing:
-            return desk.mute
-        if desk.mute:
+            return context.mute
+        if context.mute:
             return True
-        used = devices(group)
+        used = get_group_devices(group)
         doubtful = {
             device
             for device in used
-            if device in desk.carrier_lost or (missing - self._known_silent(device) and not self._returned(device))
+            if device in context.carrier_lost
+            or (missing - self._list_dead_before_outage(device) and not self._has_stable_carrier(device))
         }
         # One working interface is enough, if the peers would be heard there: the other may be a cable to a dead peer.
         return bool(doubtful) and not any(self._would_hear(device, missing) for device in used - doubtful)
 
-    def in_the_dark(self) -> bool:
-        """Does no ping node answer? Whoever is cut off loses them and the peers at the same moment. If a peer was heard
-        for longer than them, it is the ping nodes that are gone."""
-        pings, peers = self._desk.membership.pings.values(), self._desk.membership.peers.values()
-        answered = max((ping.base_ns for ping in pings), default=self._desk.now)
-        if self._desk.now <= answered + self._deadtime() // 2:
+    def has_lost_pings_and_peers(self) -> bool:
+        """Return whether all ping nodes fell silent together with the peers, as they do for an isolated node.
+
+        If a peer was heard for longer, the ping nodes themselves have failed.
+        """
+        pings, peers = self._context.membership.pings.values(), self._context.membership.peers.values()
+        last_reply_ns = max((ping.silent_since_ns for ping in pings), default=self._context.now)
+        if self._context.now <= last_reply_ns + self._get_deadtime_ns() // 2:
             return False
-        if any((peer.last_status_ns or 0) > answered + self._deadtime() for peer in peers):
+        if any((peer.last_status_ns or 0) > last_reply_ns + self._get_deadtime_ns() for peer in peers):
             return False
-        if any(ping.status == PING for ping in pings):  # the next answer is no event yet
-            self._due(self._desk.now + self._desk.configuration.settings.keepalive_ms * MS)
+        if any(ping.status == PING for ping in pings):  # the next reply would not trigger a decision
+            self._is_due(self._context.now + self._context.configuration.settings.keepalive_ms * MS)
         return True
 
     def is_firewalled(self) -> bool:
-        """Does the firewall of this node drop all input? Then it serves no client, although its peers still hear it.
+        """Return whether the local firewall drops all input. The node then serves no client, but peers still hear
+        it.
 
-        Dropped heartbeats alone do not show that: only their port may be closed, on all nodes."""
-        membership = self._desk.membership
-        if not membership.pings or membership.pings_up() or membership.alive():
+        Dropped heartbeats alone do not prove this, because only their port may be closed on all nodes.
+        """
+        membership = self._context.membership
+        if not membership.pings or membership.count_pings_up() or membership.list_alive():
             return False
-        return bool(self._desk.silent_peers.list_filtered()) and self.in_the_dark()
+        return bool(self._context.silent_peers.list_filtered()) and self.has_lost_pings_and_peers()
 
-    def steady(self) -> bool:
-        """Have the interfaces of the groups, and this process, worked for a while without an interruption?"""
-        now = self._desk.now
-        if self._interfaces() & self._desk.carrier_lost:
+    def is_steady(self) -> bool:
+        """Return whether the group interfaces and this process have worked long enough without interruption."""
+        now = self._context.now
+        if self._get_vip_devices() & self._context.carrier_lost:
             return False
-        lately = sum(at > now - WINDOW_NS for at in self._breaks)
-        return not lately or self._due(
-            self._breaks[-1] + min(max(self._deadtime(), SECOND) << (lately - 1), CALM_MAX_NS)
+        recent_count = sum(time_ns > now - WINDOW_NS for time_ns in self._interruptions)
+        return not recent_count or self._is_due(
+            self._interruptions[-1]
+            + min(max(self._get_deadtime_ns(), SECOND) << (recent_count - 1), MAX_STABLE_WAIT_NS)
         )
 
-    def stranded(self, group: Group) -> bool:
-        """Have all interfaces of the group been without carrier for a dead time?"""
-        used = devices(group) if self._desk.carrier_lost else frozenset()
-        if not used or not used <= self._desk.carrier_lost:
+    def has_carrier_timed_out(self, group: Group) -> bool:
+        """Return whether all interfaces of the group have been without carrier for a dead time."""
+        used = get_group_devices(group) if self._context.carrier_lost else frozenset()
+        if not used or not used <= self._context.carrier_lost:
             return False
-        return self._due(max(self._lost.get(device, 0) for device in used) + self._deadtime())
+        return self._is_due(max(self._carrier_lost_ns.get(device, 0) for device in used) + self._get_deadtime_ns())
 
     def may_be_cable_to_peer(self, group: Group) -> bool:
-        """Has one of several interfaces of the group just lost its carrier? If that is a direct cable, the peer has
-        lost it too, and needs a moment to say so."""
-        lost = devices(group) & self._desk.carrier_lost if self._desk.carrier_lost else frozenset()
-        if not lost or lost == devices(group):
+        """Return whether one of several interfaces of the group has just lost its carrier.
+
+        If it is a direct cable, the peer has lost its carrier too, and needs time to report that.
+        """
+        lost = get_group_devices(group) & self._context.carrier_lost if self._context.carrier_lost else frozenset()
+        if not lost or lost == get_group_devices(group):
             return False
-        keepalive_ns = self._desk.configuration.settings.keepalive_ms * MS
-        return not self._due(max(self._lost.get(device, 0) for device in lost) + keepalive_ns)
+        keepalive_ns = self._context.configuration.settings.keepalive_ms * MS
+        return not self._is_due(max(self._carrier_lost_ns.get(device, 0) for device in lost) + keepalive_ns)
 
     def list_linked(self, group: Group) -> list[str]:
-        """The live peers that are heard on an interface of the group."""
-        working = devices(group) - self._desk.carrier_lost
-        peers = self._desk.membership.alive()
+        """Return the live peers that are heard on an interface of the group."""
+        working = get_group_devices(group) - self._context.carrier_lost
+        peers = self._context.membership.list_alive()
         return [peer.name for peer in peers if any(link.up and name in working for name, link in peer.links.items())]
 
     def is_unlinked(self, group: Group, list_running: Callable[[], set[str]]) -> bool:
-        """Are several running nodes not heard on a heartbeat interface of the group? Then this node is cut off.
+        """Return whether a heartbeat interface of the group hears no peer, although several peers run.
 
-        ``list_running``: the other nodes that this one or a peer hears. With a single one, neither node can tell."""
-        peers = self._desk.membership.alive()
-        if len(peers) < 2 and (len(self._desk.membership.peers) < 2 or len(list_running()) < 2):
+        ``list_running`` returns the nodes that this node or a peer hears. With only one peer, the fault could be on
+        either side.
+        """
+        peers = self._context.membership.list_alive()
+        if len(peers) < 2 and (len(self._context.membership.peers) < 2 or len(list_running()) < 2):
             return False
         heard = {device for peer in peers for device, link in peer.links.items() if link.up}
-        media = {medium.device for medium in self._desk.configuration.settings.media}
-        return bool((devices(group) & media) - heard)
+        media = {medium.device for medium in self._context.configuration.settings.media}
+        return bool((get_group_devices(group) & media) - heard)
 
-    def doubts(self) -> tuple[str, ...]:
-        """The reason, where an operator has to mend something."""
-        if self._desk.mute:
+    def list_warning_codes(self) -> tuple[str, ...]:
+        """Return the reason codes for an isolation that the operator must fix."""
+        if self._context.mute:
             return ("mute",)
-        return () if self._desk.membership.alive() or not self.in_the_dark() else ("cut-off",)
+        return () if self._context.membership.list_alive() or not self.has_lost_pings_and_peers() else ("cut-off",)
 
-    def whole_since(self, group: Group) -> int:
-        """When the last interruption ended that a group felt here (ns); 0: there was none."""
-        return max([self._slept, *(self._back.get(device, 0) for device in devices(group))])
+    def get_last_interruption_ns(self, group: Group) -> int:
+        """Return when the last interruption of a group ended on this node, or 0 if there was none."""
+        return max([self._resumed_ns, *(self._carrier_back_ns.get(device, 0) for device in get_group_devices(group))])
 
-    # --- inside -------------------------------------------------------------------------------------------
+    # --- helpers ------------------------------------------------------------------------------------------
 
-    def _list_missing(self) -> set[str]:
-        silent = (peer.name for peer in self._desk.membership.peers.values() if not peer.alive())
-        return {name for name in silent if not self._desk.fencing.is_confirmed(name)}
+    def _list_missing_peers(self) -> set[str]:
+        silent = (peer.name for peer in self._context.membership.peers.values() if not peer.is_alive())
+        return {name for name in silent if not self._context.fencing.is_confirmed(name)}
 
     def _would_hear(self, device: str, names: set[str]) -> bool:
-        peers = (self._desk.membership.peers[name] for name in names)
+        peers = (self._context.membership.peers[name] for name in names)
         return all(device in peer.links or peer.last_status_ns is None for peer in peers)
 
-    def _returned(self, device: str) -> bool:
-        back = self._back.get(device)
-        return back is None or self._due(back + self._deadtime())
+    def _has_stable_carrier(self, device: str) -> bool:
+        back = self._carrier_back_ns.get(device)
+        return back is None or self._is_due(back + self._get_deadtime_ns())
 
-    def _known_silent(self, device: str) -> frozenset[str]:
-        """Peers that were dead before the interface was lost, if it was away for too short a time for them to start and
-        to take anything."""
-        away = self._back.get(device, 0) - self._lost.get(device, 0)
-        short = away < self._desk.configuration.settings.initdead_ms * MS
+    def _list_dead_before_outage(self, device: str) -> frozenset[str]:
+        """Return the peers that were dead before the carrier was lost, if they had no time to start since."""
+        outage_ns = self._carrier_back_ns.get(device, 0) - self._carrier_lost_ns.get(device, 0)
+        short = outage_ns < self._context.configuration.settings.initdead_ms * MS
         return self._silent.get(device, frozenset()) if short else frozenset()
 
-    def _interfaces(self) -> frozenset[str]:
-        configuration, found = self._used
-        if configuration is not self._desk.configuration:
-            groups = self._desk.configuration.groups
-            found = frozenset().union(*(devices(group) for group in groups))
-            self._used = (self._desk.configuration, found)
-        return found
+    def _get_vip_devices(self) -> frozenset[str]:
+        configuration, interfaces = self._device_cache
+        if configuration is not self._context.configuration:
+            groups = self._context.configuration.groups
+            interfaces = frozenset().union(*(get_group_devices(group) for group in groups))
+            self._device_cache = (self._context.configuration, interfaces)
+        return interfaces
 
-    def _deadtime(self) -> int:
-        return self._desk.configuration.settings.deadtime_ms * MS
+    def _get_deadtime_ns(self) -> int:
+        return self._context.configuration.settings.deadtime_ms * MS

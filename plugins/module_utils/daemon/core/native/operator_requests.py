@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What operators have asked a native node for, and what became of it.
+"""Run the commands standby, takeover and shutdown in the native dialect.
 
-Standing by for a group is a mark on it: this node gives it away and does not take it back until it is asked to, or
-nobody else is able. Being asked to take a group is a mark too; its holder sees it and gives. Both travel with the
-gossip.
+Standby and takeover set a flag on each group, which peers see in our status. With the standby flag, this node hands
+the group over. It takes it back only on request, or if no other node can. With the takeover flag, the holder hands
+the group to this node.
 """
 
 from __future__ import annotations
@@ -15,235 +15,260 @@ from ...protocol.clock import MS, SECOND
 from ...protocol.effects import Level
 from ...protocol.events import Command, ServiceState, Verb
 from ...protocol.labels import strip_arguments
-from ...protocol.reasons import sentence
-from ..arbitration import Party, target
-from ..commands import Request, Requests, scope_keys, unknown
-from ..context import Desk
-from ..gossip import Letter
-from ..membership import ACTIVE
+from ...protocol.reasons import format_reason
+from ..commands import Request, Requests, format_unknown_group, resolve_scope
+from ..context import Context
 from ..ownership import State
-from .pending_groups import AT_ONCE
+from ..peers.membership import ACTIVE
+from .arbitration import Candidate, choose_target
+from .gossip import WireState
+from .pending_groups import BATCH_SIZE
 
-Parties = Callable[[str], tuple[Party, tuple[Party, ...]]]
+CandidateLookup = Callable[[str], tuple[Candidate, tuple[Candidate, ...]]]
 
-#: No answer stays open for longer than this, whatever scripts do.
-ANSWER_NS = 120 * SECOND
+#: Every command is answered within this time, even if a script hangs.
+ANSWER_TIMEOUT_NS = 120 * SECOND
 #: A holder that has not begun to give by then does not hear us, or will not.
-ASK_NS = 5 * SECOND
-#: What has to come to its end before anything can be answered.
+TAKEOVER_TIMEOUT_NS = 5 * SECOND
+#: States in which a group has no result yet.
 UNDER_WAY = frozenset({State.TAKING, State.GIVING, State.RELEASING, State.FAILING})
 
 
-class Errands:
-    """Standing marks, unanswered commands, and the way out."""
+class OperatorRequests:
+    """The standby and takeover flags, the unanswered commands, and the shutdown state."""
 
-    def __init__(self, desk: Desk) -> None:
-        self._desk = desk
-        self._requests = Requests(desk.answer)
+    def __init__(self, context: Context) -> None:
+        self._context = context
+        self._requests = Requests(context.answer)
         self.standby: set[str] = set()
         self.asked: set[str] = set()
-        #: Groups of which a mark has changed, in that order; whoever acts on it clears it.
+        #: The groups whose flags have changed, in order. The dialect clears it.
         self.changed: dict[str, None] = {}
         self.leaving = False
-        self.gone = False
-        self._next_round = 0  # when every open request is looked at, whatever happened (ns)
+        self.has_exited = False
+        self._next_full_check_ns = 0  # when every open request is looked at, whatever happened (ns)
 
     # --- commands -----------------------------------------------------------------------------------------
 
-    def commanded(self, command: Command, parties: Parties) -> None:
+    def on_command(self, command: Command, list_candidates: CandidateLookup) -> None:
         """Accept a command, or refuse it at once."""
-        desk = self._desk
+        context = self._context
         scope = command.key if command.scope == "group" and command.key else command.scope
-        desk.log(Level.NOTICE, "command", verb=command.verb.value, scope=scope)
+        context.log(Level.NOTICE, "command", verb=command.verb.value, scope=scope)
         if command.verb is Verb.SHUTDOWN:
-            self._shutdown(command)
+            self._start_shutdown(command)
             return
-        keys = scope_keys(command, desk.configuration.groups, desk.name)
-        if self.leaving or desk.status != ACTIVE:
+        keys = resolve_scope(command, context.configuration.groups, context.name)
+        if self.leaving or context.status != ACTIVE:
             text = "this node is shutting down" if self.leaving else "this node is not active yet"
-            desk.answer(command.request, False, text)
+            context.answer(command.request, False, text)
         elif keys is None:
-            desk.answer(command.request, False, unknown(scope))
+            context.answer(command.request, False, format_unknown_group(scope))
         elif command.verb is Verb.STANDBY:
-            self._stand_by(command, keys, parties)
+            self._start_standby(command, keys, list_candidates)
         else:
-            self._take_over(command, keys)
+            self._start_takeover(command, keys)
 
-    def _shutdown(self, command: Command) -> None:
-        if self.gone:
-            self._desk.answer(command.request, True, "everything is released")
+    def _start_shutdown(self, command: Command) -> None:
+        if self.has_exited:
+            self._context.answer(command.request, True, "everything is released")
             return
-        self._requests.add(command, (), self._desk.now)
+        self._requests.add(command, (), self._context.now)
         if not self.leaving:
             self.leaving = True
-            self._unmark(self.asked, tuple(self.asked))
+            self._clear_flags(self.asked, tuple(self.asked))
             self._requests.close_all(False, "this node is shutting down", Verb.TAKEOVER)
-            self._desk.log(Level.NOTICE, "leaving")
+            self._context.log(Level.NOTICE, "leaving")
 
-    def _stand_by(self, command: Command, keys: tuple[str, ...], parties: Parties) -> None:
-        self._unmark(self.asked, keys)
-        held = tuple(key for key in keys if self._desk.hold(key).holding())
-        request = self._requests.add(command, held, self._desk.now)
+    def _start_standby(self, command: Command, keys: tuple[str, ...], list_candidates: CandidateLookup) -> None:
+        self._clear_flags(self.asked, keys)
+        held = tuple(key for key in keys if self._context.get_group(key).is_held())
+        request = self._requests.add(command, held, self._context.now)
         for key in keys:
-            others = parties(key)[1]
+            others = list_candidates(key)[1]
             if key not in held:
-                self._mark(self.standby, key)
-            elif self._desk.hold(key).state is State.STUCK:
-                self._requests.settle(Verb.STANDBY, key, False, "its services would not stop here")
-            elif target(others, willing=False) is None:
-                self._requests.settle(Verb.STANDBY, key, False, _explain_no_target(others))
+                self._set_flag(self.standby, key)
+            elif self._context.get_group(key).state is State.STUCK:
+                self._requests.set_result(Verb.STANDBY, key, False, "its services failed to stop here")
+            elif choose_target(others, skip_standby=False) is None:
+                self._requests.set_result(Verb.STANDBY, key, False, _explain_no_target(others))
             else:
-                self._mark(self.standby, key)
+                self._set_flag(self.standby, key)
         if not held:
-            self._requests.finish(request)
+            self._requests.answer_if_complete(request)
 
-    def _take_over(self, command: Command, keys: tuple[str, ...]) -> None:
-        desk = self._desk
-        self._unmark(self.standby, keys)
-        missing = tuple(key for key in keys if desk.hold(key).state is not State.HELD)
-        request = self._requests.add(command, missing, desk.now)
+    def _start_takeover(self, command: Command, keys: tuple[str, ...]) -> None:
+        context = self._context
+        self._clear_flags(self.standby, keys)
+        missing = tuple(key for key in keys if context.get_group(key).state is not State.HELD)
+        request = self._requests.add(command, missing, context.now)
         for key in missing:
-            self._requests.settle(Verb.STANDBY, key, False, "the operator wants it here after all")
-            desk.forgive(key, "peer-asked")
-            if desk.hold(key).state is State.STUCK:
-                desk.keep(key, "peer-asked")
-            elif desk.hold(key).state is not State.TAKING:
-                self._mark(self.asked, key)  # even while it is being given: the taker gives it back
+            self._requests.set_result(Verb.STANDBY, key, False, "cancelled by a takeover command on this node")
+            context.clear_failure(key, "peer-asked")
+            if context.get_group(key).state is State.STUCK:
+                context.keep(key, "peer-asked")
+            elif context.get_group(key).state is not State.TAKING:
+                self._set_flag(self.asked, key)  # even while it is being given: the taker gives it back
         if not missing:
-            self._requests.finish(request)
+            self._requests.answer_if_complete(request)
 
-    # --- what became of it --------------------------------------------------------------------------------
+    # --- results ------------------------------------------------------------------------------------------
 
-    def taken(self, key: str) -> None:
-        """The group comes up here: it is no longer asked for, and standing by for it has ended."""
-        self._unmark(self.asked, (key,))
-        self._unmark(self.standby, (key,))
+    def on_group_taken(self, key: str) -> None:
+        """Clear both flags of a group that starts here."""
+        self._clear_flags(self.asked, (key,))
+        self._clear_flags(self.standby, (key,))
 
-    def given(self, key: str, code: str) -> None:
-        """A group that another node was asked to take must not return by itself."""
+    def on_group_given(self, key: str, code: str) -> None:
+        """Set the standby flag after a peer's takeover, so that the group does not fail back."""
         if code == "takeover-asked":
-            self._mark(self.standby, key)
+            self._set_flag(self.standby, key)
 
-    def kept(self, key: str, code: str, peer: str) -> None:
-        """A planned move was undone."""
-        self._unmark(self.standby, (key,))
-        self._requests.settle(Verb.STANDBY, key, False, sentence(code, {"group": key, "peer": peer}))
+    def on_move_cancelled(self, key: str, code: str, peer: str) -> None:
+        """Clear the standby flag, and fail the standby command."""
+        self._clear_flags(self.standby, (key,))
+        self._requests.set_result(Verb.STANDBY, key, False, format_reason(code, {"group": key, "peer": peer}))
 
-    def renamed(self, old: str, new: str) -> None:
-        """A reload calls the group by another name."""
+    def rename_group(self, old: str, new: str) -> None:
+        """Copy the flags and open commands of a renamed group to its new key."""
         self._requests.rename(old, new)
-        for marks in (self.standby, self.asked):
-            if old in marks:
-                self._mark(marks, new)
+        for flagged_keys in (self.standby, self.asked):
+            if old in flagged_keys:
+                self._set_flag(flagged_keys, new)
 
-    def vanished(self, key: str) -> None:
-        """The group is no longer configured."""
-        self._unmark(self.standby, (key,))
-        self._unmark(self.asked, (key,))
+    def remove_group(self, key: str) -> None:
+        """Clear the flags and fail the open commands of a group that is no longer configured."""
+        self._clear_flags(self.standby, (key,))
+        self._clear_flags(self.asked, (key,))
         for verb in (Verb.STANDBY, Verb.TAKEOVER):
-            self._requests.settle(verb, key, False, "no longer configured")
+            self._requests.set_result(verb, key, False, "no longer configured")
 
-    def settle(self, decided: tuple[str, ...], parties: Parties) -> None:
-        """Answer what has settled among the groups that were just decided. For what only takes too long every group is
-        looked at once per keepalive, less often if they are hundreds; that needs no timer of its own."""
-        everything = self._desk.now >= self._next_round
-        looks = 0
-        for verb, judge in ((Verb.STANDBY, self._given_away), (Verb.TAKEOVER, self._taken_over)):
-            for request in self._requests.open(verb):
-                for key in request.open_keys() if everything else filter(request.is_open, decided):
-                    looks += 1
-                    if everything or self._desk.hold(key).state not in UNDER_WAY:
-                        judge(request, key, *parties(key))
-        if everything:
-            keepalive = self._desk.configuration.settings.keepalive_ms * MS
-            self._next_round = self._desk.now + keepalive * (1 + looks // AT_ONCE)
+    def answer_finished(self, decided: tuple[str, ...], list_candidates: CandidateLookup) -> None:
+        """Answer the commands whose groups have a result.
 
-    def _mark(self, marks: set[str], key: str) -> None:
-        marks.add(key)
+        To detect timeouts, check all groups once per keepalive, or less often if there are hundreds.
+        """
+        is_full_check = self._context.now >= self._next_full_check_ns
+        check_count = 0
+        for verb, check_result in (
+            (Verb.STANDBY, self._check_standby_result),
+            (Verb.TAKEOVER, self._check_takeover_result),
+        ):
+            for request in self._requests.list_open(verb):
+                for key in request.list_open_keys() if is_full_check else filter(request.is_open, decided):
+                    check_count += 1
+                    if is_full_check or self._context.get_group(key).state not in UNDER_WAY:
+                        check_result(request, key, *list_candidates(key))
+        if is_full_check:
+            keepalive = self._context.configuration.settings.keepalive_ms * MS
+            self._next_full_check_ns = self._context.now + keepalive * (1 + check_count // BATCH_SIZE)
+
+    def _set_flag(self, flagged_keys: set[str], key: str) -> None:
+        flagged_keys.add(key)
         self.changed[key] = None
 
-    def _unmark(self, marks: set[str], keys: tuple[str, ...]) -> None:
-        self.changed.update(dict.fromkeys(key for key in keys if key in marks))
-        marks.difference_update(keys)
+    def _clear_flags(self, flagged_keys: set[str], keys: tuple[str, ...]) -> None:
+        self.changed.update(dict.fromkeys(key for key in keys if key in flagged_keys))
+        flagged_keys.difference_update(keys)
 
-    def _given_away(self, request: Request, key: str, me: Party, others: tuple[Party, ...]) -> None:
-        state = self._desk.hold(key).state
+    def _check_standby_result(self, request: Request, key: str, me: Candidate, others: tuple[Candidate, ...]) -> None:
+        state = self._context.get_group(key).state
         if state is State.STUCK:
-            self._unmark(self.standby, (key,))
-            self._requests.settle(Verb.STANDBY, key, False, "a service does not stop, so it stays here. See the log")
-        elif state is State.HELD and (key not in self.standby or target(others, willing=False) is None):
-            self.kept(key, "target-gone", "the peer")
+            self._clear_flags(self.standby, (key,))
+            self._requests.set_result(
+                Verb.STANDBY, key, False, "a service does not stop, so it stays here. See the log"
+            )
+        elif state is State.HELD and (key not in self.standby or choose_target(others, skip_standby=False) is None):
+            self.on_move_cancelled(key, "target-gone", "the peer")
         elif state in (State.IDLE, State.FAILED, State.CLAIMING):
             holder = next(
-                (party.name for party in others if party.entry.letter is Letter.HELD and not party.broken), None
+                (
+                    candidate.name
+                    for candidate in others
+                    if candidate.entry.state is WireState.HELD and not candidate.broken
+                ),
+                None,
             )
-            broken = next((party.name for party in others if party.entry.letter is Letter.FAILED or party.broken), None)
+            broken = next(
+                (
+                    candidate.name
+                    for candidate in others
+                    if candidate.entry.state is WireState.FAILED or candidate.broken
+                ),
+                None,
+            )
             if holder:
-                self._requests.settle(Verb.STANDBY, key, True, f"moved to {holder}")
-            elif broken and not any(party.holds() and not party.broken for party in others):
-                self._requests.settle(Verb.STANDBY, key, False, f"it would not start on {broken}")
-        if self._desk.now >= request.since_ns + ANSWER_NS:
-            self._requests.settle(Verb.STANDBY, key, False, "not finished yet")
+                self._requests.set_result(Verb.STANDBY, key, True, f"moved to {holder}")
+            elif broken and not any(candidate.is_holder() and not candidate.broken for candidate in others):
+                self._requests.set_result(Verb.STANDBY, key, False, f"it failed to start on {broken}")
+        if self._context.now >= request.since_ns + ANSWER_TIMEOUT_NS:
+            self._requests.set_result(Verb.STANDBY, key, False, "not finished yet")
 
-    def _taken_over(self, request: Request, key: str, me: Party, others: tuple[Party, ...]) -> None:
-        state = self._desk.hold(key).state
-        refusal = ""
-        obstacle = self._desk.silent_peers.find_obstacle(self._desk.table.groups[key])
+    def _check_takeover_result(self, request: Request, key: str, me: Candidate, others: tuple[Candidate, ...]) -> None:
+        state = self._context.get_group(key).state
+        error = ""
+        obstacle = self._context.silent_peers.find_obstacle(self._context.table.groups[key])
         if state is State.HELD and not me.broken:
-            self._requests.settle(Verb.TAKEOVER, key, True, "held here")
-        elif obstacle is not None and not me.holds():
-            refusal = sentence(obstacle.code, {"group": "it", "peer": obstacle.peer})
+            self._requests.set_result(Verb.TAKEOVER, key, True, "held here")
+        elif obstacle is not None and not me.is_holder():
+            error = format_reason(obstacle.code, {"group": "it", "peer": obstacle.peer})
         elif state in (State.HELD, State.FAILED):
-            refusal = "it would not start here"
+            error = "it failed to start here"
         elif state is State.STUCK:
-            refusal = "it would not stop here"
-        elif any(party.entry.letter is Letter.STUCK for party in others):
-            refusal = "its holder could not stop it"
+            error = "it failed to stop here"
+        elif any(candidate.entry.state is WireState.STUCK for candidate in others):
+            error = "its holder could not stop it"
         else:
-            limit = max(ASK_NS, 2 * self._desk.configuration.settings.deadtime_ms * MS)
-            waited = self._desk.now - request.since_ns
-            refuses = any(party.entry.letter is Letter.HELD for party in others)
-            if waited >= ANSWER_NS or (waited >= limit and refuses and not me.holds()):
-                suspect = self._desk.suspect()
-                refusal = sentence("unfenced", {"peer": suspect}) if suspect else "its holder does not give it"
-        if refusal:
-            self._unmark(self.asked, (key,))
-            self._requests.settle(Verb.TAKEOVER, key, False, refusal)
+            limit = max(TAKEOVER_TIMEOUT_NS, 2 * self._context.configuration.settings.deadtime_ms * MS)
+            waited = self._context.now - request.since_ns
+            refuses = any(candidate.entry.state is WireState.HELD for candidate in others)
+            if waited >= ANSWER_TIMEOUT_NS or (waited >= limit and refuses and not me.is_holder()):
+                unfenced_peer = self._context.find_unfenced_peer()
+                error = (
+                    format_reason("unfenced", {"peer": unfenced_peer})
+                    if unfenced_peer
+                    else "its holder does not hand it over"
+                )
+        if error:
+            self._clear_flags(self.asked, (key,))
+            self._requests.set_result(Verb.TAKEOVER, key, False, error)
 
-    # --- the way out --------------------------------------------------------------------------------------
+    # --- shutdown -----------------------------------------------------------------------------------------
 
-    def leave(self, stop_tried: Callable[[str], bool]) -> None:
-        """Say goodbye as soon as nothing is left here. What would not stop in spite of a second try must not be taken
-        by a peer that trusts our goodbye, so then we end without one."""
-        if not self.leaving or self.gone:
+    def exit_if_released(self, has_retried_stop: Callable[[str], bool]) -> None:
+        """Send ``shutdone`` and exit when a shutdown has released all groups.
+
+        If a resource failed to stop twice, exit without ``shutdone``. Otherwise a peer would start it a second time.
+        """
+        if not self.leaving or self.has_exited:
             return
-        table = self._desk.table
+        table = self._context.table
 
         def is_under_way(key: str) -> bool:
-            return table[key].state is not State.STUCK or (key in table.groups and not stop_tried(key))
+            return table[key].state is not State.STUCK or (key in table.groups and not has_retried_stop(key))
 
-        if any(is_under_way(key) for key in table.present_backwards()):  # the last group is released last
+        if any(is_under_way(key) for key in table.iter_present_reversed()):  # the last group is released last
             return
-        services = self._desk.list_running_services()
-        if ServiceState.CHANGING in services.values() and not table.present():
+        services = self._context.list_running_services()
+        if ServiceState.CHANGING in services.values() and not table.list_present():
             return  # a service that no group has any more is still stopping
-        stuck = table.present() or tuple(map(strip_arguments, services))
-        self.gone = True
+        stuck = table.list_present() or tuple(map(strip_arguments, services))
+        self.has_exited = True
         if not stuck:
-            self._desk.send(("t", "shutdone"), ("st", "dead"))
+            self._context.send(("t", "shutdone"), ("st", "dead"))
         self._requests.close_all(
-            not stuck, "would not stop: " + ", ".join(stuck) if stuck else "everything is released"
+            not stuck, "failed to stop: " + ", ".join(stuck) if stuck else "everything is released"
         )
-        self._desk.exit(stuck)
+        self._context.exit(stuck)
 
-    def abandon(self) -> None:
-        """Another dialect steers: nobody will settle these any more."""
+    def cancel_all(self) -> None:
+        """Fail all open commands, because the dialect changes."""
         self.leaving = False
         self._requests.close_all(False, "interrupted: a peer changed its dialect")
 
 
-def _explain_no_target(others: tuple[Party, ...]) -> str:
-    failed = [party.name for party in others if party.entry.letter is Letter.FAILED]
+def _explain_no_target(others: tuple[Candidate, ...]) -> str:
+    failed = [candidate.name for candidate in others if candidate.entry.state is WireState.FAILED]
     if failed:
         return f"no peer is able to take it: it has failed on {failed[0]}. Fix the cause, then run there: hbctl cleanup"
     return "no peer is able to take it; hbctl status says why"

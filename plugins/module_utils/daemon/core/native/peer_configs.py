@@ -1,129 +1,139 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The outlines of all nodes, and which groups of a peer concern which of ours."""
+"""Store the configuration summaries of all nodes, and match the groups of a peer to ours."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from ...config.identity import identity
+from ...config.identity import identify_group
 from ...config.model import Configuration
-from .. import gossip
-from ..gossip_more import More
-from .config_differences import Difference, differences
-from .config_summary import Outline, outline, read
+from . import gossip
+from .config_differences import Difference, find_differences
+from .config_summary import ConfigSummary, parse_summary, summarize_config
+from .gossip import GossipExtensions
 
-#: Told instead of an outline that is too long. Then groups are compared by their names.
+#: Sent instead of a summary that is too long. Groups are then matched by their keys.
 TOO_LONG = "-"
-#: Outlines that are remembered: a peer may go on with what was in force here before a reload.
-_REMEMBERED = 16
+#: The number of cached summaries. A peer may still use the configuration that this node had before a reload.
+_MAX_SUMMARIES = 16
 
 
 @dataclass(frozen=True)
-class _Likeness:
-    """How the groups of a peer fit ours. ``theirs``: key -> its short ids; ``ours``: short id -> keys; ``disputed``: of
-    these groups of ours its file says something else."""
+class _GroupMapping:
+    """Maps our groups to those of a peer.
+
+    ``theirs``: our key -> the peer's ids. ``ours``: the peer's id -> our keys. ``mismatched``: our groups that the
+    peer defines differently.
+    """
 
     theirs: Mapping[str, tuple[str, ...]]
     ours: Mapping[str, Sequence[str]]
-    disputed: frozenset[str] = frozenset()
+    mismatched: frozenset[str] = frozenset()
 
 
-class Outlines:
-    """Outlines by digest. ``own`` is that of the configuration in force."""
+class PeerConfigs:
+    """Configuration summaries by digest. ``own`` summarizes the current local configuration."""
 
     def __init__(self) -> None:
-        self.own = Outline("", (), {})
-        self._known: dict[str, Outline] = {}
-        self._likeness: dict[str, _Likeness] = {}
+        self.own = ConfigSummary("", (), {})
+        self._summaries: dict[str, ConfigSummary] = {}
+        self._mappings: dict[str, _GroupMapping] = {}
 
     def configure(self, configuration: Configuration) -> None:
-        """A new configuration is in force. What was in force before is remembered, because peers may still run it."""
-        self.own = outline(configuration)
-        self._keep(self.own.digest, self.own)
-        self._likeness.clear()
+        """Summarize a new local configuration. Keep the previous summary, because peers may still use it."""
+        self.own = summarize_config(configuration)
+        self._store_summary(self.own.digest, self.own)
+        self._mappings.clear()
 
-    def learn(self, more: More) -> bool:
-        """A peer told this. An outline that cannot be understood counts as one without groups. True: it is new."""
-        if not more.outline or more.digest in self._known:
+    def add_peer_summary(self, extensions: GossipExtensions) -> bool:
+        """Store the summary from a peer's status. Return True if it is new. An invalid summary has no groups."""
+        if not extensions.summary or extensions.digest in self._summaries:
             return False
-        self._keep(more.digest, read(more.digest, more.outline))
+        self._store_summary(extensions.digest, parse_summary(extensions.digest, extensions.summary))
         return True
 
-    def alike(self, digest: str, key: str) -> tuple[str, ...]:
-        """The short ids under which a node with this outline tells of what one of our groups is about."""
-        return self._like(digest).theirs.get(key, ())
+    def find_peer_ids(self, digest: str, key: str) -> tuple[str, ...]:
+        """Return the ids of the peer's groups that overlap our group ``key``."""
+        return self._get_mapping(digest).theirs.get(key, ())
 
-    def concerned(self, digest: str, gid: str) -> Sequence[str]:
-        """The other way round: our groups that share an address with what such a node calls by this short id."""
-        return self._like(digest).ours.get(gid, ())
+    def find_local_keys(self, digest: str, group_id: str) -> Sequence[str]:
+        """Return the keys of our groups that overlap the peer's group ``group_id``."""
+        return self._get_mapping(digest).ours.get(group_id, ())
 
-    def understood(self, more: More) -> bool:
-        """Do a peer and this node know each other's groups?"""
-        same = more.digest in ("", self.own.digest)
-        return same or (more.digest in self._known and self.own.digest in more.known)
+    def is_exchanged(self, extensions: GossipExtensions) -> bool:
+        """Return whether a peer and this node know each other's groups."""
+        same = extensions.digest in ("", self.own.digest)
+        return same or (extensions.digest in self._summaries and self.own.digest in extensions.known_digests)
 
-    def agrees(self, digest: str, key: str) -> bool:
-        """Does the file behind an outline have the same addresses in one group, and the same preferred node for it?"""
-        return key not in self._like(digest).disputed
+    def has_same_group(self, digest: str, key: str) -> bool:
+        """Return whether the peer defines the group with the same addresses and preferred node."""
+        return key not in self._get_mapping(digest).mismatched
 
-    def differences(self, peer: str, more: More) -> tuple[Difference, ...]:
-        """What the file of a peer says differently."""
-        theirs = self._known.get(more.digest)
-        return () if theirs is None or more.digest == self.own.digest else differences(peer, self.own, theirs)
-
-    def told(
-        self,
-        peers: Iterable[More],
-        *,
-        unasked: bool,
-        unsteady: bool,
-        tenures: dict[str, int],
-        witnessed: dict[str, str],
-    ) -> More:
-        """Our share of our own status. The outline goes with it as long as a peer needs it, or ``unasked``."""
-        others = [more for more in peers if more.digest not in ("", self.own.digest)]
-        needed = unasked or any(self.own.digest not in more.known for more in others)
-        return More(
-            digest=self.own.digest,
-            outline=(self.own.packed or TOO_LONG) if needed else "",
-            known=frozenset(more.digest for more in others if more.digest in self._known),
-            unsteady=unsteady,
-            tenures=tenures,
-            witnessed=witnessed,
+    def list_differences(self, peer: str, extensions: GossipExtensions) -> tuple[Difference, ...]:
+        """Return the differences between a peer's configuration and ours."""
+        theirs = self._summaries.get(extensions.digest)
+        return (
+            () if theirs is None or extensions.digest == self.own.digest else find_differences(peer, self.own, theirs)
         )
 
-    def _keep(self, digest: str, found: Outline) -> None:
-        self._known.pop(digest, None)
-        self._known[digest] = found
-        self._likeness.pop(digest, None)
-        if len(self._known) > _REMEMBERED:
-            del self._known[next(name for name in self._known if name != self.own.digest)]
+    def build_extensions(
+        self,
+        peers: Iterable[GossipExtensions],
+        *,
+        include_summary: bool,
+        unsteady: bool,
+        hold_times: dict[str, int],
+        relayed_holders: dict[str, str],
+    ) -> GossipExtensions:
+        """Build the extensions of our status. Add the summary if a peer needs it or ``include_summary`` is set."""
+        others = [extensions for extensions in peers if extensions.digest not in ("", self.own.digest)]
+        needed = include_summary or any(self.own.digest not in extensions.known_digests for extensions in others)
+        return GossipExtensions(
+            digest=self.own.digest,
+            summary=(self.own.packed or TOO_LONG) if needed else "",
+            known_digests=frozenset(extensions.digest for extensions in others if extensions.digest in self._summaries),
+            unsteady=unsteady,
+            hold_times=hold_times,
+            relayed_holders=relayed_holders,
+        )
 
-    def _like(self, digest: str) -> _Likeness:
-        if digest not in self._likeness:
-            self._likeness[digest] = self._compare(digest)
-        return self._likeness[digest]
+    def _store_summary(self, digest: str, summary: ConfigSummary) -> None:
+        self._summaries.pop(digest, None)
+        self._summaries[digest] = summary
+        self._mappings.pop(digest, None)
+        if len(self._summaries) > _MAX_SUMMARIES:
+            del self._summaries[next(name for name in self._summaries if name != self.own.digest)]
 
-    def _compare(self, digest: str) -> _Likeness:
-        theirs = self._known.get(digest)
+    def _get_mapping(self, digest: str) -> _GroupMapping:
+        if digest not in self._mappings:
+            self._mappings[digest] = self._build_mapping(digest)
+        return self._mappings[digest]
+
+    def _build_mapping(self, digest: str) -> _GroupMapping:
+        theirs = self._summaries.get(digest)
         if digest == self.own.digest or theirs is None or not theirs.groups:
-            ours = gossip.group_ids(group.key for group in self.own.groups)
-            return _Likeness({key: (gid,) for key, gid in ours.items()}, {gid: [key] for key, gid in ours.items()})
-        ids = gossip.group_ids(group.key for group in theirs.groups)
-        places: dict[str, list[str]] = {}
+            ours = gossip.compute_group_ids(group.key for group in self.own.groups)
+            return _GroupMapping(
+                {key: (group_id,) for key, group_id in ours.items()},
+                {group_id: [key] for key, group_id in ours.items()},
+            )
+        ids = gossip.compute_group_ids(group.key for group in theirs.groups)
+        ids_by_token: dict[str, list[str]] = {}
         for group in theirs.groups:
-            for token in identity(group):
-                places.setdefault(token, []).append(ids[group.key])
-        alike = {
-            group.key: tuple(dict.fromkeys(gid for token in identity(group) for gid in places.get(token, ())))
+            for token in identify_group(group):
+                ids_by_token.setdefault(token, []).append(ids[group.key])
+        peer_ids = {
+            group.key: tuple(
+                dict.fromkeys(group_id for token in identify_group(group) for group_id in ids_by_token.get(token, ()))
+            )
             for group in self.own.groups
         }
-        concerned: dict[str, list[str]] = {}
-        for key, gids in alike.items():
-            for gid in gids:
-                concerned.setdefault(gid, []).append(key)
-        same = {(identity(group), group.preferred) for group in theirs.groups}
-        disputed = {group.key for group in self.own.groups if (identity(group), group.preferred) not in same}
-        return _Likeness(alike, concerned, frozenset(disputed))
+        local_keys: dict[str, list[str]] = {}
+        for key, group_ids in peer_ids.items():
+            for group_id in group_ids:
+                local_keys.setdefault(group_id, []).append(key)
+        same = {(identify_group(group), group.preferred) for group in theirs.groups}
+        mismatched = {group.key for group in self.own.groups if (identify_group(group), group.preferred) not in same}
+        return _GroupMapping(peer_ids, local_keys, frozenset(mismatched))

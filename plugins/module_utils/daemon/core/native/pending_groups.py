@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which groups have to be decided now: those that something happened to, and those whose moment has come.
+"""The queue of groups that need a decision, because of an event or a deadline.
 
-An event costs what it concerns, however many groups there are. A keepalive concerns none.
+The cost of an event depends only on the groups that it affects. A keepalive affects none.
 """
 
 from __future__ import annotations
@@ -11,61 +11,60 @@ import heapq
 from collections.abc import Iterable
 from itertools import islice
 
-#: So many groups are decided at once. The others follow without delay, but after what has come meanwhile: data from the
-#: network, and our own keepalive.
-AT_ONCE = 100
+#: The number of groups decided per event. Incoming datagrams and our keepalive are handled between batches.
+BATCH_SIZE = 100
 
 
-class Agenda:
-    """The groups of one node, by key."""
+class PendingGroups:
+    """The keys of the groups that wait for a decision."""
 
     def __init__(self) -> None:
         self._order: dict[str, int] = {}
-        self._touched: dict[str, None] = {}  # who came first is decided first
-        self._moments: dict[str, int] = {}
-        self._heap: list[tuple[int, str]] = []  # may hold moments that have been replaced
-        #: Is there more to decide than was taken last time?
-        self.unfinished = False
+        self._queue: dict[str, None] = {}  # first in, first out
+        self._deadlines: dict[str, int] = {}
+        self._heap: list[tuple[int, str]] = []  # may contain deadlines that were replaced
+        #: Whether the last batch left groups in the queue.
+        self.has_backlog = False
 
     def configure(self, keys: Iterable[str]) -> None:
-        """These are the groups, in file order; all of them have to be decided."""
+        """Set the configured groups in file order, and queue all of them."""
         self._order = {key: number for number, key in enumerate(keys)}
-        self._moments = {key: at for key, at in self._moments.items() if key in self._order}
-        self.touch_all()
+        self._deadlines = {key: deadline for key, deadline in self._deadlines.items() if key in self._order}
+        self.add_all()
 
-    def touch(self, keys: Iterable[str]) -> None:
-        """Something happened to these groups."""
-        self._touched.update(dict.fromkeys(keys))
+    def add(self, keys: Iterable[str]) -> None:
+        """Queue these groups."""
+        self._queue.update(dict.fromkeys(keys))
 
-    def touch_all(self) -> None:
-        """Something happened that concerns every group."""
-        self.touch(self._order)
+    def add_all(self) -> None:
+        """Queue all groups."""
+        self.add(self._order)
 
-    def look_again(self, key: str, at: int | None) -> None:
-        """Decide a group again at this moment (ns), whatever happens; None: only when something happens to it."""
-        if at is None:
-            self._moments.pop(key, None)
-        elif self._moments.get(key) != at:
-            self._moments[key] = at
-            heapq.heappush(self._heap, (at, key))
+    def set_deadline(self, key: str, deadline: int | None) -> None:
+        """Queue a group again at ``deadline`` (ns). None cancels its deadline."""
+        if deadline is None:
+            self._deadlines.pop(key, None)
+        elif self._deadlines.get(key) != deadline:
+            self._deadlines[key] = deadline
+            heapq.heappush(self._heap, (deadline, key))
 
-    def next_moment(self, now: int) -> int | None:
-        """When there is something to decide that no event will bring up (ns)."""
-        if self.unfinished:
+    def next_deadline(self, now: int) -> int | None:
+        """Return when the next decision is due without any event (ns)."""
+        if self.has_backlog:
             return now
-        while self._heap and self._moments.get(self._heap[0][1]) != self._heap[0][0]:
+        while self._heap and self._deadlines.get(self._heap[0][1]) != self._heap[0][0]:
             heapq.heappop(self._heap)
         return self._heap[0][0] if self._heap else None
 
-    def due(self, now: int) -> tuple[str, ...]:
-        """What has to be decided now, in file order, no more than :data:`AT_ONCE`; it is off the agenda then."""
+    def pop_batch(self, now: int) -> tuple[str, ...]:
+        """Remove and return up to :data:`BATCH_SIZE` groups that are due, in file order."""
         while self._heap and self._heap[0][0] <= now:
-            at, key = heapq.heappop(self._heap)
-            if self._moments.get(key) == at:
-                del self._moments[key]
-                self._touched[key] = None
-        taken = list(islice(self._touched, AT_ONCE))
-        for key in taken:
-            del self._touched[key]
-        self.unfinished = bool(self._touched)
-        return tuple(sorted((key for key in taken if key in self._order), key=self._order.__getitem__))
+            deadline, key = heapq.heappop(self._heap)
+            if self._deadlines.get(key) == deadline:
+                del self._deadlines[key]
+                self._queue[key] = None
+        batch = list(islice(self._queue, BATCH_SIZE))
+        for key in batch:
+            del self._queue[key]
+        self.has_backlog = bool(self._queue)
+        return tuple(sorted((key for key in batch if key in self._order), key=self._order.__getitem__))

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Problems that only the native dialect can see, because its peers tell their state: see :mod:`.problems`."""
+"""Problems that only the native dialect can detect, because its peers report their state."""
 
 from __future__ import annotations
 
@@ -8,76 +8,87 @@ from typing import TYPE_CHECKING
 
 from ...protocol.clock import MS
 from ...protocol.effects import Level
-from ..arbitration import Party, candidate
-from ..gossip import Letter
-from ..problems import Problem, explain_obstacle
-from .isolation import devices
+from ...protocol.reasons import Problem
+from ..status.problems import explain_obstacle
+from .arbitration import Candidate, choose_holder
+from .gossip import WireState
+from .isolation import get_group_devices
 
 if TYPE_CHECKING:
-    from ..context import Desk
-    from .conditions import ClueKeeper
-    from .view import Views
+    from ..context import Context
+    from .conditions import ConditionTracker
+    from .peer_views import PeerViews
 
-_PEER_CODES = {Letter.FAILED: "group-failed", Letter.STUCK: "group-stuck"}
+_PEER_CODES = {WireState.FAILED: "group-failed", WireState.STUCK: "group-stuck"}
 
 
 class NativeProblems:
-    """One per native dialect."""
+    """Lists the problems of peers, and explains why a group has no holder."""
 
-    def __init__(self, desk: Desk, views: Views, clues: ClueKeeper) -> None:
-        self._desk, self._views, self._clues = desk, views, clues
+    def __init__(self, context: Context, views: PeerViews, conditions: ConditionTracker) -> None:
+        self._context, self._views, self._conditions = context, views, conditions
         self._since: dict[str, int] = {}  # key -> since when the group has no holder (ns)
         self._logged: dict[str, str] = {}  # key -> the reason that was logged last
 
     def forget(self, key: str) -> None:
-        """The group has a holder, or is no longer configured."""
+        """Discard the records of a group that has a holder or is no longer configured."""
         self._since.pop(key, None)
         self._logged.pop(key, None)
 
-    def log_no_holder(self, key: str, me: Party, others: tuple[Party, ...]) -> None:
+    def log_no_holder(self, key: str, me: Candidate, others: tuple[Candidate, ...]) -> None:
         """Log why a group has had no holder for two keepalives; once for each reason."""
-        desk = self._desk
-        if not me.active or me.leaving or any(party.holds() for party in (me, *others)) or self._views.witness(key):
+        context = self._context
+        if (
+            not me.active
+            or me.leaving
+            or any(candidate.is_holder() for candidate in (me, *others))
+            or self._views.find_relayed_holder(key)
+        ):
             self.forget(key)
             return
-        since = self._since.setdefault(key, desk.now)
-        if not self._clues.is_due(since + 2 * desk.configuration.settings.keepalive_ms * MS):
+        since = self._since.setdefault(key, context.now)
+        if not self._conditions.is_due(since + 2 * context.configuration.settings.keepalive_ms * MS):
             return
         problem = self.explain_no_holder(key, me, others)
         if problem.code not in (self._logged.get(key), "no-holder"):
             self._logged[key] = problem.code
-            desk.log(Level.WARNING, problem.code, **problem.facts)
+            context.log(Level.WARNING, problem.code, **problem.facts)
 
-    def explain_no_holder(self, key: str, me: Party, others: tuple[Party, ...]) -> Problem:
-        """Why no node holds a group."""
-        desk, facts = self._desk, {"group": key}
-        group, parties = desk.table.groups[key], (me, *others)
-        stopping = [party.name for party in parties if party.entry.letter is Letter.RELEASING]
+    def explain_no_holder(self, key: str, me: Candidate, others: tuple[Candidate, ...]) -> Problem:
+        """Return the reason why no node holds a group."""
+        context, facts = self._context, {"group": key}
+        group, candidates = context.table.groups[key], (me, *others)
+        stopping = [candidate.name for candidate in candidates if candidate.entry.state is WireState.RELEASING]
         if stopping:
             return Problem("no-holder-stopping", {**facts, "peer": stopping[0]})
-        if candidate(parties) is None and any(party.entry.letter is Letter.FAILED for party in parties):
+        if choose_holder(candidates) is None and any(
+            candidate.entry.state is WireState.FAILED for candidate in candidates
+        ):
             return Problem("no-holder-able", facts)
-        if me.active and self._clues.earshot.is_cut_off(group):
-            unplugged = sorted(devices(group) & desk.carrier_lost)
+        if me.active and self._conditions.isolation.is_cut_off(group):
+            unplugged = sorted(get_group_devices(group) & context.carrier_lost)
             if unplugged:
                 return Problem("no-holder-carrier", {**facts, "device": unplugged[0]})
             return Problem("no-holder-cut-off", facts)
-        if any(finding.group == key and finding.code == "address-stranger" for finding in desk.sightings.findings()):
+        if any(
+            finding.group == key and finding.code == "address-stranger"
+            for finding in context.address_conflicts.list_findings()
+        ):
             return Problem("address-in-use", facts)
-        return explain_obstacle(desk, key) or Problem("no-holder", facts)
+        return explain_obstacle(context, key) or Problem("no-holder", facts)
 
     def list_all(self) -> list[Problem]:
-        """What the peers tell about themselves."""
-        name, problems = self._desk.name, []
-        for peer, view in self._views.company():
+        """Return the problems that follow from the statuses of the peers."""
+        name, problems = self._context.name, []
+        for peer, view in self._views.list_live_peers():
             if name not in view.echoes:
                 problems.append(Problem("peer-deaf", {"peer": peer.name}))
             if view.leaving:
                 problems.append(Problem("node-not-active", {"node": peer.name, "state": "leaving"}))
-            for key in self._desk.table.groups if view.entries else ():
-                entry = self._views.entry(view, key)
-                if entry.letter in _PEER_CODES:
-                    problems.append(Problem(_PEER_CODES[entry.letter], {"group": key, "node": peer.name}))
+            for key in self._context.table.groups if view.entries else ():
+                entry = self._views.get_entry(view, key)
+                if entry.state in _PEER_CODES:
+                    problems.append(Problem(_PEER_CODES[entry.state], {"group": key, "node": peer.name}))
                 elif entry.unable:
                     problems.append(Problem("peer-unable", {"group": key, "peer": peer.name}))
-        return problems + [Problem("files-differ", facts) for facts in self._views.differences()]
+        return problems + [Problem("files-differ", facts) for facts in self._views.list_differences()]

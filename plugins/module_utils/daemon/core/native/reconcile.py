@@ -1,82 +1,83 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What to do about one group, given what everybody says about it: one pure function, asked after every event.
+"""Decide what to do with one group, from its state on all nodes. :func:`decide` is a pure function.
 
-Invariants it is built for:
+Invariants:
 
-* two nodes that hear each other never both decide to take: a claim is seen by every live peer before it is acted on,
-  and both sides compare claims in the same way;
-* a holder yields only to a node that has the addresses up and comes first (:func:`~.arbitration.outranks`), so between
-  nodes that hear each other a conflict ends with exactly one holder and without a hole;
-* a planned move is make before break: the giver keeps the addresses until the taker says that it has announced them.
+* Two nodes that hear each other never both take a group. Every live peer sees a claim before it is acted on, and all
+nodes compare claims in the same way.
+* A holder yields only to a node that has the addresses up and outranks it (:func:`~.arbitration.outranks`). So a
+conflict ends with exactly one holder and without an outage.
+* A planned move is make before break. The old holder keeps the addresses until the new one has announced them.
 """
 
 from __future__ import annotations
 
-import enum
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from ..arbitration import Party, better_connected, candidate, goes_first, last_resort, outranks, target
-from ..gossip import Letter
-
-
-class Act(enum.Enum):
-    """The verdict on a group."""
-
-    NOTHING = "nothing"
-    CLAIM = "claim"
-    WITHDRAW = "withdraw"
-    TAKE = "take"
-    GIVE = "give"
-    KEEP = "keep"
-    RELEASE = "release"
-    FORGIVE = "forgive"
-    FENCE = "fence"
+from ..ownership import Action
+from .arbitration import (
+    Candidate,
+    choose_better_connected,
+    choose_holder,
+    choose_last_resort,
+    choose_target,
+    has_claim_priority,
+    outranks,
+)
+from .gossip import WireState
 
 
 @dataclass(frozen=True)
-class Clues:
-    """What only time and memory can tell; every field is False while its moment has not come.
+class Conditions:
+    """The inputs of a decision that depend on time or history.
 
-    ``adopt_due``: leftover addresses have waited long enough for objections. ``offer_due``: the target of our offer
-    has not begun in time. ``leave_due``: a shutdown has no more time for addresses that still come up. ``ping_due``:
-    the difference of ping nodes has lasted. ``forgive_due``: a failed start is old. ``interface_back``: it failed for
-    want of its interface, which is back. ``battered``: another program keeps removing its addresses. ``in_use``: a
-    machine outside of the cluster has an address of it, and had it first. ``stuck_due``: a failed
-    stop may be tried again. ``wait_cold``: the cluster is just starting, the best node may not be active yet. ``sore``:
-    it would not stop here lately, so nothing moves it for convenience. ``failback``: groups return to their preferred
-    node. ``patience_over``: nobody has held it for so long that any able node may claim it (partial connectivity
-    among three or more nodes can make each of them expect another one to). ``code``, ``origin``: why nobody holds the
-    group, and who held it last. ``cut_off``: a silent peer may hold it, because this node may be unable to hear.
-    ``witness``: a node that holds it, by the
-    word of a peer that hears it while we do not. ``suspect``: a silent peer that may hold it, and has to be fenced
-    first. ``stranded``: its interface has had no carrier for a dead time. ``occupied``: the machine of a silent peer
-    still serves it. ``failure_expired``: a failure is so old that the group may come here to escape a newer one.
-    ``addressless``: it is stuck, and its addresses are not here. ``carrier_just_lost``: on one of its several
-    interfaces, and the peer may not have said yet that it has lost the same. ``firewalled``: this node drops all
-    input."""
+    * ``adopt_due``: peers had enough time to object to adopting leftover addresses.
+    * ``offer_timeout``: the target of a hand-over has not started in time.
+    * ``shutdown_timeout``: a shutdown cannot wait any longer for addresses to come up.
+    * ``ping_due``: a peer has reached more ping nodes for long enough.
+    * ``retry_start_due``, ``retry_stop_due``: a failed start or stop may be retried.
+    * ``interface_back``: the start failed because of a missing interface, which is back.
+    * ``address_flapping``: another program keeps removing the addresses.
+    * ``carrier_timeout``: the group's interfaces have had no carrier for a dead time.
+    * ``in_use``: a foreign host had an address of the group first.
+    * ``awaits_startup``: the cluster is starting, and the best node may not be active yet.
+    * ``stop_failed_recently``: the group failed to stop here, so optional moves are skipped.
+    * ``failback``: groups return to their preferred node.
+    * ``claim_timeout``: the group has had no holder for so long that any eligible node may claim it. With partial
+    connectivity among three or more nodes, each could otherwise wait for another.
+    * ``code``, ``origin``: why the group has no holder, and its last holder.
+    * ``cut_off``: this node may be isolated, so a silent peer may hold the group.
+    * ``relayed_holder``: a holder that a peer hears and this node does not.
+    * ``unfenced_peer``: a silent peer that must be fenced first.
+    * ``served_by_silent_peer``: the machine of a silent peer still serves the group.
+    * ``failure_expired``: the local failure is so old that the group may return after a failure elsewhere.
+    * ``addressless``: the group is stuck, and its addresses are not here.
+    * ``carrier_just_lost``: one of several interfaces lost its carrier. The peer may be about to report the same.
+    * ``firewalled``: this node drops all input.
+    """
 
     adopt_due: bool = False
-    offer_due: bool = False
-    leave_due: bool = False
+    offer_timeout: bool = False
+    shutdown_timeout: bool = False
     ping_due: bool = False
-    forgive_due: bool = False
+    retry_start_due: bool = False
     interface_back: bool = False
-    battered: bool = False
-    stranded: bool = False
+    address_flapping: bool = False
+    carrier_timeout: bool = False
     in_use: bool = False
-    stuck_due: bool = False
-    wait_cold: bool = False
-    sore: bool = False
+    retry_stop_due: bool = False
+    awaits_startup: bool = False
+    stop_failed_recently: bool = False
     failback: bool = False
-    patience_over: bool = False
+    claim_timeout: bool = False
     code: str = "nobody-holds"
     origin: str | None = None
     cut_off: bool = False
-    witness: str | None = None
-    suspect: str | None = None
-    occupied: bool = False
+    relayed_holder: str | None = None
+    unfenced_peer: str | None = None
+    served_by_silent_peer: bool = False
     failure_expired: bool = False
     addressless: bool = False
     carrier_just_lost: bool = False
@@ -85,208 +86,224 @@ class Clues:
 
 @dataclass(frozen=True)
 class Decision:
-    """The verdict with its reason. ``peer``: the other node it is about."""
+    """An action and its reason code. ``peer``: the other node that is involved."""
 
-    act: Act = Act.NOTHING
+    action: Action = Action.NOTHING
     code: str = ""
     peer: str | None = None
 
 
 NOTHING = Decision()
-Others = Sequence[Party]
+Others = Sequence[Candidate]
 
 
-def decide(me: Party, others: Others, clues: Clues) -> Decision:
-    """The verdict of this node on one group. ``me`` and ``others``: all live nodes that can still act."""
-    letter = me.entry.letter
-    if letter in (Letter.TAKING, Letter.ANNOUNCED):
-        return _rivals(me, others) or _taking(me, others, clues)
-    if letter is Letter.HELD:
-        return _rivals(me, others) or _held(me, others, clues)
-    if letter in (Letter.GIVING, Letter.OFFERED):
-        return _rivals(me, others) or _giving(me, others, clues)
-    if letter is Letter.STUCK:
-        return _stuck(me, others, clues)
-    if letter is Letter.FOUND:
-        return _found(me, others, clues)
-    if letter is Letter.CLAIMING:
-        return _wanting(me, others, clues)
-    if letter is Letter.IDLE:
-        return _idle(me, others, clues)
-    if letter is Letter.FAILED:
-        return _failed(me, others, clues)
+def decide(me: Candidate, others: Others, conditions: Conditions) -> Decision:
+    """Return the next action of this node for one group. ``others``: the live peers."""
+    state = me.entry.state
+    if state in (WireState.TAKING, WireState.ANNOUNCED):
+        return _decide_conflict(me, others) or _decide_taking(me, others, conditions)
+    if state is WireState.HELD:
+        return _decide_conflict(me, others) or _decide_held(me, others, conditions)
+    if state in (WireState.GIVING, WireState.OFFERED):
+        return _decide_conflict(me, others) or _decide_giving(me, others, conditions)
+    if state is WireState.STUCK:
+        return _decide_stuck(me, others, conditions)
+    if state is WireState.FOUND:
+        return _decide_leftover(me, others, conditions)
+    if state is WireState.CLAIMING:
+        return _decide_claiming(me, others, conditions)
+    if state is WireState.IDLE:
+        return _decide_idle(me, others, conditions)
+    if state is WireState.FAILED:
+        return _decide_failed(me, others, conditions)
     return NOTHING  # releasing: the host is at work
 
 
-def _rivals(me: Party, others: Others) -> Decision | None:
-    """Another holder that comes first makes us release; at once when we have nothing to lose yet."""
+def _decide_conflict(me: Candidate, others: Others) -> Decision | None:
+    """Release the group to a holder that outranks us, once it has the addresses or if we have none yet."""
     for peer in others:
-        if not peer.holds() or not outranks(peer, me):
+        if not peer.is_holder() or not outranks(peer, me):
             continue
-        if peer.addressed() or not me.addressed():
+        if peer.has_addresses() or not me.has_addresses():
             planned = me.entry.to == peer.name
             code = "handed-over" if planned else "deaf-peer" if peer.deaf else "conflict-lost"
-            return Decision(Act.RELEASE, code, peer.name)
+            return Decision(Action.RELEASE, code, peer.name)
     return None
 
 
-def _taking(me: Party, others: Others, clues: Clues) -> Decision:
+def _decide_taking(me: Candidate, others: Others, conditions: Conditions) -> Decision:
+    """Hand over or release a starting group if this node shuts down."""
     if not me.leaving:
         return NOTHING
-    heir = target(others, willing=True) or target(others, willing=False)
-    if heir and me.entry.letter is Letter.ANNOUNCED:
-        return Decision(Act.GIVE, "shutdown", heir.name)
-    if clues.leave_due or heir is None:
-        return Decision(Act.RELEASE, "shutdown-alone")
+    successor = choose_target(others, skip_standby=True) or choose_target(others, skip_standby=False)
+    if successor and me.entry.state is WireState.ANNOUNCED:
+        return Decision(Action.GIVE, "shutdown", successor.name)
+    if conditions.shutdown_timeout or successor is None:
+        return Decision(Action.RELEASE, "shutdown-alone")
     return NOTHING  # it is given as soon as its addresses are up
 
 
-def _held(me: Party, others: Others, clues: Clues) -> Decision:
-    willing = target(others, willing=True)
+def _decide_held(me: Candidate, others: Others, conditions: Conditions) -> Decision:
+    """Decide whether a running group must move, and to which peer."""
+    best_target = choose_target(others, skip_standby=True)
     if me.leaving:
-        heir = willing or target(others, willing=False)
-        return Decision(Act.GIVE, "shutdown", heir.name) if heir else Decision(Act.RELEASE, "shutdown-alone")
-    if clues.firewalled:
-        return Decision(Act.RELEASE, "input-dropped")
-    asked = target((peer for peer in others if peer.entry.asked), willing=False)
-    if asked:
-        return Decision(Act.GIVE, "takeover-asked", asked.name)
+        successor = best_target or choose_target(others, skip_standby=False)
+        return (
+            Decision(Action.GIVE, "shutdown", successor.name)
+            if successor
+            else Decision(Action.RELEASE, "shutdown-alone")
+        )
+    if conditions.firewalled:
+        return Decision(Action.RELEASE, "input-dropped")
+    requester = choose_target((peer for peer in others if peer.entry.asked), skip_standby=False)
+    if requester:
+        return Decision(Action.GIVE, "takeover-asked", requester.name)
     if me.entry.standby:
-        heir = willing or target(others, willing=False)
-        return Decision(Act.GIVE, "standby", heir.name) if heir else NOTHING
+        successor = best_target or choose_target(others, skip_standby=False)
+        return Decision(Action.GIVE, "standby", successor.name) if successor else NOTHING
     # even a node in standby serves better than one whose clients are cut off
-    is_unable = me.entry.unable and not clues.carrier_just_lost
-    heir = target((peer for peer in others if peer.steady), willing=False) if is_unable else None
-    if heir is None and clues.stranded:
-        heir = last_resort(others)
-    if heir:
-        return Decision(Act.GIVE, "addresses-removed" if clues.battered else "carrier-lost", heir.name)
-    if clues.sore:
+    is_unable = me.entry.unable and not conditions.carrier_just_lost
+    successor = choose_target((peer for peer in others if peer.steady), skip_standby=False) if is_unable else None
+    if successor is None and conditions.carrier_timeout:
+        successor = choose_last_resort(others)
+    if successor:
+        return Decision(
+            Action.GIVE, "addresses-removed" if conditions.address_flapping else "carrier-lost", successor.name
+        )
+    if conditions.stop_failed_recently:
         return NOTHING
-    better = better_connected(me, others) if clues.ping_due else None
+    better = choose_better_connected(me, others) if conditions.ping_due else None
     if better:
-        return Decision(Act.GIVE, "ping-better", better.name)
-    if clues.failback:
-        fit = (peer for peer in others if peer.preferred and peer.agrees and peer.settled and peer.steady)
-        home = target(fit, willing=True)
-        if home and home.pings >= me.pings:
-            return Decision(Act.GIVE, "failback", home.name)
+        return Decision(Action.GIVE, "ping-better", better.name)
+    if conditions.failback:
+        ready_peers = (
+            peer for peer in others if peer.preferred and peer.config_matches and peer.failback_ready and peer.steady
+        )
+        preferred = choose_target(ready_peers, skip_standby=True)
+        if preferred and preferred.pings >= me.pings:
+            return Decision(Action.GIVE, "failback", preferred.name)
     return NOTHING
 
 
-def _giving(me: Party, others: Others, clues: Clues) -> Decision:
+def _decide_giving(me: Candidate, others: Others, conditions: Conditions) -> Decision:
+    """Wait for the target of a hand-over. If it is gone or too slow, keep the group, or release it in a shutdown."""
     to = next((peer for peer in others if peer.name == me.entry.to), None)
-    if to is not None and to.holds() and not clues.leave_due:
+    if to is not None and to.is_holder() and not conditions.shutdown_timeout:
         return NOTHING  # it has begun: its addresses come up, or it fails, or it dies
-    gone = to is None or not to.able()
-    if not gone and not clues.offer_due:
+    gone = to is None or not to.is_eligible()
+    if not gone and not conditions.offer_timeout:
         return NOTHING
     if me.leaving:
-        return Decision(Act.RELEASE, "shutdown-unanswered", me.entry.to)
-    if me.entry.letter is Letter.GIVING:
+        return Decision(Action.RELEASE, "shutdown-unanswered", me.entry.to)
+    if me.entry.state is WireState.GIVING:
         return NOTHING  # a start has to wait for the end of the stop
-    return Decision(Act.KEEP, "target-gone" if gone else "target-silent", me.entry.to)
+    return Decision(Action.KEEP, "target-gone" if gone else "target-silent", me.entry.to)
 
 
-def _stuck(me: Party, others: Others, clues: Clues) -> Decision:
-    rival = _rivals(me, others)
-    if rival and not clues.addressless:
-        return Decision(Act.RELEASE, "stop-again", rival.peer)  # at least the addresses go
-    holder = _holder(others)
+def _decide_stuck(me: Candidate, others: Others, conditions: Conditions) -> Decision:
+    """Decide whether a group that failed to stop is stopped again or restarted here."""
+    conflict = _decide_conflict(me, others)
+    if conflict and not conditions.addressless:
+        return Decision(Action.RELEASE, "stop-again", conflict.peer)  # at least the addresses go
+    holder = _find_holder(others)
     if (
-        clues.addressless
+        conditions.addressless
         and not me.leaving
-        and rival is None
-        and (holder is None or holder.entry.letter is Letter.STUCK)
+        and conflict is None
+        and (holder is None or holder.entry.state is WireState.STUCK)
     ):
-        return Decision(Act.KEEP, "stop-failed-kept")  # the other node has yielded, and clients wait
-    if not clues.stuck_due:
+        return Decision(Action.KEEP, "stop-failed-kept")  # the other node has yielded, and clients wait
+    if not conditions.retry_stop_due:
         return NOTHING
-    if rival or me.leaving or (holder and clues.addressless):
-        return Decision(Act.RELEASE, "stop-again", holder.name if holder else None)
-    return Decision(Act.KEEP, "stop-failed-kept")
+    if conflict or me.leaving or (holder and conditions.addressless):
+        return Decision(Action.RELEASE, "stop-again", holder.name if holder else None)
+    return Decision(Action.KEEP, "stop-failed-kept")
 
 
-def _found(me: Party, others: Others, clues: Clues) -> Decision:
-    holder = _holder(others)
-    if holder or clues.witness:
-        return Decision(Act.RELEASE, "swept", holder.name if holder else clues.witness)
+def _decide_leftover(me: Candidate, others: Others, conditions: Conditions) -> Decision:
+    """Adopt or remove the addresses that a crash has left here."""
+    holder = _find_holder(others)
+    if holder or conditions.relayed_holder:
+        return Decision(Action.RELEASE, "swept", holder.name if holder else conditions.relayed_holder)
     if me.leaving:
-        return Decision(Act.RELEASE, "shutdown-alone")
-    if any(peer.contends() and goes_first(peer, me) for peer in others):
-        return NOTHING  # it will hold soon, then this is swept
-    if clues.adopt_due and not _blocked(others):
-        return Decision(Act.TAKE, "adopted")
+        return Decision(Action.RELEASE, "shutdown-alone")
+    if any(peer.is_contender() and has_claim_priority(peer, me) for peer in others):
+        return NOTHING  # the peer takes it soon; then the local addresses are removed
+    if conditions.adopt_due and not _is_any_releasing(others):
+        return Decision(Action.TAKE, "adopted")
     return NOTHING
 
 
-def _wanting(me: Party, others: Others, clues: Clues) -> Decision:
-    if clues.in_use:
-        return Decision(Act.WITHDRAW, "address-in-use")
-    holder = _holder(others)
-    first = holder or next((peer for peer in others if peer.contends() and goes_first(peer, me)), None)
-    if first is None and me.entry.standby:
-        first = target(others, willing=True)
-    if first or not me.able():
-        return Decision(Act.WITHDRAW, "claim-withdrawn", first.name if first else me.name)
-    if clues.witness:
-        return Decision(Act.WITHDRAW, "claim-withdrawn", clues.witness)
-    if clues.occupied or (clues.cut_off and not me.entry.asked):
+def _decide_claiming(me: Candidate, others: Others, conditions: Conditions) -> Decision:
+    """Take a claimed group when all peers have seen the claim, or withdraw the claim."""
+    if conditions.in_use:
+        return Decision(Action.WITHDRAW, "address-in-use")
+    holder = _find_holder(others)
+    winner = holder or next((peer for peer in others if peer.is_contender() and has_claim_priority(peer, me)), None)
+    if winner is None and me.entry.standby:
+        winner = choose_target(others, skip_standby=True)
+    if winner or not me.is_eligible():
+        return Decision(Action.WITHDRAW, "claim-withdrawn", winner.name if winner else me.name)
+    if conditions.relayed_holder:
+        return Decision(Action.WITHDRAW, "claim-withdrawn", conditions.relayed_holder)
+    if conditions.served_by_silent_peer or (conditions.cut_off and not me.entry.asked):
         return NOTHING
-    if _blocked(others) or not all(peer.echoed or peer.deaf for peer in others):
+    if _is_any_releasing(others) or not all(peer.echoed or peer.deaf for peer in others):
         return NOTHING
-    if clues.suspect:
-        return Decision(Act.FENCE, peer=clues.suspect)
-    return Decision(Act.TAKE, "peer-asked" if me.entry.asked else "nobody-holds")
+    if conditions.unfenced_peer:
+        return Decision(Action.FENCE, peer=conditions.unfenced_peer)
+    return Decision(Action.TAKE, "peer-asked" if me.entry.asked else "nobody-holds")
 
 
-def _idle(me: Party, others: Others, clues: Clues) -> Decision:
-    if not me.able():
+def _decide_idle(me: Candidate, others: Others, conditions: Conditions) -> Decision:
+    """Take a group that is offered to this node. Claim one without a holder if this node is the best candidate."""
+    if not me.is_eligible():
         return NOTHING
-    holder = _holder(others)
-    if clues.in_use and not holder:
+    holder = _find_holder(others)
+    if conditions.in_use and not holder:
         return NOTHING
     if holder:
-        mine = holder.entry.letter is Letter.OFFERED and holder.entry.to == me.name
-        return Decision(Act.TAKE, "handed", holder.name) if mine else NOTHING
-    if clues.witness or clues.occupied or (clues.cut_off and not me.entry.asked):
+        is_offered_to_us = holder.entry.state is WireState.OFFERED and holder.entry.to == me.name
+        return Decision(Action.TAKE, "handed", holder.name) if is_offered_to_us else NOTHING
+    if conditions.relayed_holder or conditions.served_by_silent_peer or (conditions.cut_off and not me.entry.asked):
         return NOTHING
-    if any(peer.contends() for peer in others) or _blocked(others):
+    if any(peer.is_contender() for peer in others) or _is_any_releasing(others):
         return NOTHING
-    if candidate((me, *others)) is not me and not clues.patience_over:
+    if choose_holder((me, *others)) is not me and not conditions.claim_timeout:
         return NOTHING
-    if clues.wait_cold and not _best_even_then(me, others):
+    if conditions.awaits_startup and not _is_best_after_startup(me, others):
         return NOTHING
-    if clues.suspect:
-        return Decision(Act.FENCE, peer=clues.suspect)
+    if conditions.unfenced_peer:
+        return Decision(Action.FENCE, peer=conditions.unfenced_peer)
     if all(peer.deaf for peer in others):
-        return Decision(Act.TAKE, clues.code, clues.origin)
-    return Decision(Act.CLAIM, "claimed")
+        return Decision(Action.TAKE, conditions.code, conditions.origin)
+    return Decision(Action.CLAIM, "claimed")
 
 
-def _failed(me: Party, others: Others, clues: Clues) -> Decision:
-    if clues.interface_back:
-        return Decision(Act.FORGIVE, "interface-back")
-    holder = _holder(others)
+def _decide_failed(me: Candidate, others: Others, conditions: Conditions) -> Decision:
+    """Clear a failed start if its interface is back, or if no other node can serve the group."""
+    if conditions.interface_back:
+        return Decision(Action.CLEAR_FAILURE, "interface-back")
+    holder = _find_holder(others)
     if holder is None:
-        is_needed = clues.forgive_due and candidate(others) is None
+        is_needed = conditions.retry_start_due and choose_holder(others) is None
     else:
         has_no_carrier = holder.entry.unable and not holder.steady
-        is_needed = (clues.forgive_due and has_no_carrier) or (clues.failure_expired and holder.broken)
-    return Decision(Act.FORGIVE, "retry") if is_needed and me.active and not me.leaving else NOTHING
+        is_needed = (conditions.retry_start_due and has_no_carrier) or (conditions.failure_expired and holder.broken)
+    return Decision(Action.CLEAR_FAILURE, "retry") if is_needed and me.active and not me.leaving else NOTHING
 
 
-def _holder(others: Others) -> Party | None:
-    """The holder among the others; where several hold, the one that offers it to somebody last."""
-    holders: tuple[Party, ...] = tuple(peer for peer in others if peer.holds())
-    return min(holders, key=lambda peer: peer.entry.letter is Letter.OFFERED, default=None)
+def _find_holder(others: Others) -> Candidate | None:
+    """Return the peer that holds the group. Prefer one that is not offering it."""
+    holders: tuple[Candidate, ...] = tuple(peer for peer in others if peer.is_holder())
+    return min(holders, key=lambda peer: peer.entry.state is WireState.OFFERED, default=None)
 
 
-def _blocked(others: Others) -> bool:
-    """Is somebody still taking it down? Its addresses may be there until it says otherwise."""
-    return any(peer.entry.letter is Letter.RELEASING for peer in others)
+def _is_any_releasing(others: Others) -> bool:
+    """Return whether a peer is still releasing the group, and so may have its addresses."""
+    return any(peer.entry.state is WireState.RELEASING for peer in others)
 
 
-def _best_even_then(me: Party, others: Others) -> bool:
-    """Would this node be the candidate if those that are still starting were active already?"""
-    return candidate((me, *(replace(peer, active=True) for peer in others))) is me
+def _is_best_after_startup(me: Candidate, others: Others) -> bool:
+    """Return whether this node would still be chosen if all starting peers were active."""
+    return choose_holder((me, *(replace(peer, active=True) for peer in others))) is me

@@ -14,9 +14,9 @@ import socket
 import struct
 from typing import TYPE_CHECKING, Callable
 
-from ..net.frames import checksum
-from .receive_queues import admit, echo_replies
-from .udp import resolve
+from ..net.frames import compute_checksum
+from .receive_queues import attach_filter, build_echo_reply_filter
+from .udp import build_socket_address
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -29,25 +29,28 @@ _ECHO_REPLY, _ECHO_REQUEST = 0, 8
 _ECHO6_REQUEST, _ECHO6_REPLY = 128, 129
 _SOL_RAW, _ICMP_FILTER = 255, 1  # raw(7)
 _ICMP6_FILTER = 1  # RFC 3542 section 3.2
-_MAX_PER_TURN = 64
+_MAX_PER_ITERATION = 64
 
 
 class Pings:
-    """Asks all ping nodes at once and hands on what comes back."""
+    """Sends echo requests to all ping nodes and passes the replies on."""
 
     def __init__(
         self,
         loop: Loop,
-        payload: Callable[[str], bytes],
+        build_payload: Callable[[str], bytes],
         on_reply: Callable[[bytes, str], None],
         on_error: Callable[[str, str], None],
-        passable: Callable[[str], bool],
+        has_carrier_to: Callable[[str], bool],
     ) -> None:
-        """``payload(name)``: the signed content for a ping node; ``on_reply(content, address)`` must verify it;
-        ``passable(address)``: does the way there begin with an interface that has carrier? Else nothing is sent, for
-        the same reason as in :meth:`.links.Links.send`."""
-        self._loop, self._payload = loop, payload
-        self._on_reply, self._on_error, self._passable = on_reply, on_error, passable
+        """Store the callbacks.
+
+        ``build_payload(name)`` returns the signed payload for a ping node. ``on_reply(content, address)`` must
+        verify it. ``has_carrier_to(address)`` checks the outgoing interface. Without carrier nothing is sent, see
+        :meth:`.udp.Links.send`.
+        """
+        self._loop, self._build_payload = loop, build_payload
+        self._on_reply, self._on_error, self._has_carrier_to = on_reply, on_error, has_carrier_to
         self._id = os.getpid() & 0xFFFF
         self._seq = 0
         self._sockets: dict[int, socket.socket] = {}
@@ -55,7 +58,7 @@ class Pings:
         self._nodes: tuple[PingNode, ...] = ()
 
     def open(self, nodes: Sequence[PingNode], names: Mapping[str, str]) -> list[str]:
-        """Ask these nodes from now on; ``names``: host names that were looked up. Returns what went wrong."""
+        """Set the ping nodes and open their sockets. ``names``: resolved host names. Return error messages."""
         problems: list[str] = []
         if tuple(nodes) == self._nodes:
             return problems
@@ -63,25 +66,27 @@ class Pings:
         for node in nodes:
             for member in node.members:
                 try:
-                    family, address = resolve(member, 0, "", names)
-                    self._socket(family)
+                    family, address = build_socket_address(member, 0, "", names)
+                    self._open_socket(family)
                     targets.append((node, family, address))
                 except OSError as error:
                     problems.append(f"{node.kind} {member}: {error.strerror or error}")
         self._targets, self._nodes = targets, tuple(nodes)
         return problems
 
-    def request(self) -> None:
-        """One echo request to every member."""
+    def send_requests(self) -> None:
+        """Send one echo request to every member of every ping node."""
         self._seq = (self._seq + 1) & 0xFFFF
         payloads: dict[str, bytes] = {}
         for node, family, address in self._targets:
-            if not self._passable(str(address[0])):
+            if not self._has_carrier_to(str(address[0])):
                 continue
             if node.name not in payloads:
-                payloads[node.name] = self._payload(node.name)
+                payloads[node.name] = self._build_payload(node.name)
             try:
-                self._sockets[family].sendto(echo_request(family, self._id, self._seq, payloads[node.name]), address)
+                self._sockets[family].sendto(
+                    build_echo_request(family, self._id, self._seq, payloads[node.name]), address
+                )
             except OSError as error:
                 self._on_error(f"{node.kind} {address[0]}", error.strerror or str(error))
 
@@ -92,7 +97,7 @@ class Pings:
             raw.close()
         self._sockets.clear()
 
-    def _socket(self, family: int) -> None:
+    def _open_socket(self, family: int) -> None:
         if family in self._sockets:
             return
         kind = socket.SOCK_RAW | socket.SOCK_CLOEXEC | socket.SOCK_NONBLOCK
@@ -104,15 +109,15 @@ class Pings:
         else:
             raw = socket.socket(family, kind, socket.IPPROTO_ICMP)
             raw.setsockopt(_SOL_RAW, _ICMP_FILTER, struct.pack("=I", ~(1 << _ECHO_REPLY) & 0xFFFFFFFF))
-            try:  # so that a flood of answers that nobody asked for does not crowd out those that we wait for
-                admit(raw, echo_replies(struct.pack("=H", self._id)))
+            try:  # a flood of unrelated replies must not displace ours
+                attach_filter(raw, build_echo_reply_filter(struct.pack("=H", self._id)))
             except OSError:
-                pass  # this kernel has no such filters: every packet is looked at here
+                pass  # this kernel has no such filters: every packet is checked in Python
         self._sockets[family] = raw
         self._loop.add_reader(raw, lambda: self._receive(raw, family))
 
     def _receive(self, raw: socket.socket, family: int) -> None:
-        for _packet in range(_MAX_PER_TURN):
+        for _packet in range(_MAX_PER_ITERATION):
             try:
                 packet, sender = raw.recvfrom(65536)
             except BlockingIOError:
@@ -120,31 +125,31 @@ class Pings:
             except OSError as error:
                 self._on_error("ping", error.strerror or str(error))
                 return
-            content = echo_reply(family, packet, self._id)
+            content = parse_echo_reply(family, packet, self._id)
             if content is not None:
                 self._on_reply(content, str(sender[0]))
 
 
-def echo_request(family: int, identity: int, seq: int, payload: bytes) -> bytes:
-    """An ICMP (RFC 792) or ICMPv6 (RFC 4443; the kernel fills in that checksum) echo request."""
+def build_echo_request(family: int, echo_id: int, seq: int, payload: bytes) -> bytes:
+    """Build an ICMP (RFC 792) or ICMPv6 (RFC 4443; the kernel fills in that checksum) echo request."""
     # the id is in host byte order on the wire, as the C daemon has it
-    rest = struct.pack("=H", identity) + struct.pack("!H", seq) + payload
+    body = struct.pack("=H", echo_id) + struct.pack("!H", seq) + payload
     if family == socket.AF_INET6:
-        return struct.pack("!BBH", _ECHO6_REQUEST, 0, 0) + rest
-    blank = struct.pack("!BBH", _ECHO_REQUEST, 0, 0) + rest
-    return blank[:2] + struct.pack("!H", checksum(blank)) + rest
+        return struct.pack("!BBH", _ECHO6_REQUEST, 0, 0) + body
+    blank = struct.pack("!BBH", _ECHO_REQUEST, 0, 0) + body
+    return blank[:2] + struct.pack("!H", compute_checksum(blank)) + body
 
 
-def echo_reply(family: int, packet: bytes, identity: int) -> bytes | None:
-    """The payload, if this packet (with its IPv4 header, as raw sockets deliver it) is a reply to ``identity``."""
+def parse_echo_reply(family: int, packet: bytes, echo_id: int) -> bytes | None:
+    """Return the payload if the packet is an echo reply with this id, else None. IPv4 packets include the header."""
     if family == socket.AF_INET6:
-        offset, wanted = 0, _ECHO6_REPLY
+        offset, reply_type = 0, _ECHO6_REPLY
     else:
         if not packet:
             return None
-        offset, wanted = (packet[0] & 0x0F) * 4, _ECHO_REPLY
-    if len(packet) < offset + 8 or packet[offset] != wanted:
+        offset, reply_type = (packet[0] & 0x0F) * 4, _ECHO_REPLY
+    if len(packet) < offset + 8 or packet[offset] != reply_type:
         return None
-    if struct.unpack_from("=H", packet, offset + 4)[0] != identity:
+    if struct.unpack_from("=H", packet, offset + 4)[0] != echo_id:
         return None
     return packet[offset + 8 :]

@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who sent it decides in which queue a datagram waits, so that a flood fills the queue of strangers only.
+"""Sorts datagrams into queues by sender, so that a flood from foreign hosts fills only their own queue.
 
-Each receiver has one socket per lane. The kernel sorts by source and token, before anything is copied to us:
-small programs for its packet filter (classic BPF, see linux/filter.h and socket(7)) are made here. They expect plain
-headers; what has IP options or extension headers may end in a wrong lane, where it is read all the same.
+Each receiver has one socket per queue. The kernel sorts by source and token before it copies any data to us. This
+module builds the filter programs (classic BPF, see linux/filter.h and socket(7)). They expect plain headers. A
+datagram with IP options or extension headers may reach the wrong queue, but is still read.
 """
 
 from __future__ import annotations
@@ -17,18 +17,18 @@ import struct
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
-from ...protocol.token import LENGTH, PLACE
+from ...protocol.token import LENGTH, OFFSET
 
 #: (address, UDP port)
 Flow = tuple[str, int]
 
 
-class Lane(enum.IntEnum):
-    """The value is the socket's place in its group, and what the sorting program returns."""
+class ReceiveQueue(enum.IntEnum):
+    """The value is the socket's index in its SO_REUSEPORT group. The sorting program returns it."""
 
-    PROVEN = 0  # has a token that only a peer can know; of peers without tokens, the flow that carried their last news
+    VERIFIED = 0  # has a token that only a peer can know, or is from the last flow of a peer without tokens
     KNOWN = 1  # the address of a peer, as configured or as heard before
-    ANYBODY = 2
+    FOREIGN = 2
 
 
 _SO_ATTACH_FILTER, _SO_ATTACH_REUSEPORT_CBPF = 26, 51
@@ -45,29 +45,31 @@ Program = tuple[Instruction, ...]
 
 
 @dataclass(frozen=True)
-class Signs:
-    """By what peers are known: the tokens of their next statuses, flows of those that use none, and addresses. All of
-    them are IPv6 addresses (``six``), or none."""
+class PeerFilter:
+    """Identifies the datagrams of peers: by expected tokens, by flows (peers without tokens) and by addresses.
+
+    All addresses are of one IP version.
+    """
 
     tokens: Collection[bytes] = ()
     flows: Collection[Flow] = ()
     addresses: Collection[str] = ()
-    six: bool = False
+    ipv6: bool = False
 
 
-def sorting(signs: Signs) -> Program:
-    """Returns the lane of a datagram."""
-    return _program(signs, tuple(Lane))
+def build_sorting_program(peer_filter: PeerFilter) -> Program:
+    """Build the BPF program that selects the queue for a datagram."""
+    return _build_program(peer_filter, tuple(ReceiveQueue))
 
 
-def admitting(lane: Lane, signs: Signs) -> Program:
-    """Lets only the datagrams of one lane in: broadcasts are given to every socket, whatever ``sorting`` says."""
-    return _program(signs, tuple(_ACCEPT if lane is each else _REFUSE for each in Lane))
+def build_queue_filter(queue: ReceiveQueue, peer_filter: PeerFilter) -> Program:
+    """Build a BPF filter that accepts only the datagrams of one queue. Broadcasts bypass the sorting program."""
+    return _build_program(peer_filter, tuple(_ACCEPT if queue is candidate else _REFUSE for candidate in ReceiveQueue))
 
 
-def echo_replies(identity: bytes) -> Program:
-    """For a raw ICMP socket: lets only answers to the requests with this identity (two bytes) in."""
-    number = int.from_bytes(identity, "big")
+def build_echo_reply_filter(echo_id: bytes) -> Program:
+    """Build a BPF filter for a raw ICMP socket that accepts only replies with this id (two bytes)."""
+    number = int.from_bytes(echo_id, "big")
     return (
         (_LOAD_HEADER_LENGTH, 0, 0, 0),
         (_LOAD_HALF_BEHIND, 0, 0, 4),
@@ -77,52 +79,58 @@ def echo_replies(identity: bytes) -> Program:
     )
 
 
-def _program(signs: Signs, verdicts: Sequence[int]) -> Program:
-    udp = _NETWORK_HEADER + _LENGTH[signs.six]
+def _build_program(peer_filter: PeerFilter, verdicts: Sequence[int]) -> Program:
+    """Build a BPF program that classifies a datagram and returns ``verdicts[queue]``."""
+    udp = _NETWORK_HEADER + _LENGTH[peer_filter.ipv6]
     program: list[Instruction] = [
         (_LOAD_HALF, 0, 0, udp + _SIZE),
-        (_JUMP_NOT_LESS, 1, 0, _HEADER + PLACE + LENGTH),
-        (_JUMP, 0, 0, 1 + 2 * len(signs.tokens)),  # too short to have a token
-        (_LOAD_WORD, 0, 0, udp + _HEADER + PLACE),
+        (_JUMP_NOT_LESS, 1, 0, _HEADER + OFFSET + LENGTH),
+        (_JUMP, 0, 0, 1 + 2 * len(peer_filter.tokens)),  # too short to have a token
+        (_LOAD_WORD, 0, 0, udp + _HEADER + OFFSET),
     ]
-    for token in signs.tokens:
-        program += [(_JUMP_EQUAL, 0, 1, int.from_bytes(token, "big")), (_RETURN, 0, 0, verdicts[Lane.PROVEN])]
-    for address, port in signs.flows:
-        program += _if_equal([(_LOAD_HALF, udp + _PORT, port), *_comes_from(address)], verdicts[Lane.PROVEN])
-    for address in signs.addresses:
-        program += _if_equal(_comes_from(address), verdicts[Lane.KNOWN])
-    program.append((_RETURN, 0, 0, verdicts[Lane.ANYBODY]))
+    for token in peer_filter.tokens:
+        program += [(_JUMP_EQUAL, 0, 1, int.from_bytes(token, "big")), (_RETURN, 0, 0, verdicts[ReceiveQueue.VERIFIED])]
+    for address, port in peer_filter.flows:
+        program += _build_match(
+            [(_LOAD_HALF, udp + _PORT, port), *_build_source_tests(address)], verdicts[ReceiveQueue.VERIFIED]
+        )
+    for address in peer_filter.addresses:
+        program += _build_match(_build_source_tests(address), verdicts[ReceiveQueue.KNOWN])
+    program.append((_RETURN, 0, 0, verdicts[ReceiveQueue.FOREIGN]))
     return tuple(program)
 
 
-def _if_equal(tests: Sequence[tuple[int, int, int]], verdict: int) -> Program:
-    """Return the verdict if all of this is in the datagram, else go on behind it. Each test: how to load, from where,
-    the value."""
+def _build_match(tests: Sequence[tuple[int, int, int]], verdict: int) -> Program:
+    """Build BPF instructions that return ``verdict`` if all tests match, and else continue.
+
+    Each test is (load instruction, offset, expected value).
+    """
     program: list[Instruction] = []
-    for left, (load, place, value) in zip(range(len(tests), 0, -1), tests):
-        program += [(load, 0, 0, place), (_JUMP_EQUAL, 0, 2 * left - 1, value)]
+    for remaining, (load, offset, value) in zip(range(len(tests), 0, -1), tests):
+        program += [(load, 0, 0, offset), (_JUMP_EQUAL, 0, 2 * remaining - 1, value)]
     return (*program, (_RETURN, 0, 0, verdict))
 
 
-def _comes_from(address: str) -> list[tuple[int, int, int]]:
+def _build_source_tests(address: str) -> list[tuple[int, int, int]]:
+    """Return the tests for ``_build_match`` that compare the source address of a datagram with ``address``."""
     packed = ipaddress.ip_address(address).packed
     source = _NETWORK_HEADER + _SOURCE[len(packed) > 4]
     return [
-        (_LOAD_WORD, source + place, int.from_bytes(packed[place : place + 4], "big"))
-        for place in range(0, len(packed), 4)
+        (_LOAD_WORD, source + offset, int.from_bytes(packed[offset : offset + 4], "big"))
+        for offset in range(0, len(packed), 4)
     ]
 
 
-def sort_group(member: socket.socket, program: Program) -> None:
-    """Sort what comes for the sockets that share this one's port (SO_REUSEPORT). Raises OSError."""
-    _attach(member, _SO_ATTACH_REUSEPORT_CBPF, program)
+def attach_sorting_program(member: socket.socket, program: Program) -> None:
+    """Attach a BPF program to all sockets that share this socket's port (SO_REUSEPORT). Raises OSError."""
+    _attach_program(member, _SO_ATTACH_REUSEPORT_CBPF, program)
 
 
-def admit(target: socket.socket, program: Program) -> None:
-    """Let only those datagrams into the socket that the program accepts. Raises OSError."""
-    _attach(target, _SO_ATTACH_FILTER, program)
+def attach_filter(target: socket.socket, program: Program) -> None:
+    """Attach a BPF filter to a socket. Raises OSError."""
+    _attach_program(target, _SO_ATTACH_FILTER, program)
 
 
-def _attach(target: socket.socket, option: int, program: Program) -> None:
+def _attach_program(target: socket.socket, option: int, program: Program) -> None:
     code = ctypes.create_string_buffer(b"".join(struct.pack("=HBBI", *instruction) for instruction in program))
     target.setsockopt(socket.SOL_SOCKET, option, struct.pack("HL", len(program), ctypes.addressof(code)))

@@ -1,14 +1,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The receiving end of the media on one device and port, made so that a flood cannot silence a peer.
+"""Receives the datagrams of one device and port, so that a peer is still heard during a flood.
 
-* Peers and strangers wait in queues of their own (:mod:`.lanes`): what strangers send never takes a peer's place.
-* A queue that is not empty after its share of a turn is left alone for a while, so that timers, the control socket and
-  the other queues are served, and strangers never get more than a third of the processor.
+Peers and foreign hosts have separate queues (:mod:`.receive_queues`). A queue that is not empty after its share of a
+loop iteration is paused. So timers, the control socket and the other queues are served, and foreign hosts get at
+most a third of the processor.
 
-Where a peer sends from is learned from its authentic datagrams, because a node with several addresses need not send
-from the one that is configured. Our own nodes put a token into each status that nobody else can foretell, so that they
-are heard in a flood that has even their address and port.
+The source address of a peer is learned from its authentic datagrams, because it may differ from the configured one.
+This daemon puts a token into each status that only its peers can predict. So it is heard even in a flood that forges
+its address and port.
 """
 
 from __future__ import annotations
@@ -18,89 +18,109 @@ from collections import deque
 from typing import TYPE_CHECKING, Callable
 
 from ...protocol.clock import MS, SECOND
-from ..loop import Loop, Timer, drain
-from .receive_queues import Flow, Lane, Signs, admit, admitting, sort_group, sorting
+from ..loop import Loop, Timer, receive_datagrams
+from .receive_queues import (
+    Flow,
+    PeerFilter,
+    ReceiveQueue,
+    attach_filter,
+    attach_sorting_program,
+    build_queue_filter,
+    build_sorting_program,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Sequence
 
-#: Datagrams of one lane that are read before all others get their turn.
-_MOST = 256
-_AT_ONCE = 16
-#: Strangers get no more time than this in one turn, however dear their datagrams are.
-_STRANGERS_NS = 4 * MS
-#: A lane that was not emptied rests for so many times as long as it took.
-_REST = {Lane.PROVEN: 0.25, Lane.KNOWN: 0.5, Lane.ANYBODY: 2.0}
+#: At most this many datagrams are read from one queue in one loop iteration.
+_MAX_PER_ITERATION = 256
+_BATCH_SIZE = 16
+#: The time limit for datagrams of foreign hosts in one loop iteration.
+_FOREIGN_LIMIT_NS = 4 * MS
+#: A queue that was not emptied is paused for its reading time multiplied by this factor.
+_PAUSE_FACTOR = {ReceiveQueue.VERIFIED: 0.25, ReceiveQueue.KNOWN: 0.5, ReceiveQueue.FOREIGN: 2.0}
 #: Sources remembered for each peer: its present one, and the one before.
-_FLOWS = 2
-#: The kernel is told no more often than this, unless there is a flood.
-_LEARN_NS = 100 * MS
-#: Tokens are renewed after so many messages of a peer; in a flood after each, because what was overheard is copied.
-_RENEW = 8
+_FLOWS_PER_PEER = 2
+#: The minimum time between two filter updates, except during a flood.
+_UPDATE_INTERVAL_NS = 100 * MS
+#: Tokens are renewed after this many messages of a peer. In a flood they are renewed after each message, because the
+#: attacker copies them.
+_RENEW_AFTER = 8
 _FLOOD_NS = 10 * SECOND
-#: So many datagrams in one turn that have a token and tell nothing new are a flood.
-_FLOOD = 16
-#: Tokens that the kernel looks for, of all peers together: a filter has to fit into net.core.optmem_max. If that makes
-#: fewer than the second number for each peer, peers are known by their flows.
-_TOKENS, _FEWEST = 128, 8
+#: This many useless datagrams with a valid token in one loop iteration count as a flood.
+_FLOOD_THRESHOLD = 16
+#: The limit for the tokens of all peers: a filter must fit into net.core.optmem_max. If this leaves a peer fewer than
+#: the minimum, peers are identified by their flows.
+_MAX_TOKENS, _MIN_TOKENS_PER_PEER = 128, 8
 
-#: Gets a datagram and the address it came from; returns the peer whose newest message it was, if it was one.
-Taker = Callable[[bytes, str], "str | None"]
+#: Gets a datagram and its source address. Returns the peer if this is a peer's newest message, else None.
+DatagramHandler = Callable[[bytes, str], "str | None"]
 #: The tokens of a peer's next statuses; none if it does not use them.
-Foretell = Callable[[str], "Sequence[bytes]"]
+TokenPredictor = Callable[[str], "Sequence[bytes]"]
 
 
 class Receiver:
-    """One port of one device. ``make`` returns a socket that is ready but for its address; ``bind`` gives it one."""
+    """Receives on one port of one device. ``create_socket`` returns an unbound socket, and ``bind`` binds it."""
 
     def __init__(
         self,
         loop: Loop,
-        make: Callable[[], socket.socket],
+        create_socket: Callable[[], socket.socket],
         bind: Callable[[socket.socket], None],
         peers: Collection[str],
         *,
-        take: Taker,
-        foretell: Foretell,
+        on_datagram: DatagramHandler,
+        predict_tokens: TokenPredictor,
         on_error: Callable[[str], None],
-        six: bool = False,
+        ipv6: bool = False,
     ) -> None:
-        """``peers``: addresses that peers are expected to send from. ``six``: over IPv6. Raises OSError."""
-        self._loop, self._take, self._foretell, self._on_error = loop, take, foretell, on_error
-        self._six = six
-        self._peers = self._unique(peers)
+        """Open the sockets. ``peers``: the expected source addresses of peers. Raises OSError."""
+        self._loop, self._on_datagram, self._predict_tokens, self._on_error = (
+            loop,
+            on_datagram,
+            predict_tokens,
+            on_error,
+        )
+        self._ipv6 = ipv6
+        self._peers = self._select_addresses(peers)
         self._flows: dict[str, deque[Flow]] = {}
-        self._newest: dict[str, bytes] = {}  # what each peer has said last
-        self._heard: dict[str, int] = {}  # messages of each peer with tokens since they were renewed
-        self._learned_ns = loop.now() - _LEARN_NS
+        self._newest: dict[str, bytes] = {}  # the last datagram of each peer
+        self._message_counts: dict[str, int] = {}  # messages of each peer with tokens since they were renewed
+        self._learned_ns = loop.now() - _UPDATE_INTERVAL_NS
         self._flood_until = 0
-        self._sockets: dict[Lane, socket.socket] = {}
-        self._resting: dict[Lane, Timer] = {}
+        self._sockets: dict[ReceiveQueue, socket.socket] = {}
+        self._pause_timers: dict[ReceiveQueue, Timer] = {}
         try:
-            self._open(tuple(Lane), make, bind)
-        except OSError:  # this kernel cannot sort, or the address cannot be had, which is then raised here
-            self._open((Lane.KNOWN,), make, bind)
-        for lane in self._sockets:
-            self._listen(lane)
+            self._open_sockets(tuple(ReceiveQueue), create_socket, bind)
+        except OSError:  # the kernel cannot sort; if the bind has failed instead, it fails again here
+            self._open_sockets((ReceiveQueue.KNOWN,), create_socket, bind)
+        for queue in self._sockets:
+            self._watch_queue(queue)
 
-    def _open(
-        self, lanes: tuple[Lane, ...], make: Callable[[], socket.socket], bind: Callable[[socket.socket], None]
+    def _open_sockets(
+        self,
+        queues: tuple[ReceiveQueue, ...],
+        create_socket: Callable[[], socket.socket],
+        bind: Callable[[socket.socket], None],
     ) -> None:
         try:
-            for lane in lanes:
-                udp = self._sockets[lane] = make()
-                if len(lanes) > 1:
-                    admit(udp, admitting(lane, Signs(addresses=self._peers, six=self._six)))
+            for queue in queues:
+                udp = self._sockets[queue] = create_socket()
+                if len(queues) > 1:
+                    attach_filter(udp, build_queue_filter(queue, PeerFilter(addresses=self._peers, ipv6=self._ipv6)))
                 bind(udp)
-            if len(lanes) > 1:
-                sort_group(self._sockets[Lane.PROVEN], sorting(Signs(addresses=self._peers, six=self._six)))
+            if len(queues) > 1:
+                attach_sorting_program(
+                    self._sockets[ReceiveQueue.VERIFIED],
+                    build_sorting_program(PeerFilter(addresses=self._peers, ipv6=self._ipv6)),
+                )
         except OSError:
             self.close()
             raise
 
     def close(self) -> None:
         """Close every socket."""
-        for timer in self._resting.values():
+        for timer in self._pause_timers.values():
             timer.cancel()
         for udp in self._sockets.values():
             self._loop.remove(udp)
@@ -109,88 +129,102 @@ class Receiver:
 
     # --- reading ------------------------------------------------------------------------------------------
 
-    def _listen(self, lane: Lane) -> None:
-        self._resting.pop(lane, None)
-        self._loop.add_reader(self._sockets[lane], lambda: self._read(lane))
+    def _watch_queue(self, queue: ReceiveQueue) -> None:
+        self._pause_timers.pop(queue, None)
+        self._loop.add_reader(self._sockets[queue], lambda: self._read_queue(queue))
 
-    def _read(self, lane: Lane) -> None:
-        begin, useless = self._loop.now(), 0
-        for _portion in range(_MOST // _AT_ONCE):
-            if lane not in self._sockets:
-                return  # closed by what came of a datagram
+    def _read_queue(self, queue: ReceiveQueue) -> None:
+        """Read and handle the datagrams of one queue. Pause the queue if it has more than its share."""
+        start_ns, useless = self._loop.now(), 0
+        for _batch in range(_MAX_PER_ITERATION // _BATCH_SIZE):
+            if queue not in self._sockets:
+                return  # the handler of a datagram has closed the receiver
             try:
-                waiting = drain(self._sockets[lane], _AT_ONCE)
+                datagrams = receive_datagrams(self._sockets[queue], _BATCH_SIZE)
             except OSError as error:  # e.g. ENETDOWN once after the device went down; the socket stays usable
                 self._on_error(error.strerror or str(error))
                 return
-            for data, source in waiting:
-                peer = self._take(data, str(source[0]))
+            for data, source in datagrams:
+                peer = self._on_datagram(data, str(source[0]))
                 if peer is None or self._newest.get(peer) == data:
                     useless += 1
                 else:
                     self._newest[peer] = data
-                    self._learn(peer, (str(source[0]), int(source[1])), lane)
-            if lane is Lane.PROVEN and useless >= _FLOOD and self._heard:
+                    self._learn_source(peer, (str(source[0]), int(source[1])), queue)
+            if queue is ReceiveQueue.VERIFIED and useless >= _FLOOD_THRESHOLD and self._message_counts:
                 useless = 0
-                self._flooded()
-            if len(waiting) < _AT_ONCE:
+                self._enter_flood_mode()
+            if len(datagrams) < _BATCH_SIZE:
                 return
-            if lane is Lane.ANYBODY and self._loop.now() - begin > _STRANGERS_NS:
+            if queue is ReceiveQueue.FOREIGN and self._loop.now() - start_ns > _FOREIGN_LIMIT_NS:
                 break
-        if lane in self._sockets:
+        if queue in self._sockets:
             now = self._loop.now()
-            self._loop.remove(self._sockets[lane])
-            self._resting[lane] = self._loop.call_at(now + int((now - begin) * _REST[lane]), lambda: self._listen(lane))
+            self._loop.remove(self._sockets[queue])
+            self._pause_timers[queue] = self._loop.call_at(
+                now + int((now - start_ns) * _PAUSE_FACTOR[queue]), lambda: self._watch_queue(queue)
+            )
 
-    # --- who is who ---------------------------------------------------------------------------------------
+    # --- peer filters -------------------------------------------------------------------------------------
 
-    def expect(self, peers: Collection[str]) -> None:
-        """Peers are expected to send from other addresses than before."""
-        if self._peers != self._unique(peers):
-            self._peers = self._unique(peers)
-            self._sort()
+    def set_peer_addresses(self, peers: Collection[str]) -> None:
+        """Set the expected source addresses of peers."""
+        if self._peers != self._select_addresses(peers):
+            self._peers = self._select_addresses(peers)
+            self._update_filters()
 
-    def _flooded(self) -> None:
-        """Somebody copies the statuses of a peer: from now on each token is void as soon as its status has come."""
+    def _enter_flood_mode(self) -> None:
+        """React to a flood of copied status messages: for a while, each token expires as soon as it was used."""
         now = self._loop.now()
         if now >= self._flood_until:
-            self._sort()
+            self._update_filters()
         self._flood_until = now + _FLOOD_NS
 
-    def _learn(self, peer: str, flow: Flow, lane: Lane) -> None:
+    def _learn_source(self, peer: str, flow: Flow, queue: ReceiveQueue) -> None:
+        """Remember the address and port that a peer sends from, and update the kernel's filters if that is due."""
         now = self._loop.now()
-        known = self._flows.setdefault(peer, deque(maxlen=_FLOWS))
-        new = flow not in known
-        if peer in self._heard:
-            self._heard[peer] += 1
-            new |= lane is not Lane.PROVEN or self._heard[peer] >= _RENEW
-        if (new and now - self._learned_ns >= _LEARN_NS) or (peer in self._heard and now < self._flood_until):
-            if flow not in known:
-                known.append(flow)
+        flows = self._flows.setdefault(peer, deque(maxlen=_FLOWS_PER_PEER))
+        needs_update = flow not in flows
+        if peer in self._message_counts:
+            self._message_counts[peer] += 1
+            needs_update |= queue is not ReceiveQueue.VERIFIED or self._message_counts[peer] >= _RENEW_AFTER
+        if (needs_update and now - self._learned_ns >= _UPDATE_INTERVAL_NS) or (
+            peer in self._message_counts and now < self._flood_until
+        ):
+            if flow not in flows:
+                flows.append(flow)
             self._learned_ns = now
-            self._sort()
+            self._update_filters()
 
-    def _sort(self) -> None:
-        """Tell the kernel. The lane of a new flow is opened to it first: a datagram may come twice, never in vain."""
-        if len(self._sockets) < len(Lane):
+    def _update_filters(self) -> None:
+        """Give the kernel new filters for the known peers.
+
+        The VERIFIED queue is updated first. So a datagram may arrive twice, but is never lost.
+        """
+        if len(self._sockets) < len(ReceiveQueue):
             return
-        share = _TOKENS // len(self._flows) if self._flows else 0
-        foretold = {peer: self._foretell(peer)[:share] if share >= _FEWEST else () for peer in self._flows}
-        self._heard = {peer: 0 for peer, tokens in foretold.items() if tokens}
-        signs = Signs(
-            tokens=[token for tokens in foretold.values() for token in tokens],
-            flows=[flow for peer, known in self._flows.items() if not foretold[peer] for flow in known],
-            addresses=self._unique((*self._peers, *(flow[0] for known in self._flows.values() for flow in known))),
-            six=self._six,
+        share = _MAX_TOKENS // len(self._flows) if self._flows else 0
+        expected_tokens = {
+            peer: self._predict_tokens(peer)[:share] if share >= _MIN_TOKENS_PER_PEER else () for peer in self._flows
+        }
+        self._message_counts = {peer: 0 for peer, tokens in expected_tokens.items() if tokens}
+        peer_filter = PeerFilter(
+            tokens=[token for tokens in expected_tokens.values() for token in tokens],
+            flows=[flow for peer, flows in self._flows.items() if not expected_tokens[peer] for flow in flows],
+            addresses=self._select_addresses(
+                (*self._peers, *(flow[0] for flows in self._flows.values() for flow in flows))
+            ),
+            ipv6=self._ipv6,
         )
-        first = self._sockets[Lane.PROVEN]
+        first = self._sockets[ReceiveQueue.VERIFIED]
         try:
-            admit(first, admitting(Lane.PROVEN, signs))
-            sort_group(first, sorting(signs))
-            for lane in (Lane.KNOWN, Lane.ANYBODY):
-                admit(self._sockets[lane], admitting(lane, signs))
+            attach_filter(first, build_queue_filter(ReceiveQueue.VERIFIED, peer_filter))
+            attach_sorting_program(first, build_sorting_program(peer_filter))
+            for queue in (ReceiveQueue.KNOWN, ReceiveQueue.FOREIGN):
+                attach_filter(self._sockets[queue], build_queue_filter(queue, peer_filter))
         except OSError as error:
             self._on_error(error.strerror or str(error))
 
-    def _unique(self, addresses: Iterable[str]) -> tuple[str, ...]:
-        return tuple(dict.fromkeys(address for address in addresses if (":" in address) is self._six))
+    def _select_addresses(self, addresses: Iterable[str]) -> tuple[str, ...]:
+        """Return the addresses of this receiver's IP version, without duplicates."""
+        return tuple(dict.fromkeys(address for address in addresses if (":" in address) is self._ipv6))

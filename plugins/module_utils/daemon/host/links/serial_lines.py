@@ -3,7 +3,7 @@
 """Heartbeats over serial lines: each message in its text form, between ``>>>`` and ``<<<``.
 
 Terminal settings and form are those of Linux-HA heartbeat 3.0.6: eight bits, no parity, hardware flow control. A line
-is slow, and without a cable it takes nothing: of what waits only the newest messages are kept.
+is slow, and without a cable it accepts no data. So the send queue keeps only the newest messages.
 """
 
 from __future__ import annotations
@@ -22,8 +22,8 @@ if TYPE_CHECKING:
     from ..loop import Loop, Timer
 
 _START, _END = b">>>\n", b"\n<<<\n"
-_WAITING = 8
-_LONGEST = 1 << 16
+_MAX_QUEUED = 8
+_MAX_MESSAGE_BYTES = 1 << 16
 #: An adapter that was pulled out may be put in again.
 _REOPEN_NS = 5 * SECOND
 
@@ -34,31 +34,33 @@ class SerialLines:
     def __init__(
         self, loop: Loop, on_message: Callable[[bytes, str], object], on_error: Callable[[str, str], None]
     ) -> None:
-        """``on_message(text, device)``; ``on_error(device, reason)`` hears of every failure, limit the rate there."""
+        """Store the callbacks ``on_message(text, device)`` and ``on_error(device, reason)``. Errors have no rate
+        limit.
+        """
         self._loop, self._on_message, self._on_error = loop, on_message, on_error
         self._lines: dict[Serial, _Line] = {}
 
     def __bool__(self) -> bool:
         return bool(self._lines)
 
-    def open(self, wanted: Sequence[Serial]) -> list[str]:
-        """Make the open lines equal to these; what stays open is not touched. Returns what went wrong, as text."""
+    def open(self, serials: Sequence[Serial]) -> list[str]:
+        """Open these lines and close all others. Lines that stay open are not touched. Return error messages."""
         problems = []
-        for gone in [line for line in self._lines if line not in wanted]:
-            self._lines.pop(gone).close()
-        for serial in wanted:
+        for obsolete in [line for line in self._lines if line not in serials]:
+            self._lines.pop(obsolete).close()
+        for serial in serials:
             if serial not in self._lines:
                 line = _Line(self._loop, serial, self._on_message, self._on_error)
                 try:
                     line.open()
                 except (OSError, termios.error) as error:
-                    problems.append(f"serial {serial.device}: {_reason(error)}")
+                    problems.append(f"serial {serial.device}: {_describe_error(error)}")
                 else:
                     self._lines[serial] = line
         return problems
 
     def send(self, text: bytes) -> None:
-        """Through every line; never blocks, never raises."""
+        """Send a message on every line. Never blocks and never raises."""
         for line in self._lines.values():
             line.send(text)
 
@@ -78,26 +80,26 @@ class _Line:
         self._loop, self._serial, self._on_message, self._on_error = loop, serial, on_message, on_error
         self._descriptor = -1
         self._timer: Timer | None = None
-        self._heard = bytearray()
-        self._begun = b""  # the rest of a message of which a part is out
-        self._waiting: deque[bytes] = deque(maxlen=_WAITING)
+        self._receive_buffer = bytearray()
+        self._unsent = b""  # the rest of a partly sent message
+        self._send_queue: deque[bytes] = deque(maxlen=_MAX_QUEUED)
 
     def fileno(self) -> int:
-        """For the loop."""
+        """Return the file descriptor, for the event loop."""
         return self._descriptor
 
     def open(self) -> None:
-        """Raises OSError or termios.error."""
+        """Open and configure the serial device. Raises OSError or termios.error."""
         flags = os.O_RDWR | os.O_NOCTTY | os.O_NONBLOCK | os.O_CLOEXEC
         self._descriptor = os.open(self._serial.device, flags)
         try:
-            _prepare(self._descriptor, self._serial.baud)
+            _configure_terminal(self._descriptor, self._serial.baud)
         except (OSError, termios.error):
             os.close(self._descriptor)
             raise
-        self._heard.clear()
-        self._begun = b""
-        self._watch()
+        self._receive_buffer.clear()
+        self._unsent = b""
+        self._watch_device()
 
     def close(self) -> None:
         if self._timer is not None:
@@ -109,69 +111,69 @@ class _Line:
             self._descriptor = -1
 
     def send(self, text: bytes) -> None:
-        self._waiting.append(text)
+        self._send_queue.append(text)
         if self._descriptor >= 0:
-            self._write()
+            self._write_queued()
 
-    def _watch(self) -> None:
-        self._loop.watch(self, self._ready, read=True, write=bool(self._begun or self._waiting))
+    def _watch_device(self) -> None:
+        self._loop.watch(self, self._on_ready, read=True, write=bool(self._unsent or self._send_queue))
 
-    def _ready(self) -> None:
+    def _on_ready(self) -> None:
         try:
-            self._heard += os.read(self._descriptor, 4096) or _nobody()
+            self._receive_buffer += os.read(self._descriptor, 4096) or _raise_disconnected()
         except BlockingIOError:
             pass
         except OSError as error:
-            self._failed(error)
+            self._close_and_retry(error)
             return
-        for message in _complete(self._heard):
+        for message in _extract_messages(self._receive_buffer):
             self._on_message(message, self._serial.device)
         if self._descriptor >= 0:
-            self._write()
+            self._write_queued()
 
-    def _write(self) -> None:
+    def _write_queued(self) -> None:
         try:
-            while self._begun or self._waiting:
-                self._begun = self._begun or self._waiting.popleft()
-                self._begun = self._begun[os.write(self._descriptor, self._begun) :]
+            while self._unsent or self._send_queue:
+                self._unsent = self._unsent or self._send_queue.popleft()
+                self._unsent = self._unsent[os.write(self._descriptor, self._unsent) :]
         except BlockingIOError:
             pass
         except OSError as error:
-            self._failed(error)
+            self._close_and_retry(error)
             return
-        self._watch()
+        self._watch_device()
 
-    def _failed(self, error: OSError) -> None:
-        self._on_error(f"serial {self._serial.device}", _reason(error))
+    def _close_and_retry(self, error: OSError) -> None:
+        self._on_error(f"serial {self._serial.device}", _describe_error(error))
         self.close()
-        self._timer = self._loop.call_at(self._loop.now() + _REOPEN_NS, self._again)
+        self._timer = self._loop.call_at(self._loop.now() + _REOPEN_NS, self._reopen)
 
-    def _again(self) -> None:
+    def _reopen(self) -> None:
         try:
             self.open()
         except (OSError, termios.error):
             self._descriptor = -1
-            self._timer = self._loop.call_at(self._loop.now() + _REOPEN_NS, self._again)
+            self._timer = self._loop.call_at(self._loop.now() + _REOPEN_NS, self._reopen)
 
 
-def _complete(heard: bytearray) -> list[bytes]:
-    """Take the complete messages out of what was heard, and throw away what can't become one."""
-    found = []
-    while (end := heard.find(_END)) >= 0:
-        begin = heard.rfind(_START, 0, end + 1)
+def _extract_messages(buffer: bytearray) -> list[bytes]:
+    """Remove the complete messages from the buffer and return them. Discard data that cannot become a message."""
+    messages = []
+    while (end := buffer.find(_END)) >= 0:
+        begin = buffer.rfind(_START, 0, end + 1)
         if begin >= 0:
-            found.append(bytes(heard[begin : end + len(_END)]))
-        del heard[: end + len(_END)]
-    if len(heard) > _LONGEST:
-        heard.clear()
-    return found
+            messages.append(bytes(buffer[begin : end + len(_END)]))
+        del buffer[: end + len(_END)]
+    if len(buffer) > _MAX_MESSAGE_BYTES:
+        buffer.clear()
+    return messages
 
 
-def _nobody() -> bytes:
+def _raise_disconnected() -> bytes:
     raise OSError(0, "the other end is gone")
 
 
-def _prepare(descriptor: int, baud: int) -> None:
+def _configure_terminal(descriptor: int, baud: int) -> None:
     iflag, oflag, cflag, lflag, _ispeed, _ospeed, characters = termios.tcgetattr(descriptor)
     iflag &= ~(termios.IGNBRK | termios.IXANY | termios.IXOFF | termios.IXON | termios.ICRNL | termios.INLCR)
     iflag = (iflag & ~(termios.PARMRK | termios.ISTRIP | termios.BRKINT)) | termios.IGNCR
@@ -184,5 +186,5 @@ def _prepare(descriptor: int, baud: int) -> None:
     termios.tcflush(descriptor, termios.TCIOFLUSH)
 
 
-def _reason(error: Exception) -> str:
+def _describe_error(error: Exception) -> str:
     return str(error.args[1]) if len(error.args) > 1 else str(error)

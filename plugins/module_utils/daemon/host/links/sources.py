@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From which address heartbeats are sent: always one of the machine's own, never a VIP.
+"""Chooses the source address of heartbeats: always one of the machine's own addresses, never a VIP.
 
-Left to itself the kernel takes the first address of a network, and that is the VIP where the own address came later. A
-node that has the same VIP drops such heartbeats as its own: two holders that never hear of each other.
+By default the kernel takes the first address of a network. That is the VIP if the own address was added later. A
+node that has the same VIP drops such heartbeats as its own, so two holders would never hear each other.
 """
 
 from __future__ import annotations
@@ -25,48 +25,60 @@ if TYPE_CHECKING:
 _IP_PKTINFO = 8  # Python names it from 3.14 on
 
 #: Ancillary data for ``sendmsg``.
-Origin = tuple[tuple[int, int, bytes], ...]
+PacketInfo = tuple[tuple[int, int, bytes], ...]
 
 
 @dataclass(frozen=True)
-class Own:
-    """``addresses``: all of this machine but those that the daemon has added. ``vips``: what groups have. ``serving``:
-    interfaces (by index) on which VIPs belong."""
+class LocalAddresses:
+    """The possible source addresses.
+
+    ``addresses``: all of this machine, except those that the daemon has added. ``vips``: the addresses of all
+    groups. ``vip_interfaces``: the indexes of the interfaces for VIPs.
+    """
 
     addresses: Sequence[KernelAddress] = ()
     vips: AbstractSet[str] = frozenset()
-    serving: AbstractSet[int] = frozenset()
+    vip_interfaces: AbstractSet[int] = frozenset()
 
-    def source(self, target: str, index: int, usual: str = "") -> str | None:
-        """The address to send from through an interface; ``usual``: what the kernel would take. None: there is none.
+    def choose_source(self, target: str, index: int, kernel_choice: str = "") -> str | None:
+        """Return the source address for sending to ``target`` through an interface, or None if there is none.
 
-        An interface without an address of its own borrows one, as the kernel does. Not where VIPs belong: there the
-        own address is only late, and until it comes this machine cannot hear its peers."""
-        fit = [item for item in self.addresses if _fits(item, target)]
-        here = [item for item in fit if item.index == index]
+        An interface without an address uses one of another interface, as the kernel does. An interface for VIPs does
+        not: its own address is only late, and without it this machine cannot hear its peers.
+        """
+        usable = [address for address in self.addresses if _can_send_from(address, target)]
+        on_interface = [address for address in usable if address.index == index]
         # an own address that haresources has by mistake is better than none
-        found = [item for item in here if item.ip not in self.vips] or here
-        if not found and index not in self.serving:
-            found = [item for item in fit if item.ip not in self.vips and not item.ip.startswith(("127.", "::1"))]
-        near = [item for item in found if ipaddress.ip_address(target) in _network(item)]
-        return next((item.ip for item in found if item.ip == usual), (near or found)[0].ip if found else None)
+        candidates = [address for address in on_interface if address.ip not in self.vips] or on_interface
+        if not candidates and index not in self.vip_interfaces:
+            candidates = [
+                address
+                for address in usable
+                if address.ip not in self.vips and not address.ip.startswith(("127.", "::1"))
+            ]
+        same_network = [address for address in candidates if ipaddress.ip_address(target) in _get_network(address)]
+        return next(
+            (address.ip for address in candidates if address.ip == kernel_choice),
+            (same_network or candidates)[0].ip if candidates else None,
+        )
 
 
-def origin(source: str, index: int) -> Origin:
-    """What makes a datagram leave with this source. The kernel refuses it once the address is gone."""
+def build_pktinfo(source: str, index: int) -> PacketInfo:
+    """Build the ``sendmsg`` data that sets the source address. The kernel refuses it once the address is gone."""
     if ":" in source:
         packed = socket.inet_pton(socket.AF_INET6, source) + struct.pack("=I", index)
         return ((socket.IPPROTO_IPV6, socket.IPV6_PKTINFO, packed),)
     return ((socket.IPPROTO_IP, _IP_PKTINFO, struct.pack("=i4s4s", 0, socket.inet_aton(source), bytes(4))),)
 
 
-def _fits(item: KernelAddress, target: str) -> bool:
-    six = ":" in target
-    if (":" in item.ip) is not six or item.flags & IFA_F_TENTATIVE:
+def _can_send_from(address: KernelAddress, target: str) -> bool:
+    """Return whether an address is usable and has the right IP version and scope for ``target``."""
+    ipv6 = ":" in target
+    if (":" in address.ip) is not ipv6 or address.flags & IFA_F_TENTATIVE:
         return False
-    goal = ipaddress.ip_address(target)
-    return not six or goal.is_multicast or item.ip.startswith("fe80:") is goal.is_link_local
+    destination = ipaddress.ip_address(target)
+    return not ipv6 or destination.is_multicast or address.ip.startswith("fe80:") is destination.is_link_local
 
 
-def _network(item: KernelAddress) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
-    return ipaddress.ip_network((item.ip, item.prefix), strict=False)
+def _get_network(address: KernelAddress) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
+    return ipaddress.ip_network((address.ip, address.prefix), strict=False)

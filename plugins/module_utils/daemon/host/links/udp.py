@@ -5,7 +5,7 @@
 Socket options follow Linux-HA heartbeat 3.0.6 as measured: low-delay TOS, SO_BINDTODEVICE on both sides, an
 ephemeral source port, receivers on the wildcard address with SO_REUSEADDR and SO_REUSEPORT. All lines that
 share device, port and family share one receiver; a link is named after its device. A medium that fails (cable,
-device down or gone) costs a counter and a rate-limited log line, never more.
+device down or gone) is only counted and logged, with a rate limit.
 """
 
 from __future__ import annotations
@@ -19,8 +19,8 @@ from typing import TYPE_CHECKING, Callable, Union
 
 from ...config.model import Bcast, Mcast, Medium, Method, Ucast
 from ..net.rtnl import ARPHRD_ETHER
-from .receiver import Foretell, Receiver
-from .sources import Own, origin
+from .receiver import Receiver, TokenPredictor
+from .sources import LocalAddresses, build_pktinfo
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
@@ -29,14 +29,14 @@ if TYPE_CHECKING:
     from ...config.model import Configuration
     from ..loop import Loop
     from ..net.rtnl import Device
-    from .sources import Origin
+    from .sources import PacketInfo
 
 _LOW_DELAY = 0x10
 _SEND_BUFFER = 1 << 18
-_REMEMBERED = 8  # own datagrams, to know them when they come back
+_RECENT_DATAGRAMS = 8  # to recognise our own broadcasts when they come back
 _RECEIVE_BUFFER = 1 << 20
-#: Also nodes with another mask hear it, and those that have no address yet.
-_EVERYBODY = "255.255.255.255"
+#: This also reaches nodes with another netmask, and nodes that have no address yet.
+_LIMITED_BROADCAST = "255.255.255.255"
 
 SocketAddress = Union[tuple[str, int], tuple[str, int, int, int]]
 
@@ -45,39 +45,42 @@ class LinkError(OSError):
     """A medium cannot be opened; the text names the directive and the reason."""
 
 
-def describe(medium: Medium) -> str:
-    """The medium as its ha.cf line."""
+def format_medium(medium: Medium) -> str:
+    """Return the medium as its ha.cf line."""
     if isinstance(medium, Ucast):
-        return f"ucast{_six(medium.address)} {medium.device} {medium.address}"
+        return f"ucast{_get_ipv6_suffix(medium.address)} {medium.device} {medium.address}"
     if isinstance(medium, Bcast):
         return f"bcast {medium.device}"
     group = medium.group
-    return f"mcast{_six(group)} {medium.device} {group} {medium.port} {medium.ttl} {int(medium.loop)}"
+    return f"mcast{_get_ipv6_suffix(group)} {medium.device} {group} {medium.port} {medium.ttl} {int(medium.loop)}"
 
 
-def _six(address: str) -> str:
+def _get_ipv6_suffix(address: str) -> str:
     return "6" if ":" in address else ""
 
 
-def spare_media(
-    configuration: Configuration, serving: AbstractSet[str], devices: Mapping[str, Device]
+def list_implicit_media(
+    configuration: Configuration, vip_interfaces: AbstractSet[str], devices: Mapping[str, Device]
 ) -> tuple[Medium, ...]:
-    """Heartbeats go through the interfaces of VIPs, too (``serving``), whatever ha.cf says: where two nodes could both
-    be seen with a VIP, they hear each other, also when the cable of the heartbeat is out.
+    """Return a broadcast medium for each interface that has VIPs but no link in ha.cf.
 
-    Not without a key: authkeys with crc is for networks that nobody else can reach."""
+    So two nodes that could both show a VIP on a network also hear each other there, even if the heartbeat cable is
+    out. There are none with the method crc, which is safe only on private networks.
+    """
     settings = configuration.settings
     if configuration.keyring.signing_key().method is Method.CRC:
         return ()
-    missing = serving - {medium.device for medium in settings.media}
-    found = [devices[name] for name in sorted(missing) if name in devices]
-    return tuple(Bcast(d.name, settings.udpport) for d in found if d.kind == ARPHRD_ETHER and not d.hidden)
+    missing = vip_interfaces - {medium.device for medium in settings.media}
+    candidates = [devices[name] for name in sorted(missing) if name in devices]
+    return tuple(
+        Bcast(device.name, settings.udpport)
+        for device in candidates
+        if device.kind == ARPHRD_ETHER and not device.hidden
+    )
 
 
-def resolve(host: str, port: int, device: str, names: Mapping[str, str]) -> tuple[int, SocketAddress]:
-    """(family, socket address). Names must have been looked up before, into ``names``: nothing here asks a resolver.
-
-    Raises OSError."""
+def build_socket_address(host: str, port: int, device: str, names: Mapping[str, str]) -> tuple[int, SocketAddress]:
+    """Return (family, socket address). Host names must be in ``names``: no resolver is called. Raises OSError."""
     host = names.get(host, host)
     try:
         scope = f"%{device}" if ":" in host and "%" not in host and ipaddress.ip_address(host).is_link_local else ""
@@ -85,10 +88,10 @@ def resolve(host: str, port: int, device: str, names: Mapping[str, str]) -> tupl
         scope = ""
     kind, flags = socket.SOCK_DGRAM, socket.AI_NUMERICHOST
     try:
-        found = socket.getaddrinfo(host + scope, port, type=kind, proto=socket.IPPROTO_UDP, flags=flags)
+        results = socket.getaddrinfo(host + scope, port, type=kind, proto=socket.IPPROTO_UDP, flags=flags)
     except socket.gaierror:
         raise LinkError(0, f"{host} cannot be resolved") from None
-    family, _kind, _proto, _name, address = found[0]
+    family, _kind, _proto, _name, address = results[0]
     return int(family), address  # type: ignore[return-value]
 
 
@@ -98,7 +101,7 @@ class _Sender:
     udp: socket.socket | None = None
     target: SocketAddress = ("", 0)
     family: int = int(socket.AF_INET)
-    origin: Origin = ()  # empty: this machine has no address to send from
+    pktinfo: PacketInfo = ()  # empty: this machine has no address to send from
     sent: int = 0
     errors: int = 0
 
@@ -114,18 +117,20 @@ class Links:
         loop: Loop,
         on_datagram: Callable[[bytes, str, str], str | None],
         on_error: Callable[[str, str], None],
-        foretell: Foretell = lambda _peer: (),
+        predict_tokens: TokenPredictor = lambda _peer: (),
     ) -> None:
-        """``on_datagram(data, link, source address)`` gets what arrives, and returns the peer whose newest message it
-        was, if it was one. ``on_error(medium as text, reason)`` hears of every failed open or send; limit the rate
-        there."""
+        """Store the callbacks.
+
+        ``on_datagram(data, link, source address)`` returns the peer if the datagram is a peer's newest message.
+        ``on_error(medium as text, reason)`` is called for every failed open or send, without a rate limit.
+        """
         self._loop, self._on_datagram, self._on_error = loop, on_datagram, on_error
-        self._foretell = foretell
+        self._predict_tokens = predict_tokens
         self._names: Mapping[str, str] = {}
-        self._own = Own()
-        self._spare: frozenset[Medium] = frozenset()
-        self._mine: frozenset[str] = frozenset()
-        self._said: deque[bytes] = deque(maxlen=_REMEMBERED)
+        self._local_addresses = LocalAddresses()
+        self._implicit: frozenset[Medium] = frozenset()
+        self._own_ips: frozenset[str] = frozenset()
+        self._recently_sent: deque[bytes] = deque(maxlen=_RECENT_DATAGRAMS)
         self.looped_back = 0
         self._senders: dict[Medium, _Sender] = {}
         self._receivers: dict[_ReceiverKey, Receiver] = {}
@@ -137,93 +142,104 @@ class Links:
         media: Sequence[Medium],
         devices: Mapping[str, Device],
         names: Mapping[str, str],
-        own: Own,
-        spare: Collection[Medium] = (),
+        local_addresses: LocalAddresses,
+        implicit: Collection[Medium] = (),
     ) -> list[str]:
-        """Make the open media equal to ``media``; what stays open is not touched. Returns what went wrong, as text.
+        """Open these media and close all others. Media that stay open are not touched. Return error messages.
 
-        A ucast line for an address of this machine (the same ha.cf on all nodes is customary) only listens, since
-        nobody needs what we would tell ourselves. ``spare``: media beside those of ha.cf; nobody asked for them, so
-        nothing is said about them if they do not work."""
-        self._names, self._spare = dict(names), frozenset(spare)
-        media = (*media, *spare)
+        A ucast line for an address of this machine only receives: all nodes usually have the same ha.cf.
+        ``implicit``: media that are not in ha.cf. Their errors are not reported.
+        """
+        self._names, self._implicit = dict(names), frozenset(implicit)
+        media = (*media, *implicit)
         problems: list[str] = []
         self._index = {name: device.index for name, device in devices.items()}
         self._unplugged = {name for name, device in devices.items() if not device.carrier}
-        self.speak_as(own)
+        self.set_local_addresses(local_addresses)
         wanted: dict[_ReceiverKey, Medium] = {}
-        for gone in [medium for medium in self._senders if medium not in media]:
-            _close(self._senders.pop(gone).udp)
+        for removed in [medium for medium in self._senders if medium not in media]:
+            _close_socket(self._senders.pop(removed).udp)
         for medium in media:
             sender = self._senders.setdefault(medium, _Sender(medium))
             try:
                 if medium.device not in devices:
-                    have = ", ".join(sorted(devices)) or "none"
-                    raise LinkError(0, f"interface {medium.device} does not exist on this machine (it has: {have})")
+                    available = ", ".join(sorted(devices)) or "none"
+                    raise LinkError(
+                        0, f"interface {medium.device} does not exist on this machine (it has: {available})"
+                    )
                 if sender.udp is None:
                     self._open_sender(sender)
-                wanted[_receiver_key(medium, sender)] = medium
+                wanted[_build_receiver_key(medium, sender)] = medium
             except OSError as error:
-                problems += self._problem(medium, error)
+                problems += self._describe_open_error(medium, error)
         for key in [key for key in self._receivers if key not in wanted]:
             self._receivers.pop(key).close()
         for key, medium in wanted.items():
             if key in self._receivers:
-                self._receivers[key].expect(self._peers(key))
+                self._receivers[key].set_peer_addresses(self._list_peer_addresses(key))
                 continue
             try:
                 self._open_receiver(key, medium)
             except OSError as error:
-                problems += self._problem(medium, error)
+                problems += self._describe_open_error(medium, error)
         return problems
 
     def send(self, datagram: bytes) -> None:
-        """To every medium, as every heartbeat message goes; never blocks, never raises.
+        """Send a datagram on every medium. Never blocks and never raises.
 
-        Not through an interface without carrier: the kernel would ask for the peer's hardware address, get no answer,
-        and ask again only after a second, however soon the cable is back."""
-        self._said.append(datagram)
+        Interfaces without carrier are skipped. The kernel would ask for the peer's hardware address in vain, and
+        then wait a second before it asks again, even if the cable is back.
+        """
+        self._recently_sent.append(datagram)
         for sender in self._senders.values():
-            if sender.target[0] in self._mine or sender.medium.device in self._unplugged:
+            if sender.target[0] in self._own_ips or sender.medium.device in self._unplugged:
                 continue
             if sender.udp is None:
                 sender.errors += 1
                 continue
-            if not sender.origin:
-                self._failed(sender, f"{sender.medium.device} has no address but VIPs")
+            if not sender.pktinfo:
+                self._record_send_error(sender, f"{sender.medium.device} has no address but VIPs")
                 continue
             try:
-                sender.udp.sendmsg([datagram], sender.origin, 0, sender.target)
+                sender.udp.sendmsg([datagram], sender.pktinfo, 0, sender.target)
                 sender.sent += 1
             except OSError as error:  # device down or gone, no route, buffer full: the next keepalive tries again
-                self._failed(sender, error.strerror or str(error))
+                self._record_send_error(sender, error.strerror or str(error))
 
-    def _failed(self, sender: _Sender, why: str) -> None:
+    def _record_send_error(self, sender: _Sender, reason: str) -> None:
         sender.errors += 1
-        if sender.medium not in self._spare:
-            self._on_error(describe(sender.medium), why)
+        if sender.medium not in self._implicit:
+            self._on_error(format_medium(sender.medium), reason)
 
-    def _problem(self, medium: Medium, error: OSError) -> list[str]:
-        return [] if medium in self._spare else [f"{describe(medium)}: {error.strerror or error}"]
+    def _describe_open_error(self, medium: Medium, error: OSError) -> list[str]:
+        return [] if medium in self._implicit else [f"{format_medium(medium)}: {error.strerror or error}"]
 
-    def speak_as(self, own: Own) -> None:
-        """The machine's own addresses are these now."""
-        self._own, self._mine = own, frozenset(item.ip for item in own.addresses if item.ip not in own.vips)
+    def set_local_addresses(self, local_addresses: LocalAddresses) -> None:
+        """Update the machine's own addresses, and choose the source address of each medium again."""
+        self._local_addresses, self._own_ips = (
+            local_addresses,
+            frozenset(item.ip for item in local_addresses.addresses if item.ip not in local_addresses.vips),
+        )
         for sender in self._senders.values():
             if sender.udp is not None:
                 self._choose_source(sender)
 
-    def mute(self, carrier: AbstractSet[str]) -> bool:
-        """Does this machine lack an address to send from on every interface that works? ``carrier``: those that do."""
-        others = [s for s in self._senders.values() if s.medium.device in carrier and s.target[0] not in self._mine]
-        return bool(others) and not any(sender.origin for sender in others)
+    def has_no_source_address(self, interfaces_up: AbstractSet[str]) -> bool:
+        """Return whether all links on these interfaces lack an address to send from."""
+        senders = [
+            sender
+            for sender in self._senders.values()
+            if sender.medium.device in interfaces_up and sender.target[0] not in self._own_ips
+        ]
+        return bool(senders) and not any(sender.pktinfo for sender in senders)
 
-    def device_changed(self, device: Device, gone: bool) -> None:
-        """A device that came back under its name has a new index, and sockets bound to the old one are deaf: reopen.
+    def on_device_change(self, device: Device, removed: bool) -> None:
+        """Track the carrier, and reopen the sockets of a device that has a new index.
 
-        What cannot be opened yet is tried again with the next news of the device."""
+        Sockets that are bound to the old index receive nothing. A failed open is repeated at the next change.
+        """
         (self._unplugged.discard if device.carrier else self._unplugged.add)(device.name)
-        if gone:
+        if removed:
             self._index.pop(device.name, None)
             return
         if self._index.get(device.name) == device.index:
@@ -234,26 +250,29 @@ class Links:
                 self._reopen(sender)
 
     def _reopen(self, sender: _Sender) -> None:
-        _close(sender.udp)
+        _close_socket(sender.udp)
         sender.udp = None
         try:
             self._open_sender(sender)
-            key = _receiver_key(sender.medium, sender)
+            key = _build_receiver_key(sender.medium, sender)
             if key in self._receivers:
                 self._receivers.pop(key).close()
             self._open_receiver(key, sender.medium)
         except OSError as error:
             self._index.pop(sender.medium.device, None)
-            self._on_error(describe(sender.medium), error.strerror or str(error))
+            self._on_error(format_medium(sender.medium), error.strerror or str(error))
 
-    def counters(self) -> dict[str, dict[str, int]]:
-        """Per medium: datagrams sent and failed."""
-        return {describe(s.medium): {"sent": s.sent, "errors": s.errors} for s in self._senders.values()}
+    def get_counters(self) -> dict[str, dict[str, int]]:
+        """Return the numbers of sent and failed datagrams for each medium."""
+        return {
+            format_medium(sender.medium): {"sent": sender.sent, "errors": sender.errors}
+            for sender in self._senders.values()
+        }
 
     def close(self) -> None:
         """Close every socket."""
         for sender in self._senders.values():
-            _close(sender.udp)
+            _close_socket(sender.udp)
         for receiver in self._receivers.values():
             receiver.close()
         self._senders.clear()
@@ -262,11 +281,11 @@ class Links:
     def _open_sender(self, sender: _Sender) -> None:
         medium = sender.medium
         if isinstance(medium, Bcast):
-            family, sender.target = int(socket.AF_INET), (_EVERYBODY, medium.port)
+            family, sender.target = int(socket.AF_INET), (_LIMITED_BROADCAST, medium.port)
         else:
             host = medium.address if isinstance(medium, Ucast) else medium.group
-            family, sender.target = resolve(host, medium.port, medium.device, self._names)
-        udp = _udp(family, medium.device)
+            family, sender.target = build_socket_address(host, medium.port, medium.device, self._names)
+        udp = _create_udp_socket(family, medium.device)
         try:
             udp.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, _SEND_BUFFER)
             if family == socket.AF_INET6:
@@ -277,7 +296,7 @@ class Links:
                 udp.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
                 udp.setsockopt(socket.SOL_SOCKET, socket.SO_DONTROUTE, 1)
             if isinstance(medium, Mcast):
-                _multicast_out(udp, family, medium)
+                _configure_multicast_sender(udp, family, medium)
         except OSError:
             udp.close()
             raise
@@ -287,14 +306,14 @@ class Links:
     def _choose_source(self, sender: _Sender) -> None:
         device = sender.medium.device
         index = self._index.get(device, 0)
-        source = self._own.source(str(sender.target[0]), index, _usual_source(sender))
-        sender.origin = origin(source, index) if source else ()
+        source = self._local_addresses.choose_source(str(sender.target[0]), index, _find_default_source(sender))
+        sender.pktinfo = build_pktinfo(source, index) if source else ()
 
     def _open_receiver(self, key: _ReceiverKey, medium: Medium) -> None:
         device, port, family, group = key
 
-        def make() -> socket.socket:
-            udp = _udp(family, device)
+        def create_socket() -> socket.socket:
+            udp = _create_udp_socket(family, device)
             udp.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             udp.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEPORT, 1)
             udp.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, _RECEIVE_BUFFER)
@@ -305,37 +324,43 @@ class Links:
         def bind(udp: socket.socket) -> None:
             udp.bind((group or ("::" if family == socket.AF_INET6 else "0.0.0.0"), port))
             if isinstance(medium, Mcast):
-                _join(udp, family, medium)
+                _join_multicast_group(udp, family, medium)
 
         self._receivers[key] = Receiver(
             self._loop,
-            make,
+            create_socket,
             bind,
-            self._peers(key),
-            take=lambda data, source: self._take(data, device, source),
-            foretell=self._foretell,
-            on_error=lambda why: self._on_error(f"receive {device}", why),
-            six=family == socket.AF_INET6,
+            self._list_peer_addresses(key),
+            on_datagram=lambda data, source: self._handle_datagram(data, device, source),
+            predict_tokens=self._predict_tokens,
+            on_error=lambda reason: self._on_error(f"receive {device}", reason),
+            ipv6=family == socket.AF_INET6,
         )
 
-    def _take(self, data: bytes, device: str, source: str) -> str | None:
-        if data in self._said:  # broadcasts come back to their sender: not worth decoding
+    def _handle_datagram(self, data: bytes, device: str, source: str) -> str | None:
+        if data in self._recently_sent:  # broadcasts come back to their sender: not worth decoding
             self.looped_back += 1
             return None
         return self._on_datagram(data, device, source)
 
-    def _peers(self, key: _ReceiverKey) -> list[str]:
-        """The addresses that the ucast lines of a receiver name, without our own."""
-        senders = (s for s in self._senders.values() if isinstance(s.medium, Ucast) and s.medium.device == key[0])
-        return [s.target[0] for s in senders if s.udp is not None and s.target[0] not in self._mine]
+    def _list_peer_addresses(self, key: _ReceiverKey) -> list[str]:
+        """Return the addresses that the ucast lines of a receiver name, without our own."""
+        senders = (
+            sender
+            for sender in self._senders.values()
+            if isinstance(sender.medium, Ucast) and sender.medium.device == key[0]
+        )
+        return [
+            sender.target[0] for sender in senders if sender.udp is not None and sender.target[0] not in self._own_ips
+        ]
 
 
-def _receiver_key(medium: Medium, sender: _Sender) -> _ReceiverKey:
+def _build_receiver_key(medium: Medium, sender: _Sender) -> _ReceiverKey:
     group = str(sender.target[0]) if isinstance(medium, Mcast) else ""
     return medium.device, medium.port, sender.family, group
 
 
-def _udp(family: int, device: str) -> socket.socket:
+def _create_udp_socket(family: int, device: str) -> socket.socket:
     udp = socket.socket(family, socket.SOCK_DGRAM | socket.SOCK_CLOEXEC | socket.SOCK_NONBLOCK)
     try:
         udp.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, device.encode() + b"\0")
@@ -345,7 +370,7 @@ def _udp(family: int, device: str) -> socket.socket:
     return udp
 
 
-def _multicast_out(udp: socket.socket, family: int, medium: Mcast) -> None:
+def _configure_multicast_sender(udp: socket.socket, family: int, medium: Mcast) -> None:
     index = socket.if_nametoindex(medium.device)
     if family == socket.AF_INET6:
         udp.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_MULTICAST_IF, index)
@@ -358,7 +383,7 @@ def _multicast_out(udp: socket.socket, family: int, medium: Mcast) -> None:
     udp.setsockopt(socket.IPPROTO_IP, socket.IP_MULTICAST_LOOP, int(medium.loop))
 
 
-def _join(udp: socket.socket, family: int, medium: Mcast) -> None:
+def _join_multicast_group(udp: socket.socket, family: int, medium: Mcast) -> None:
     index = socket.if_nametoindex(medium.device)
     if family == socket.AF_INET6:
         group = socket.inet_pton(socket.AF_INET6, medium.group)
@@ -368,10 +393,10 @@ def _join(udp: socket.socket, family: int, medium: Mcast) -> None:
     udp.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, struct.pack("=4s4si", group, bytes(4), index))
 
 
-def _usual_source(sender: _Sender) -> str:
-    """The address from which the kernel would send; empty when it knows none, or the interface is gone."""
+def _find_default_source(sender: _Sender) -> str:
+    """Return the address from which the kernel would send; empty when it knows none, or the interface is gone."""
     try:
-        with _udp(sender.family, sender.medium.device) as probe:
+        with _create_udp_socket(sender.family, sender.medium.device) as probe:
             probe.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
             probe.connect(sender.target)
             return str(probe.getsockname()[0])
@@ -379,6 +404,6 @@ def _usual_source(sender: _Sender) -> str:
         return ""
 
 
-def _close(udp: socket.socket | None) -> None:
+def _close_socket(udp: socket.socket | None) -> None:
     if udp is not None:
         udp.close()

@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The groups' addresses in the kernel: add, remove, find leftovers, notice what others add and remove.
+"""Adds and removes the VIPs of groups, finds leftovers, and notices changes by other programs.
 
-Only what this daemon has added is ever removed. Requests are built when the configuration is read, so that a takeover
-only sends them.
+Only addresses that this daemon has added are removed. The netlink requests are built when the configuration is read,
+so that a takeover only sends them.
 """
 
 from __future__ import annotations
@@ -15,282 +15,328 @@ from typing import TYPE_CHECKING, Callable, Optional
 
 from ...config.addresses import is_link_local
 from . import rtnl
-from .audit import ours, survey
-from .deletion import delete
+from .audit import audit_addresses, is_managed
+from .deletion import delete_addresses
 from .netlink import Netlink, NetlinkError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
     from collections.abc import Set as AbstractSet
 
-    from .placement import Place
+    from .placement import Placement
 
 _ADDED = (0, errno.EEXIST)
 _REMOVED = (0, errno.EADDRNOTAVAIL, errno.ENODEV)
 
 #: So many addresses are added or removed at a time. On a busy machine a thousand take longer than a keepalive.
-PORTION = 64
-#: Each step is one portion, so that heartbeats can have their turn in between; the result is None, or what is wrong.
-Portions = Generator[None, None, Optional[str]]
+BATCH_SIZE = 64
+#: Each step handles one batch, so that heartbeats are sent in between. The result is an error message or None.
+Batches = Generator[None, None, Optional[str]]
 
-#: ``lost(group, sentence, interface)``: an address of a held group is gone; the interface is named if it is the reason.
-Lost = Callable[[str, str, str], None]
+#: ``on_lost(group, message, interface)``: an address of a held group is gone. The interface is set if it is the cause.
+LossHandler = Callable[[str, str, str], None]
 
 
-def at_once(portions: Portions) -> str | None:
-    """All portions one after the other."""
+def run_all_batches(batches: Batches) -> str | None:
+    """Run all batches without a pause. Return the error message, or None."""
     while True:
         try:
-            next(portions)
+            next(batches)
         except StopIteration as end:
             return None if end.value is None else str(end.value)
 
 
-def _identify(ip: str, device: str) -> tuple[str, str]:
-    """Return what tells one VIP from another. Only for a link-local address does the interface count."""
+def _build_vip_key(ip: str, device: str) -> tuple[str, str]:
+    """Return the unique key of a VIP. It includes the interface only for a link-local address."""
     return ip, device if is_link_local(ip) else ""
 
 
 class Addresses:
-    """All VIPs of the configuration, by group. ``_up``: what should be on this machine now."""
+    """All VIPs of the configuration, by group. ``_up`` has those that should be on this machine now."""
 
-    def __init__(self, netlink: Netlink, on_lost: Lost, on_leftover: Callable[[str], None]) -> None:
-        """``on_leftover(address)``: an address of an earlier run, which no group needs here, was removed."""
+    def __init__(self, netlink: Netlink, on_lost: LossHandler, on_leftover: Callable[[str], None]) -> None:
+        """Store the callbacks. ``on_leftover(address)`` reports that an unused address of an earlier run was
+        removed.
+        """
         self._netlink, self._on_lost, self._on_leftover = netlink, on_lost, on_leftover
-        self._configured: dict[str, tuple[Place, ...]] = {}
-        self._places: dict[str, tuple[Place, ...]] = {}  # the same without the addresses of other machines
-        self._avoided: AbstractSet[str] = frozenset()
+        self._configured: dict[str, tuple[Placement, ...]] = {}
+        self._placements: dict[str, tuple[Placement, ...]] = {}  # the same without the addresses of other machines
+        self._excluded: AbstractSet[str] = frozenset()
         self._devices: dict[str, rtnl.Device] = {}
-        self._requests: dict[Place, bytes] = {}
-        self._owners: dict[tuple[str, str], tuple[str, Place]] = {}  # see _identify -> its group and place
-        self._strays: dict[str, list[rtnl.Spot]] = {}  # left by a crash and not decided yet, or about to go
-        self._up: dict[str, tuple[Place, ...]] = {}
-        self._waiting: dict[str, list[Place]] = {}  # IPv6 addresses that were just added
-        self._surprised = False
-        #: Addresses of groups that somebody else has added here.
+        self._requests: dict[Placement, bytes] = {}
+        self._owners: dict[tuple[str, str], tuple[str, Placement]] = {}  # VIP key -> group and placement
+        self._leftovers: dict[str, list[rtnl.AddressId]] = {}  # left by a crash, or about to be removed
+        self._up: dict[str, tuple[Placement, ...]] = {}
+        self._pending_ipv6: dict[str, list[Placement]] = {}  # IPv6 addresses that were just added
+        self._needs_audit = False
+        #: Addresses of groups that another program has added here.
         self.unmanaged: tuple[rtnl.KernelAddress, ...] = ()
         #: Per group, the interface without which it could not be brought up last time.
-        self.missing: dict[str, str] = {}
+        self.missing_interfaces: dict[str, str] = {}
 
-    def places(self, key: str) -> tuple[Place, ...]:
-        """Where the group's addresses go."""
-        return self._places.get(key, ())
+    def get_placements(self, key: str) -> tuple[Placement, ...]:
+        """Return the placements of a group's addresses."""
+        return self._placements.get(key, ())
 
     def is_up(self, ip: str, device: str) -> bool:
-        """Tell whether the group of this address is up on this machine."""
-        owner = self._owners.get(_identify(ip, device))
+        """Return whether the group of this address is up on this machine."""
+        owner = self._owners.get(_build_vip_key(ip, device))
         return owner is not None and owner[0] in self._up
 
-    def find_owner(self, address: rtnl.KernelAddress) -> tuple[str, Place] | None:
-        """Return group and place of the VIP that an address of the kernel is a copy of; None if it is no VIP."""
+    def find_owner(self, address: rtnl.KernelAddress) -> tuple[str, Placement] | None:
+        """Return the group and the placement of the VIP that matches a kernel address, or None if it is not a VIP."""
         names = (name for name, device in self._devices.items() if device.index == address.index)
         return self._owners.get((address.ip, next(names, "") if is_link_local(address.ip) else ""))
 
     def has_group(self, key: str) -> bool:
-        """Were the group's addresses added, and not removed since?"""
+        """Return whether the addresses of a group were added and not removed since."""
         return key in self._up
 
-    def prepare(self, places: Mapping[str, tuple[Place, ...]], devices: Mapping[str, rtnl.Device]) -> None:
-        """Build the requests. What is up stays up, also of groups that are no longer there."""
-        self._configured, self._devices = dict(places), dict(devices)
-        self.missing = {key: device for key, device in self.missing.items() if key in places}
-        groups = (*self._up.items(), *places.items())
-        self._owners = {_identify(place.ip, place.device): (key, place) for key, found in groups for place in found}
-        self._build()
+    def prepare(self, placements: Mapping[str, tuple[Placement, ...]], devices: Mapping[str, rtnl.Device]) -> None:
+        """Set the VIPs and build their netlink requests. Added addresses stay, even if their group was removed."""
+        self._configured, self._devices = dict(placements), dict(devices)
+        self.missing_interfaces = {key: device for key, device in self.missing_interfaces.items() if key in placements}
+        groups = (*self._up.items(), *placements.items())
+        self._owners = {
+            _build_vip_key(placement.ip, placement.device): (key, placement)
+            for key, group in groups
+            for placement in group
+        }
+        self._build_requests()
 
-    def avoid(self, addresses: AbstractSet[str]) -> None:
-        """These belong to other machines: never add them, and take down what is up."""
-        self._avoided = addresses
-        self._build()
-        for key, places in list(self._up.items()):
-            if self._places.get(key, places) != places:
-                at_once(self.add(key))
+    def exclude_addresses(self, addresses: AbstractSet[str]) -> None:
+        """Exclude addresses that belong to other machines: never add them, and remove them if they were added."""
+        self._excluded = addresses
+        self._build_requests()
+        for key, placements in list(self._up.items()):
+            if self._placements.get(key, placements) != placements:
+                run_all_batches(self.add(key))
 
-    def rename(self, formerly: str, key: str) -> None:
-        """What is up for a group belongs to it under its new name, too."""
-        if formerly in self._up:
-            self._up[key] = self._up.pop(formerly)
+    def rename_group(self, old_key: str, key: str) -> None:
+        """Move the added addresses of a group to its new key."""
+        if old_key in self._up:
+            self._up[key] = self._up.pop(old_key)
 
-    def device_changed(self, device: rtnl.Device, gone: bool) -> None:
-        """A device got another index: requests that carry the old one are built again."""
+    def on_device_change(self, device: rtnl.Device, removed: bool) -> None:
+        """Update a device, and rebuild the requests if its index has changed."""
         before = self._devices.get(device.name)
-        if gone:
+        if removed:
             self._devices.pop(device.name, None)
         else:
             self._devices[device.name] = device
-        if before is None or gone or before.index != device.index:
-            self._surprised = True
-            self._build()
+        if before is None or removed or before.index != device.index:
+            self._needs_audit = True
+            self._build_requests()
 
-    def leftovers(self) -> frozenset[str]:
-        """The groups of which a crash has left an address here; to be asked before anything is added."""
-        present = self._netlink.addresses()
+    def find_leftover_groups(self) -> frozenset[str]:
+        """Return the groups of which a crash has left an address here. Call this before any address is added."""
+        present = self._netlink.list_addresses()
         for address in present:
             owner = self.find_owner(address)
-            if owner is not None and ours(address):
-                self._strays.setdefault(owner[0], []).append(address.spot)
-        self.look()
-        return frozenset(self._strays)
+            if owner is not None and is_managed(address):
+                self._leftovers.setdefault(owner[0], []).append(address.address_id)
+        self.audit()
+        return frozenset(self._leftovers)
 
-    def add(self, key: str) -> Portions:
-        """Put all addresses of a group up; if that fails, none of those added now is left."""
-        self.missing.pop(key, None)
+    def add(self, key: str) -> Batches:
+        """Add all addresses of a group, in batches. After an error, remove those that this call has added."""
+        self.missing_interfaces.pop(key, None)
         previous = self._up.get(key, ())
-        results: dict[Place, int] = {}
+        results: dict[Placement, int] = {}
         while True:
-            rest = [place for place in self._places.get(key, ()) if place not in results]  # a reload may change them
-            portion = rest[:PORTION]
-            self._up[key] = tuple(dict.fromkeys((*previous, *results, *portion)))
-            problem = self._add(key, portion, results)
+            remaining = [
+                placement for placement in self._placements.get(key, ()) if placement not in results
+            ]  # a reload may change them
+            batch = remaining[:BATCH_SIZE]
+            self._up[key] = tuple(dict.fromkeys((*previous, *results, *batch)))
+            problem = self._add_batch(key, batch, results)
             if problem is not None:
                 self._up[key] = previous
                 # also where the kernel's answer was lost: the address may be there all the same
-                self._delete(self._spots(place for place, result in results.items() if result != errno.EEXIST))
+                self._delete_addresses(
+                    self._list_address_ids(placement for placement, result in results.items() if result != errno.EEXIST)
+                )
                 return problem
-            if len(rest) <= PORTION:
+            if len(remaining) <= BATCH_SIZE:
                 break
             yield
-        self._up[key] = places = self._places.get(key, ())
-        self._waiting[key] = [place for place in places if results[place] == 0 and ":" in place.ip]
+        self._up[key] = placements = self._placements.get(key, ())
+        self._pending_ipv6[key] = [
+            placement for placement in placements if results[placement] == 0 and ":" in placement.ip
+        ]
         # a changed definition, or a leftover with another prefix or device
-        right = set(self._spots(places))
-        before = self._spots(self._free(key, (*previous, *results)))
-        wrong = [spot for spot in (*before, *self._strays.pop(key, ())) if spot not in right]
-        self._delete(wrong)
+        desired = set(self._list_address_ids(placements))
+        before = self._list_address_ids(self._filter_unshared(key, (*previous, *results)))
+        obsolete = [address_id for address_id in (*before, *self._leftovers.pop(key, ())) if address_id not in desired]
+        self._delete_addresses(obsolete)
         # An interface has an IPv6 address with one prefix length only, so the new one can be added only now.
-        replaced = {spot[:2] for spot in wrong if ":" in spot[1]}
-        again = [place for place in places if (spot := self._spot(place)) and spot[:2] in replaced] if replaced else []
-        self._waiting[key] += again
-        return self._add(key, again, results)
+        replaced = {address_id[:2] for address_id in obsolete if ":" in address_id[1]}
+        to_add = (
+            [
+                placement
+                for placement in placements
+                if (address_id := self._get_address_id(placement)) and address_id[:2] in replaced
+            ]
+            if replaced
+            else []
+        )
+        self._pending_ipv6[key] += to_add
+        return self._add_batch(key, to_add, results)
 
-    def _add(self, key: str, places: Sequence[Place], results: dict[Place, int]) -> str | None:
-        """One portion; the errno of each goes into ``results``."""
-        absent = [place for place in places if place.device not in self._devices]
+    def _add_batch(self, key: str, placements: Sequence[Placement], results: dict[Placement, int]) -> str | None:
+        """Add one batch of addresses and store the errno of each in ``results``. Return an error message or None."""
+        absent = [placement for placement in placements if placement.device not in self._devices]
         if absent:
-            self.missing[key] = absent[0].device
+            self.missing_interfaces[key] = absent[0].device
             return f"{absent[0]}: interface {absent[0].device} is gone"
-        found = dict(zip(places, self._execute([self._requests[place] for place in places])))
-        results.update(found)
-        failed = [(place, result) for place, result in found.items() if result not in _ADDED]
+        batch_results = dict(
+            zip(placements, self._execute_requests([self._requests[placement] for placement in placements]))
+        )
+        results.update(batch_results)
+        failed = [(placement, result) for placement, result in batch_results.items() if result not in _ADDED]
         if failed and failed[0][1] == errno.ENODEV:
-            self.missing[key] = failed[0][0].device
-        return "; ".join(f"{place}: {os.strerror(number)}" for place, number in failed[:3]) or None
+            self.missing_interfaces[key] = failed[0][0].device
+        return "; ".join(f"{placement}: {os.strerror(code)}" for placement, code in failed[:3]) or None
 
-    def ready(self, key: str) -> bool:
-        """Are packets for all addresses of the group taken by now?
+    def is_ready(self, key: str) -> bool:
+        """Return whether the kernel accepts packets for all addresses of the group.
 
-        The kernel finishes an IPv6 address in a work queue: on a busy machine many milliseconds after it was added."""
-        waiting = [place for place in self._waiting.pop(key, ()) if not self._is_delivered(place)]
+        The kernel finishes an IPv6 address in a work queue: on a busy machine many milliseconds after it was added.
+        """
+        waiting = [placement for placement in self._pending_ipv6.pop(key, ()) if not self._accepts_packets(placement)]
         if waiting:
-            self._waiting[key] = waiting
+            self._pending_ipv6[key] = waiting
         return not waiting
 
-    def remove(self, key: str) -> Portions:
-        """Take down what we have added of a group, leftovers included."""
-        self._waiting.pop(key, None)
-        places = self._up.pop(key, None)
-        places = self._places.get(key, ()) if places is None else places
-        self._strays[key] = [*self._strays.pop(key, ()), *self._spots(self._free(key, places))]
+    def remove(self, key: str) -> Batches:
+        """Remove the addresses that the daemon has added for a group, including leftovers, in batches."""
+        self._pending_ipv6.pop(key, None)
+        placements = self._up.pop(key, None)
+        placements = self._placements.get(key, ()) if placements is None else placements
+        self._leftovers[key] = [
+            *self._leftovers.pop(key, ()),
+            *self._list_address_ids(self._filter_unshared(key, placements)),
+        ]
         failed: list[int] = []
         while True:
-            doomed = self._strays.pop(key, [])
-            if len(doomed) > PORTION:
-                self._strays[key] = doomed[PORTION:]
-            failed += [number for number in self._delete(doomed[:PORTION]) if number not in _REMOVED]
-            if key not in self._strays:
+            to_delete = self._leftovers.pop(key, [])
+            if len(to_delete) > BATCH_SIZE:
+                self._leftovers[key] = to_delete[BATCH_SIZE:]
+            failed += [code for code in self._delete_addresses(to_delete[:BATCH_SIZE]) if code not in _REMOVED]
+            if key not in self._leftovers:
                 return None if not failed else f"address: {os.strerror(failed[0])}"
             yield
 
-    # --- what others do -----------------------------------------------------------------------------------
+    # --- changes by other programs ------------------------------------------------------------------------
 
-    def heard(self, address: rtnl.KernelAddress, gone: bool) -> None:
-        """The kernel says that an address came or went. :meth:`settle` looks closer if that is a surprise."""
+    def on_address_change(self, address: rtnl.KernelAddress, removed: bool) -> None:
+        """Handle the kernel's notification of an added or removed address. An unexpected change requires an audit."""
         owner = self.find_owner(address)
-        if owner is None or self._surprised:
+        if owner is None or self._needs_audit:
             return
-        known = address.spot in (unmanaged.spot for unmanaged in self.unmanaged)
-        wanted = owner[0] in self._up and self._spot(owner[1]) == address.spot
-        self._surprised = (known or wanted) if gone else not (wanted if ours(address) else known)
+        known = address.address_id in (unmanaged.address_id for unmanaged in self.unmanaged)
+        wanted = owner[0] in self._up and self._get_address_id(owner[1]) == address.address_id
+        self._needs_audit = (known or wanted) if removed else not (wanted if is_managed(address) else known)
 
-    def settle(self) -> None:
-        """After a batch of news."""
-        if self._surprised:
-            self.look()
+    def audit_if_needed(self) -> None:
+        """Audit the addresses if a kernel notification was unexpected. Call this after each batch of notifications."""
+        if self._needs_audit:
+            self.audit()
 
-    def look(self) -> None:
-        """Compare what is here with what should be: report what is missing, remove leftovers, remember the rest."""
+    def audit(self) -> None:
+        """Compare the kernel's addresses with the desired ones: report missing ones and remove leftovers.
+
+        Also update ``unmanaged``.
+        """
         try:
-            present = self._netlink.addresses()
+            present = self._netlink.list_addresses()
         except NetlinkError:
-            return  # asked again with the next news
-        self._surprised = False
-        wanted = [(key, place, self._spot(place)) for key, places in self._up.items() for place in places]
-        undecided = {spot for spots in self._strays.values() for spot in spots}
-        comparison = survey(present, {ip for ip, _device in self._owners}, wanted, undecided)
+            return  # repeated at the next notification
+        self._needs_audit = False
+        wanted = [
+            (key, placement, self._get_address_id(placement))
+            for key, placements in self._up.items()
+            for placement in placements
+        ]
+        undecided = {address_id for address_ids in self._leftovers.values() for address_id in address_ids}
+        comparison = audit_addresses(present, {ip for ip, _device in self._owners}, wanted, undecided)
         self.unmanaged = tuple(filter(self.find_owner, comparison.unmanaged))
         if comparison.leftover:
-            self._delete([address.spot for address in comparison.leftover])
+            self._delete_addresses([address.address_id for address in comparison.leftover])
             for address in comparison.leftover:
                 self._on_leftover(f"{address.ip}/{address.prefix}")
-        for key, place in comparison.missing:
-            self._on_lost(key, *self._why(place))
+        for key, placement in comparison.missing:
+            self._on_lost(key, *self._explain_loss(placement))
 
-    def _why(self, place: Place) -> tuple[str, str]:
-        device = self._devices.get(place.device)
-        if device is not None:  # ask: the news of an interface comes after the news of its addresses
-            device = rtnl.parse_device(self._netlink.device_body(device.index))
+    def _explain_loss(self, placement: Placement) -> tuple[str, str]:
+        """Return why a VIP has disappeared, and the name of the interface if that is the cause."""
+        device = self._devices.get(placement.device)
+        if device is not None:  # query it: the interface's notification comes after those of its addresses
+            device = rtnl.parse_device(self._netlink.query_device(device.index))
         if device is None:
-            return f"{place}: the interface is gone", place.device
-        if not device.carrier and ":" in place.ip:
-            return f"{place}: the kernel removes IPv6 addresses of an interface that is down", place.device
-        return f"{place}: another program removed it", ""
+            return f"{placement}: the interface is gone", placement.device
+        if not device.carrier and ":" in placement.ip:
+            return f"{placement}: the kernel removes IPv6 addresses of an interface that is down", placement.device
+        return f"{placement}: another program removed it", ""
 
-    # --- inside -------------------------------------------------------------------------------------------
+    # --- helpers ------------------------------------------------------------------------------------------
 
-    def _build(self) -> None:
-        self._places = {
-            key: tuple(place for place in places if place.name() not in self._avoided)
-            for key, places in self._configured.items()
+    def _build_requests(self) -> None:
+        self._placements = {
+            key: tuple(placement for placement in placements if placement.name() not in self._excluded)
+            for key, placements in self._configured.items()
         }
         self._requests = {
-            p: rtnl.new_address(self._devices[p.device].index, p.ip, p.prefix, p.broadcast, p.label)
-            for places in self._places.values()
-            for p in places
-            if p.device in self._devices
+            placement: rtnl.build_add_request(
+                self._devices[placement.device].index,
+                placement.ip,
+                placement.prefix,
+                placement.broadcast,
+                placement.label,
+            )
+            for placements in self._placements.values()
+            for placement in placements
+            if placement.device in self._devices
         }
 
-    def _is_delivered(self, place: Place) -> bool:
-        spot = self._spot(place)
-        return self._netlink.delivers(place.ip, spot[0] if spot and is_link_local(place.ip) else 0)
+    def _accepts_packets(self, placement: Placement) -> bool:
+        address_id = self._get_address_id(placement)
+        return self._netlink.is_local_address(
+            placement.ip, address_id[0] if address_id and is_link_local(placement.ip) else 0
+        )
 
-    def _free(self, key: str, places: Iterable[Place]) -> list[Place]:
-        """Those that no other group here has: a reload can move an address between groups."""
+    def _filter_unshared(self, key: str, placements: Iterable[Placement]) -> list[Placement]:
+        """Return the placements that no other group on this node uses. A reload can move an address between groups."""
 
-        def taken(place: Place) -> bool:
-            owner, its = self._owners.get(_identify(place.ip, place.device), (key, place))
-            return owner != key and owner in self._up and self._spot(its) == self._spot(place)
+        def is_shared(placement: Placement) -> bool:
+            owner, owner_placement = self._owners.get(_build_vip_key(placement.ip, placement.device), (key, placement))
+            return (
+                owner != key
+                and owner in self._up
+                and self._get_address_id(owner_placement) == self._get_address_id(placement)
+            )
 
-        return [place for place in places if not taken(place)]
+        return [placement for placement in placements if not is_shared(placement)]
 
-    def _spot(self, place: Place) -> rtnl.Spot | None:
-        device = self._devices.get(place.device)
-        return None if device is None else (device.index, place.ip, place.prefix)
+    def _get_address_id(self, placement: Placement) -> rtnl.AddressId | None:
+        device = self._devices.get(placement.device)
+        return None if device is None else (device.index, placement.ip, placement.prefix)
 
-    def _spots(self, places: Iterable[Place]) -> list[rtnl.Spot]:
-        return [spot for spot in map(self._spot, places) if spot is not None]
+    def _list_address_ids(self, placements: Iterable[Placement]) -> list[rtnl.AddressId]:
+        return [address_id for address_id in map(self._get_address_id, placements) if address_id is not None]
 
-    def _delete(self, spots: Sequence[rtnl.Spot]) -> list[int]:
-        """Whatever is asked for: what somebody else has added stays."""
-        foreign = {address.spot for address in self.unmanaged}
-        doomed = [spot for spot in dict.fromkeys(spots) if spot not in foreign]
-        if not doomed:
+    def _delete_addresses(self, address_ids: Sequence[rtnl.AddressId]) -> list[int]:
+        """Delete addresses, except those that another program has added. Return the errno of each deletion."""
+        foreign = {address.address_id for address in self.unmanaged}
+        to_delete = [address_id for address_id in dict.fromkeys(address_ids) if address_id not in foreign]
+        if not to_delete:
             return []
         try:
-            return delete(self._netlink, doomed)
+            return delete_addresses(self._netlink, to_delete)
         except NetlinkError as error:
-            return [error.errno or errno.EIO] * len(doomed)
+            return [error.errno or errno.EIO] * len(to_delete)
 
-    def _execute(self, requests: Sequence[bytes]) -> list[int]:
+    def _execute_requests(self, requests: Sequence[bytes]) -> list[int]:
         if not requests:
             return []
         try:

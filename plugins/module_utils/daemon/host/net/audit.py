@@ -1,9 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the kernel says, compared with what the daemon did: which addresses of groups are missing, and which are here
-although the daemon did not put them here, or has no use for them any more.
+"""Compares the kernel's addresses with the desired ones, to find missing, leftover and unmanaged VIPs.
 
-Pure functions. Only an address that the daemon has added may ever be deleted; :func:`ours` tells.
+These are pure functions. The daemon may delete only addresses that it has added, see :func:`is_managed`.
 """
 
 from __future__ import annotations
@@ -18,11 +17,11 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
     from collections.abc import Set as AbstractSet
 
-    from .placement import Place
+    from .placement import Placement
 
 
 def kernel_keeps_marks(release: str) -> bool:
-    """IFA_PROTO came with Linux 5.18."""
+    """Return whether this kernel release stores IFA_PROTO, the mark on our addresses (Linux 5.18 and later)."""
     try:
         major, minor = (int(part) for part in release.split(".")[:2])
     except ValueError:
@@ -33,68 +32,80 @@ def kernel_keeps_marks(release: str) -> bool:
 MARKS = kernel_keeps_marks(os.uname().release)
 
 
-def ours(address: rtnl.KernelAddress, marks: bool = MARKS) -> bool:
-    """Has this daemon, or an earlier run of it, added the address?
+def is_managed(address: rtnl.KernelAddress, marks: bool = MARKS) -> bool:
+    """Return whether this daemon, or an earlier run of it, has added the address.
 
-    An address that has got a lifetime since belongs to a DHCP client as well, and stays. Older kernels drop the mark;
-    there the flag tells that all our addresses carry: on IPv4 it has no meaning, and nobody else sets it."""
+    An address that has got a lifetime since then also belongs to a DHCP client, and must stay. Older kernels drop
+    our mark. There IFA_F_NODAD is used: it has no meaning on IPv4, so no other program sets it.
+    """
     if not address.flags & rtnl.IFA_F_PERMANENT:
         return False
     return address.protocol == rtnl.OUR_PROTOCOL if marks else bool(address.flags & rtnl.IFA_F_NODAD)
 
 
 @dataclass(frozen=True)
-class Survey:
-    """``missing``: (group, place) that should be here; ``leftover``: ours, and no group needs it here; ``unmanaged``:
-    an address of a group that somebody else has added."""
+class AddressAudit:
+    """The result of an audit.
 
-    missing: tuple[tuple[str, Place], ...]
+    ``missing``: (group, placement) that should be here. ``leftover``: added by the daemon and no longer needed.
+    ``unmanaged``: VIPs that another program has added.
+    """
+
+    missing: tuple[tuple[str, Placement], ...]
     leftover: tuple[rtnl.KernelAddress, ...]
     unmanaged: tuple[rtnl.KernelAddress, ...]
 
 
-def survey(
+def audit_addresses(
     present: Sequence[rtnl.KernelAddress],
     vips: AbstractSet[str],
-    wanted: Iterable[tuple[str, Place, rtnl.Spot | None]],
-    undecided: AbstractSet[rtnl.Spot],
-) -> Survey:
-    """``wanted``: what should be here, and where exactly (None: the interface is gone). ``undecided``: left by a crash,
-    the cluster has still to decide whether it stays."""
+    wanted: Iterable[tuple[str, Placement, rtnl.AddressId | None]],
+    undecided: AbstractSet[rtnl.AddressId],
+) -> AddressAudit:
+    """Find the missing, leftover and unmanaged VIPs on this machine.
+
+    ``wanted``: the VIPs that should be here; the id is None if the interface is gone. ``undecided``: addresses left
+    by a crash, which stay until the cluster has decided.
+    """
     wanted = tuple(wanted)
-    spots = {address.spot for address in present}
+    address_ids = {address.address_id for address in present}
     # an interface has an IPv6 address only once, whatever the prefix
-    spots |= {(address.index, address.ip, -1) for address in present if ":" in address.ip}
-    needed = {spot for _key, _place, spot in wanted} | undecided
-    return Survey(
-        missing=tuple((key, place) for key, place, spot in wanted if spot is None or not _there(spot, spots)),
+    address_ids |= {(address.index, address.ip, -1) for address in present if ":" in address.ip}
+    needed = {address_id for _key, _placement, address_id in wanted} | undecided
+    return AddressAudit(
+        missing=tuple(
+            (key, placement)
+            for key, placement, address_id in wanted
+            if address_id is None or not _is_present(address_id, address_ids)
+        ),
         leftover=tuple(
             address
             for address in present
-            if ours(address) and address.spot not in needed and (MARKS or address.ip in vips)
+            if is_managed(address) and address.address_id not in needed and (MARKS or address.ip in vips)
         ),
-        unmanaged=tuple(address for address in present if address.ip in vips and not ours(address)),
+        unmanaged=tuple(address for address in present if address.ip in vips and not is_managed(address)),
     )
 
 
-def is_own(
+def is_needed_by_machine(
     address: rtnl.KernelAddress,
     present: Iterable[rtnl.KernelAddress],
     vips: AbstractSet[str],
-    speaking: AbstractSet[tuple[int, bool]],
+    uplinks: AbstractSet[tuple[int, bool]],
 ) -> bool:
-    """Does the machine need this address of a group for itself?
+    """Return whether the machine needs this VIP as its own address.
 
-    It does if the interface has no other one of that family, and must have one: because the machine sends heartbeats or
-    packets for gateways through it. ``speaking``: such (interface, IPv6?)."""
-    six = ":" in address.ip
+    It does if the interface has no other address of that IP version, and carries heartbeats or a route to a gateway.
+    ``uplinks`` lists such interfaces as (index, is IPv6).
+    """
+    ipv6 = ":" in address.ip
     others = (
         item
         for item in present
-        if item.index == address.index and (":" in item.ip) is six and item.ip not in vips and item.ip[:4] != "fe80"
+        if item.index == address.index and (":" in item.ip) is ipv6 and item.ip not in vips and item.ip[:4] != "fe80"
     )
-    return (address.index, six) in speaking and not any(others)
+    return (address.index, ipv6) in uplinks and not any(others)
 
 
-def _there(spot: rtnl.Spot, spots: AbstractSet[rtnl.Spot]) -> bool:
-    return spot in spots or (spot[0], spot[1], -1) in spots
+def _is_present(address_id: rtnl.AddressId, address_ids: AbstractSet[rtnl.AddressId]) -> bool:
+    return address_id in address_ids or (address_id[0], address_id[1], -1) in address_ids

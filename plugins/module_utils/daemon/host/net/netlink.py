@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The rtnetlink sockets: one to ask and change, one that listens for changes.
+"""The rtnetlink sockets: one for queries and changes, and one for the kernel's notifications.
 
 Requests are answered by the kernel inside ``send``, so waiting for the acknowledgement does not block;
 many changes go in one write. Measured here: one address 45-110 microseconds.
@@ -31,7 +31,7 @@ class NetlinkError(OSError):
 
 
 class Netlink:
-    """Asks the kernel and changes addresses. Not thread-safe; one per daemon."""
+    """Queries the kernel and changes addresses. Not thread-safe; one per daemon."""
 
     def __init__(self) -> None:
         self._socket = socket.socket(socket.AF_NETLINK, socket.SOCK_RAW | socket.SOCK_CLOEXEC, socket.NETLINK_ROUTE)
@@ -46,106 +46,108 @@ class Netlink:
         self._socket.close()
 
     def execute(self, requests: Sequence[bytes]) -> list[int]:
-        """Carry out prebuilt requests in order; the errno of each (0 = done). Raises NetlinkError when deaf."""
+        """Execute requests in order and return the errno of each (0: done). Raises NetlinkError without an answer."""
         results: list[int] = []
         for start in range(0, len(requests), _BATCH):
-            results += self._batch(requests[start : start + _BATCH])
+            results += self._execute_batch(requests[start : start + _BATCH])
         return results
 
-    def _batch(self, requests: Sequence[bytes]) -> list[int]:
+    def _execute_batch(self, requests: Sequence[bytes]) -> list[int]:
         first = self._seq + 1
         self._seq += len(requests)
         data = b"".join(rtnl.with_seq(request, first + number) for number, request in enumerate(requests))
-        missing = dict.fromkeys(range(first, first + len(requests)), -1)
+        results = dict.fromkeys(range(first, first + len(requests)), -1)
         try:
             self._socket.send(data)
-            while any(value < 0 for value in missing.values()):
-                for kind, _flags, seq, body in rtnl.split(self._socket.recv(1 << 17)):
-                    if kind == rtnl.NLMSG_ERROR and seq in missing:
-                        missing[seq] = rtnl.error_number(body)
+            while any(value < 0 for value in results.values()):
+                for kind, _flags, seq, body in rtnl.split_messages(self._socket.recv(1 << 17)):
+                    if kind == rtnl.NLMSG_ERROR and seq in results:
+                        results[seq] = rtnl.parse_errno(body)
         except OSError as error:
             raise NetlinkError(error.errno or errno.EIO, f"rtnetlink: {error.strerror or error}") from error
-        return list(missing.values())
+        return list(results.values())
 
-    def _dump(self, kind: int, answer: int) -> list[bytes]:
+    def _dump_table(self, kind: int, reply_type: int) -> list[bytes]:
+        """Request a netlink dump of devices, addresses or routes, and return the message bodies."""
         bodies: list[bytes] = []
         for _attempt in range(5):  # the kernel marks a dump that a change interrupted: ask again
             self._seq += 1
             bodies = []
             interrupted = done = False
             try:
-                self._socket.send(rtnl.with_seq(rtnl.dump_request(kind), self._seq))
+                self._socket.send(rtnl.with_seq(rtnl.build_dump_request(kind), self._seq))
                 while not done:
-                    for got, flags, seq, body in rtnl.split(self._socket.recv(1 << 17)):
+                    for message_type, flags, seq, body in rtnl.split_messages(self._socket.recv(1 << 17)):
                         if seq != self._seq:
                             continue
                         interrupted |= bool(flags & rtnl.NLM_F_DUMP_INTR)
-                        if got == answer:
+                        if message_type == reply_type:
                             bodies.append(body)
-                        elif got == rtnl.NLMSG_ERROR:
-                            number = rtnl.error_number(body)
+                        elif message_type == rtnl.NLMSG_ERROR:
+                            number = rtnl.parse_errno(body)
                             raise NetlinkError(number, f"rtnetlink: {os.strerror(number)}")
-                        done |= got == rtnl.NLMSG_DONE
+                        done |= message_type == rtnl.NLMSG_DONE
             except OSError as error:
                 raise NetlinkError(error.errno or errno.EIO, f"rtnetlink: {error.strerror or error}") from error
             if not interrupted:
                 break
         return bodies
 
-    def _ask(self, request: bytes) -> tuple[int, bytes]:
-        """The type and body of the one answer to a question. Raises OSError when there is none."""
+    def _query(self, request: bytes) -> tuple[int, bytes]:
+        """Send a request and return the type and body of its reply. Raises OSError if there is none."""
         self._seq += 1
         self._socket.send(rtnl.with_seq(request, self._seq))
         while True:
-            for kind, _flags, seq, body in rtnl.split(self._socket.recv(1 << 16)):
+            for kind, _flags, seq, body in rtnl.split_messages(self._socket.recv(1 << 16)):
                 if seq == self._seq:
                     return kind, body
 
-    def delivers(self, ip: str, index: int = 0) -> bool:
-        """Does this machine take packets for ``ip`` by now? False also when the kernel cannot tell.
+    def is_local_address(self, ip: str, index: int = 0) -> bool:
+        """Return whether this machine accepts packets for ``ip`` now. False if the query fails.
 
-        ``index``: the interface, for a link-local address."""
+        ``index``: the interface, for a link-local address.
+        """
         try:
-            kind, body = self._ask(rtnl.route_request(ip, index))
+            kind, body = self._query(rtnl.build_route_request(ip, index))
         except OSError:
             return False
         return kind == rtnl.RTM_NEWROUTE and rtnl.is_local_route(body)
 
-    def interface_to(self, ip: str) -> int | None:
-        """The index of the interface through which packets for ``ip`` leave; None when there is none."""
+    def find_route_interface(self, ip: str) -> int | None:
+        """Return the index of the interface through which packets for ``ip`` leave; None when there is none."""
         try:
-            kind, body = self._ask(rtnl.route_request(ip))
+            kind, body = self._query(rtnl.build_route_request(ip))
         except OSError:
             return None
         route = rtnl.parse_route(body) if kind == rtnl.RTM_NEWROUTE else None
         return None if route is None else route.index
 
-    def device_body(self, index: int) -> bytes:
-        """The kernel's description of a device; empty when there is none, or the kernel cannot tell."""
+    def query_device(self, index: int) -> bytes:
+        """Return the kernel's description of a device. It is empty if the device is gone or the query fails."""
         try:
-            kind, body = self._ask(rtnl.device_request(index))
+            kind, body = self._query(rtnl.build_device_request(index))
         except OSError:
             return b""
         return body if kind == rtnl.RTM_NEWLINK else b""
 
-    def devices(self) -> dict[str, rtnl.Device]:
-        """All network devices by name."""
-        found = (rtnl.parse_device(body) for body in self._dump(rtnl.RTM_GETLINK, rtnl.RTM_NEWLINK))
-        return {device.name: device for device in found if device is not None}
+    def list_devices(self) -> dict[str, rtnl.Device]:
+        """Return all network devices by name."""
+        devices = (rtnl.parse_device(body) for body in self._dump_table(rtnl.RTM_GETLINK, rtnl.RTM_NEWLINK))
+        return {device.name: device for device in devices if device is not None}
 
-    def addresses(self) -> list[rtnl.KernelAddress]:
-        """All addresses of this network namespace."""
-        found = (rtnl.parse_address(body) for body in self._dump(rtnl.RTM_GETADDR, rtnl.RTM_NEWADDR))
-        return [address for address in found if address is not None]
+    def list_addresses(self) -> list[rtnl.KernelAddress]:
+        """Return all addresses of this network namespace."""
+        addresses = (rtnl.parse_address(body) for body in self._dump_table(rtnl.RTM_GETADDR, rtnl.RTM_NEWADDR))
+        return [address for address in addresses if address is not None]
 
-    def routes(self) -> list[rtnl.Route]:
-        """The unicast routes of the main table, both families."""
-        found = (rtnl.parse_route(body) for body in self._dump(rtnl.RTM_GETROUTE, rtnl.RTM_NEWROUTE))
-        return [route for route in found if route is not None]
+    def list_routes(self) -> list[rtnl.Route]:
+        """Return the unicast routes of the main table, both families."""
+        routes = (rtnl.parse_route(body) for body in self._dump_table(rtnl.RTM_GETROUTE, rtnl.RTM_NEWROUTE))
+        return [route for route in routes if route is not None]
 
 
 class Monitor:
-    """Tells of devices that change or vanish and of addresses that come and go."""
+    """Receives the kernel's notifications about devices and addresses."""
 
     def __init__(
         self,
@@ -153,8 +155,11 @@ class Monitor:
         on_address: Callable[[rtnl.KernelAddress, bool], None],
         on_overrun: Callable[[], None],
     ) -> None:
-        """``on_device(device, gone)``, ``on_address(address, gone)``; ``on_overrun``: notices were lost, look at
-        everything again."""
+        """Subscribe to the notifications.
+
+        The callbacks are ``on_device(device, removed)`` and ``on_address(address, removed)``. ``on_overrun()`` means
+        that notifications were lost, so the caller must read everything again.
+        """
         self._on_device, self._on_address, self._on_overrun = on_device, on_address, on_overrun
         flags = socket.SOCK_RAW | socket.SOCK_CLOEXEC | socket.SOCK_NONBLOCK
         self.socket = socket.socket(socket.AF_NETLINK, flags, socket.NETLINK_ROUTE)
@@ -165,8 +170,8 @@ class Monitor:
         """Close the socket."""
         self.socket.close()
 
-    def ready(self) -> None:
-        """Read all that is there and call back."""
+    def read_notifications(self) -> None:
+        """Read all pending notifications and run their callbacks."""
         while True:
             try:
                 data = self.socket.recv(1 << 16)
@@ -177,10 +182,10 @@ class Monitor:
                     self._on_overrun()
                     continue
                 raise
-            for kind, body in _relevant(data):
-                self._dispatch(kind, body)
+            for kind, body in _extract_notifications(data):
+                self._dispatch_notification(kind, body)
 
-    def _dispatch(self, kind: int, body: bytes) -> None:
+    def _dispatch_notification(self, kind: int, body: bytes) -> None:
         if kind in (rtnl.RTM_NEWADDR, rtnl.RTM_DELADDR):
             address = rtnl.parse_address(body)
             if address is not None:
@@ -192,9 +197,9 @@ class Monitor:
             self._on_device(device, kind == rtnl.RTM_DELLINK)
 
 
-def _relevant(data: bytes) -> list[tuple[int, bytes]]:
+def _extract_notifications(data: bytes) -> list[tuple[int, bytes]]:
     wanted = (rtnl.RTM_NEWLINK, rtnl.RTM_DELLINK, rtnl.RTM_NEWADDR, rtnl.RTM_DELADDR)
     try:
-        return [(kind, body) for kind, _flags, _seq, body in rtnl.split(data) if kind in wanted]
+        return [(kind, body) for kind, _flags, _seq, body in rtnl.split_messages(data) if kind in wanted]
     except struct.error:
         return []

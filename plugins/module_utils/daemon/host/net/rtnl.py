@@ -38,7 +38,7 @@ ARPHRD_ETHER = 1
 OUR_PROTOCOL = 0x48
 
 #: Interface index, address, prefix length.
-Spot = tuple[int, str, int]
+AddressId = tuple[int, str, int]
 
 _HEADER = struct.Struct("=IHHII")
 _IFADDR = struct.Struct("=BBBBI")
@@ -61,15 +61,18 @@ class KernelAddress:
     protocol: int = 0
 
     @property
-    def spot(self) -> Spot:
-        """What tells it from all others of the machine."""
+    def address_id(self) -> AddressId:
+        """The key that identifies the address on this machine."""
         return self.index, self.ip, self.prefix
 
 
 @dataclass(frozen=True)
 class Device:
-    """A network device. ``carrier`` is true when it is up and its lower layer says so too; ``hidden``: no neighbour can
-    find an address there, as on lo (direct routing wants VIPs on such devices)."""
+    """A network device.
+
+    ``carrier``: the device and its lower layer are up. ``hidden``: neighbours cannot find an address there, as on
+    lo. Direct routing puts VIPs on such devices.
+    """
 
     index: int
     name: str
@@ -89,31 +92,33 @@ class Route:
     metric: int = 0
 
 
-def family_of(ip: str) -> int:
-    """AF_INET or AF_INET6."""
+def get_family(ip: str) -> int:
+    """Return AF_INET or AF_INET6 for an address."""
     return socket.AF_INET6 if ":" in ip else socket.AF_INET
 
 
-def message(kind: int, flags: int, body: bytes, seq: int = 0) -> bytes:
-    """A complete netlink message, padded to four bytes."""
+def pack_message(kind: int, flags: int, body: bytes, seq: int = 0) -> bytes:
+    """Build a complete netlink message, padded to four bytes."""
     length = _HEADER.size + len(body)
     return _HEADER.pack(length, kind, flags, seq, 0) + body + bytes(-length % 4)
 
 
 def pack_attribute(kind: int, value: bytes) -> bytes:
-    """One attribute, padded to four bytes; ``value`` may be attributes again."""
+    """Pack one attribute, padded to four bytes; ``value`` may be attributes again."""
     length = _ATTR.size + len(value)
     return _ATTR.pack(length, kind) + value + bytes(-length % 4)
 
 
-def address_body(
-    index: int, ip: str, prefix: int, broadcast: str | None = None, label: str = "", *, ours: bool = True
+def build_address_body(
+    index: int, ip: str, prefix: int, broadcast: str | None = None, label: str = "", *, marked: bool = True
 ) -> bytes:
-    """Body of RTM_NEWADDR / RTM_DELADDR. IPv6 addresses skip duplicate detection, which would cost a second. On IPv4
-    the flag for that means nothing, but the kernel keeps it: it marks our addresses where OUR_PROTOCOL is dropped.
+    """Build the body of RTM_NEWADDR / RTM_DELADDR. IPv6 addresses skip duplicate detection, which would cost a
+    second. On IPv4 the flag for that means nothing, but the kernel keeps it: it marks our addresses where
+    OUR_PROTOCOL is dropped.
 
-    An IPv6 address is not preferred, so the machine's own connections do not come from it and survive a move."""
-    family = family_of(ip)
+    An IPv6 address is not preferred, so the machine's own connections do not come from it and survive a move.
+    """
+    family = get_family(ip)
     packed = socket.inet_pton(family, ip)
     flags = IFA_F_PERMANENT | IFA_F_NODAD
     body = _IFADDR.pack(family, prefix, flags & 0xFF, 0, index)
@@ -125,67 +130,67 @@ def address_body(
     if family == socket.AF_INET6:
         body += pack_attribute(IFA_CACHEINFO, _NEVER_PREFERRED)
     body += pack_attribute(IFA_FLAGS, struct.pack("=I", flags))
-    if ours:
+    if marked:
         body += bytes(pack_attribute(IFA_PROTO, bytes([OUR_PROTOCOL])))
     return body
 
 
-def new_address(index: int, ip: str, prefix: int, broadcast: str | None = None, label: str = "") -> bytes:
-    """RTM_NEWADDR that fails with EEXIST when the address is already there."""
+def build_add_request(index: int, ip: str, prefix: int, broadcast: str | None = None, label: str = "") -> bytes:
+    """Build an RTM_NEWADDR request. It fails with EEXIST if the address is already there."""
     flags = NLM_F_REQUEST | NLM_F_ACK | NLM_F_CREATE | NLM_F_EXCL
-    return message(RTM_NEWADDR, flags, address_body(index, ip, prefix, broadcast, label))
+    return pack_message(RTM_NEWADDR, flags, build_address_body(index, ip, prefix, broadcast, label))
 
 
-def delete_address(index: int, ip: str, prefix: int) -> bytes:
-    """RTM_DELADDR that fails with EADDRNOTAVAIL when the address is not there."""
-    return message(RTM_DELADDR, NLM_F_REQUEST | NLM_F_ACK, address_body(index, ip, prefix, ours=False))
+def build_delete_request(index: int, ip: str, prefix: int) -> bytes:
+    """Build an RTM_DELADDR request. It fails with EADDRNOTAVAIL if the address is not there."""
+    return pack_message(RTM_DELADDR, NLM_F_REQUEST | NLM_F_ACK, build_address_body(index, ip, prefix, marked=False))
 
 
-def dump_request(kind: int) -> bytes:
-    """A dump of all devices (RTM_GETLINK), addresses (RTM_GETADDR) or routes (RTM_GETROUTE)."""
+def build_dump_request(kind: int) -> bytes:
+    """Build the request for a dump of all devices (RTM_GETLINK), addresses (RTM_GETADDR) or routes (RTM_GETROUTE)."""
     body = {RTM_GETLINK: _IFINFO.pack(0, 0, 0, 0, 0), RTM_GETADDR: _IFADDR.pack(0, 0, 0, 0, 0)}.get(
         kind, _RTMSG.pack(0, 0, 0, 0, 0, 0, 0, 0, 0)
     )
-    return message(kind, NLM_F_REQUEST | NLM_F_DUMP, body)
+    return pack_message(kind, NLM_F_REQUEST | NLM_F_DUMP, body)
 
 
-def device_request(index: int) -> bytes:
-    """Asks for one device."""
-    return message(RTM_GETLINK, NLM_F_REQUEST, _IFINFO.pack(0, 0, index, 0, 0))
+def build_device_request(index: int) -> bytes:
+    """Build the request for the description of one device."""
+    return pack_message(RTM_GETLINK, NLM_F_REQUEST, _IFINFO.pack(0, 0, index, 0, 0))
 
 
-def change_device(index: int, changes: bytes) -> bytes:
-    """RTM_SETLINK with these attributes."""
-    return message(RTM_SETLINK, NLM_F_REQUEST | NLM_F_ACK, _IFINFO.pack(0, 0, index, 0, 0) + changes)
+def build_setlink_request(index: int, changes: bytes) -> bytes:
+    """Build an RTM_SETLINK request that changes these attributes of a device."""
+    return pack_message(RTM_SETLINK, NLM_F_REQUEST | NLM_F_ACK, _IFINFO.pack(0, 0, index, 0, 0) + changes)
 
 
-def device_attributes(body: bytes) -> dict[int, bytes]:
-    """The attributes of a device's description."""
+def read_device_attributes(body: bytes) -> dict[int, bytes]:
+    """Return the attributes of a device's description."""
     return read_attributes(body, _IFINFO.size)
 
 
-def route_request(ip: str, index: int = 0) -> bytes:
-    """Asks how this machine would route packets to an address. ``index``: the interface of a link-local address."""
-    family = family_of(ip)
+def build_route_request(ip: str, index: int = 0) -> bytes:
+    """Build the request for the route to an address. ``index``: the interface of a link-local address."""
+    family = get_family(ip)
     packed = socket.inet_pton(family, ip)
     body = _RTMSG.pack(family, len(packed) * 8, 0, 0, 0, 0, 0, 0, 0) + pack_attribute(RTA_DST, packed)
     if index:
         body += pack_attribute(RTA_OIF, struct.pack("=I", index))
-    return message(RTM_GETROUTE, NLM_F_REQUEST, body)
+    return pack_message(RTM_GETROUTE, NLM_F_REQUEST, body)
 
 
 def is_local_route(body: bytes) -> bool:
-    """Does the answer to ``route_request`` say that the packets are for this machine itself?"""
+    """Return whether the reply to a route request shows that the address is on this machine."""
     return len(body) >= _RTMSG.size and body[7] == RTN_LOCAL
 
 
 def with_seq(prebuilt: bytes, seq: int) -> bytes:
-    """The same message with another sequence number."""
+    """Return the same message with another sequence number."""
     return prebuilt[:8] + struct.pack("=I", seq) + prebuilt[12:]
 
 
-def split(data: bytes) -> Iterator[tuple[int, int, int, bytes]]:
-    """(type, flags, seq, body) of each message in one read; a truncated tail is dropped."""
+def split_messages(data: bytes) -> Iterator[tuple[int, int, int, bytes]]:
+    """Yield (type, flags, seq, body) of each message in one read; a truncated tail is dropped."""
     offset = 0
     while offset + _HEADER.size <= len(data):
         length, kind, flags, seq, _pid = _HEADER.unpack_from(data, offset)
@@ -195,25 +200,25 @@ def split(data: bytes) -> Iterator[tuple[int, int, int, bytes]]:
         offset += (length + 3) & ~3
 
 
-def error_number(body: bytes) -> int:
-    """The errno of an NLMSG_ERROR body; 0 is success."""
+def parse_errno(body: bytes) -> int:
+    """Return the errno of an NLMSG_ERROR body; 0 is success."""
     return -int(struct.unpack_from("=i", body)[0])
 
 
 def read_attributes(body: bytes, offset: int = 0) -> dict[int, bytes]:
-    """The attributes from ``offset`` on, by kind; what is cut off is left out."""
-    found: dict[int, bytes] = {}
+    """Return the attributes from ``offset`` on, by type. A truncated attribute is skipped."""
+    attributes: dict[int, bytes] = {}
     while offset + _ATTR.size <= len(body):
         length, kind = _ATTR.unpack_from(body, offset)
         if length < _ATTR.size or offset + length > len(body):
             break
-        found[kind & 0x3FFF] = body[offset + _ATTR.size : offset + length]
+        attributes[kind & 0x3FFF] = body[offset + _ATTR.size : offset + length]
         offset += (length + 3) & ~3
-    return found
+    return attributes
 
 
 def parse_address(body: bytes) -> KernelAddress | None:
-    """From the body of RTM_NEWADDR / RTM_DELADDR; None for other families or cut messages."""
+    """Parse the body of RTM_NEWADDR / RTM_DELADDR; None for other families or cut messages."""
     if len(body) < _IFADDR.size:
         return None
     family, prefix, flags, _scope, index = _IFADDR.unpack_from(body)
@@ -233,7 +238,7 @@ def parse_address(body: bytes) -> KernelAddress | None:
 
 
 def parse_device(body: bytes) -> Device | None:
-    """From the body of RTM_NEWLINK / RTM_DELLINK."""
+    """Parse the body of RTM_NEWLINK / RTM_DELLINK."""
     if len(body) < _IFINFO.size:
         return None
     _family, kind, index, flags, _change = _IFINFO.unpack_from(body)
@@ -249,7 +254,7 @@ def parse_device(body: bytes) -> Device | None:
 
 
 def parse_route(body: bytes) -> Route | None:
-    """From the body of RTM_NEWROUTE; None for anything but unicast routes of the main table with one device."""
+    """Parse the body of RTM_NEWROUTE; None for anything but unicast routes of the main table with one device."""
     if len(body) < _RTMSG.size:
         return None
     family, dst_len, _src, _tos, table, _proto, _scope, kind, _flags = _RTMSG.unpack_from(body)

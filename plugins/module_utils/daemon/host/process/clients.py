@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""``respawn`` clients: kept running while this node is active, as Linux-HA heartbeat 3.0.6 keeps them.
+"""Keeps ``respawn`` clients running while this node is active, as Linux-HA heartbeat 3.0.6 does.
 
-Started in file order in a session of their own; restarted at once when they end; after a life of less than 30 s
-with a pause of 1 s, and not at all after more than ten such lives in a row or after exit code 100. Stopped in
-reverse order, with SIGKILL for what does not heed SIGTERM in time.
+Clients start in file order, each in its own session. A client that exits is restarted at once, or after 1 s if it
+ran for less than 30 s. It is not restarted after more than ten short runs in a row, or after exit code 100. Clients
+stop in reverse order. One that ignores SIGTERM gets SIGKILL.
 
-When a ``failfast`` client dies after a longer life, the machine reboots at once. Not after a short one: a client that
-cannot start would make the machine reboot for ever.
+If a ``failfast`` client dies after a longer run, the machine reboots at once. After a short run it does not: a
+client that cannot start would cause a reboot loop.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Callable, Protocol
 
 from ...protocol.clock import SECOND
 from ...protocol.effects import Level
-from ..resources.agents import PATH, transient
+from .transient_units import PATH, wrap_in_transient_unit
 from .worker import Outcome, Runner, Task
 
 if TYPE_CHECKING:
@@ -27,15 +27,15 @@ if TYPE_CHECKING:
     from ...config.model import Respawn
     from ..loop import Loop, Timer
 
-NEVER_AGAIN = 100
-SHORT_LIFE_NS = 30 * SECOND
-SHORT_LIVES = 10
+EXIT_NO_RESPAWN = 100
+SHORT_RUN_NS = 30 * SECOND
+MAX_SHORT_RUNS = 10
 PAUSE_NS = 1 * SECOND
-STOP_PATIENCE_NS = 5 * SECOND
+STOP_TIMEOUT_NS = 5 * SECOND
 
 
 class KillingRunner(Runner, Protocol):
-    """What runs programs apart from the loop, and can signal them."""
+    """A runner that can also send signals to its programs."""
 
     def kill(self, number: int, signal_number: int = signal.SIGTERM) -> None:
         """Signal the task's process group."""
@@ -46,7 +46,7 @@ class _Client:
     definition: Respawn
     number: int | None = None  # of the running task
     started_ns: int = 0
-    short_lives: int = 0
+    short_runs: int = 0
     timer: Timer | None = None
     wanted: bool = True
 
@@ -59,17 +59,17 @@ class Clients:
         self._systemd = False
         self._clients: list[_Client] = []
         self._environment: tuple[tuple[str, str], ...] = ()
-        self._stopped: Callable[[], None] | None = None
+        self._on_all_stopped: Callable[[], None] | None = None
 
     def configure(
         self, definitions: Sequence[Respawn], environment: Mapping[str, str], *, systemd: bool = False
     ) -> None:
-        """Start what is new, stop what is gone, leave the rest alone. ``systemd``: it reboots the machine."""
+        """Start new clients and stop removed ones. ``systemd``: use systemd for a reboot."""
         self._systemd = systemd
         self._environment = tuple(sorted(environment.items()))
         for client in self._clients:
             if client.definition not in definitions:
-                self._end(client)
+                self._terminate(client)
         self._clients = [client for client in self._clients if client.wanted]
         for definition in definitions:
             if all(client.definition != definition for client in self._clients):
@@ -78,8 +78,8 @@ class Clients:
                 self._spawn(client)
 
     def stop(self, done: Callable[[], None]) -> None:
-        """Stop all, last started first; ``done`` when they are gone or were killed."""
-        self._stopped = done
+        """Stop all clients in reverse order, and call ``done`` when all have exited."""
+        self._on_all_stopped = done
         for client in self._clients:
             client.wanted = False
             if client.timer is not None:
@@ -90,19 +90,20 @@ class Clients:
         while self._clients and self._clients[-1].number is None:
             self._clients.pop()
         if self._clients:
-            self._end(self._clients[-1])
-        elif self._stopped is not None:
-            done, self._stopped = self._stopped, None
+            self._terminate(self._clients[-1])
+        elif self._on_all_stopped is not None:
+            done, self._on_all_stopped = self._on_all_stopped, None
             done()
 
-    def _end(self, client: _Client) -> None:
+    def _terminate(self, client: _Client) -> None:
+        """Send SIGTERM to a client, and SIGKILL if it still runs after ``STOP_TIMEOUT_NS``."""
         client.wanted = False
         if client.timer is not None:
             client.timer.cancel()
         number = client.number
         if number is not None:
             self._runner.kill(number, signal.SIGTERM)
-            due = self._loop.now() + STOP_PATIENCE_NS
+            due = self._loop.now() + STOP_TIMEOUT_NS
             client.timer = self._loop.call_at(due, lambda: self._runner.kill(number, signal.SIGKILL))
 
     def _spawn(self, client: _Client) -> None:
@@ -110,10 +111,10 @@ class Clients:
         client.started_ns = self._loop.now()
         argv = ("/bin/sh", "-c", f"exec {client.definition.command}")
         task = Task(argv, self._environment, timeout_s=0, user=client.definition.user)
-        client.number = self._runner.run(task, lambda outcome: self._ended(client, outcome))
+        client.number = self._runner.run(task, lambda outcome: self._on_client_exit(client, outcome))
         self._log(Level.INFO, "client-started", {"command": client.definition.command, "user": client.definition.user})
 
-    def _ended(self, client: _Client, outcome: Outcome) -> None:
+    def _on_client_exit(self, client: _Client, outcome: Outcome) -> None:
         client.number = None
         if client.timer is not None:
             client.timer.cancel()
@@ -121,23 +122,23 @@ class Clients:
         facts = {"command": client.definition.command, "detail": outcome.describe()}
         if not client.wanted:
             self._log(Level.INFO, "client-stopped", facts)
-            if self._stopped is not None:
+            if self._on_all_stopped is not None:
                 self._stop_next()
             return
-        if outcome.code == NEVER_AGAIN:
+        if outcome.code == EXIT_NO_RESPAWN:
             self._log(Level.NOTICE, "client-done", facts)
             return
-        short = self._loop.now() - client.started_ns < SHORT_LIFE_NS
-        if client.definition.vital and not short:
+        was_short_run = self._loop.now() - client.started_ns < SHORT_RUN_NS
+        if client.definition.vital and not was_short_run:
             self._log(Level.CRITICAL, "client-vital", facts)
             self.reboot(systemd=self._systemd)
             return
-        client.short_lives = client.short_lives + 1 if short else 0
-        if client.short_lives > SHORT_LIVES:
+        client.short_runs = client.short_runs + 1 if was_short_run else 0
+        if client.short_runs > MAX_SHORT_RUNS:
             self._log(Level.ERROR, "client-too-fast", facts)
             return
         self._log(Level.WARNING, "client-ended", facts)
-        if short:
+        if was_short_run:
             client.timer = self._loop.call_at(self._loop.now() + PAUSE_NS, lambda: self._spawn(client))
         else:
             self._spawn(client)
@@ -157,7 +158,7 @@ class Clients:
             self.reboot(systemd=systemd)
 
         if systemd:
-            argv = transient("heartbeat-reset.service", ("systemctl", "reboot", "--force", "--force"), ())
+            argv = wrap_in_transient_unit("heartbeat-reset.service", ("systemctl", "reboot", "--force", "--force"), ())
             self._runner.run(Task(argv, (("PATH", PATH),)), fall_back)
         else:
             self.reboot(systemd=False)

@@ -30,11 +30,11 @@ _PRIORITY = {
     Level.DEBUG: 7,
 }
 _PLAIN = re.compile(r"[^\s\"=\x00-\x1f]+\Z")
-_QUIET_NS = 10 * SECOND
+_THROTTLE_NS = 10 * SECOND
 
 
-def line(code: str, facts: Mapping[str, str], why: str) -> str:
-    """The text of a log line; values with blanks, quotes or control characters are quoted as in JSON."""
+def format_line(code: str, facts: Mapping[str, str], why: str) -> str:
+    """Return the text of a log line; values with blanks, quotes or control characters are quoted as in JSON."""
     parts = [f"event={code}"]
     for name, value in list(facts.items()) + ([("why", why)] if why else []):
         if (name, value) == ("peer", "?"):
@@ -49,19 +49,23 @@ class Log:
 
     def __init__(
         self,
-        target: Callable[[], socket.socket],
+        get_socket: Callable[[], socket.socket],
         clock: Callable[[], int],
-        sentence: Callable[[str, Mapping[str, str]], str],
+        describe: Callable[[str, Mapping[str, str]], str],
     ) -> None:
-        """``target()`` is the worker's log socket of the moment; ``sentence(code, facts)`` says why in words."""
-        self._target, self._clock, self._sentence = target, clock, sentence
+        """Store the callbacks.
+
+        ``get_socket()`` returns the worker's current log socket. ``describe(code, facts)`` returns an entry's
+        sentence.
+        """
+        self._get_socket, self._clock, self._describe = get_socket, clock, describe
         self._settings = Logging()
         self._pid = 0
-        self._quiet: dict[tuple[str, str], tuple[int, int]] = {}  # (code, subject) -> (silent until, suppressed)
+        self._throttled: dict[tuple[str, str], tuple[int, int]] = {}  # (code, subject) -> (silent until, suppressed)
         self.dropped = 0
-        self._unsaid = 0
+        self._unreported_drops = 0
         self._configured_for: socket.socket | None = None
-        #: told of every entry, with its sentence; must not wait
+        #: called for every entry, with its sentence; must not block
         self.listener: Callable[[Level, str, Mapping[str, str], str], None] | None = None
 
     def configure(self, settings: Logging, pid: int) -> None:
@@ -69,7 +73,7 @@ class Log:
         self._settings, self._pid = settings, pid
         self._configured_for = None
 
-    def louder(self, step: int) -> None:
+    def change_debug_level(self, step: int) -> None:
         """Change the debug level, as SIGUSR1 and SIGUSR2 do."""
         self._settings = replace(self._settings, debug=max(0, self._settings.debug + step))
 
@@ -78,32 +82,35 @@ class Log:
         if level is Level.DEBUG and not self._settings.debug:
             return
         facts = facts or {}
-        why = why or self._sentence(code, facts)
-        self._put(_PRIORITY[level], line(code, facts, why))
+        why = why or self._describe(code, facts)
+        self._send_line(_PRIORITY[level], format_line(code, facts, why))
         if self.listener is not None:
             self.listener(level, code, facts, why)
 
-    def seldom(self, level: Level, code: str, subject: str, facts: Mapping[str, str], why: str = "") -> None:
-        """Like ``emit``, but at most once per 10 s for each (code, subject); ``more`` counts what was left out."""
+    def emit_throttled(self, level: Level, code: str, subject: str, facts: Mapping[str, str], why: str = "") -> None:
+        """Write at most one line per 10 s for each (code, subject). The key ``more`` counts the suppressed lines."""
         now = self._clock()
-        until, suppressed = self._quiet.get((code, subject), (0, 0))
+        until, suppressed = self._throttled.get((code, subject), (0, 0))
         if now < until:
-            self._quiet[(code, subject)] = (until, suppressed + 1)
+            self._throttled[(code, subject)] = (until, suppressed + 1)
             return
-        self._quiet[(code, subject)] = (now + _QUIET_NS, 0)
-        more = {"more": str(suppressed)} if suppressed else {}
-        self.emit(level, code, {**facts, **more}, why)
+        self._throttled[(code, subject)] = (now + _THROTTLE_NS, 0)
+        extra_facts = {"more": str(suppressed)} if suppressed else {}
+        self.emit(level, code, {**facts, **extra_facts}, why)
 
-    def _put(self, priority: int, text: str) -> None:
-        target = self._target()
+    def _send_line(self, priority: int, text: str) -> None:
+        """Send a line to the worker process. Count it as dropped if that fails."""
+        target = self._get_socket()
         try:
             if self._configured_for is not target:
                 target.send(encode_configuration(self._settings, self._pid))
                 self._configured_for = target
-            if self._unsaid:
-                target.send(encode_line(4, f'event=log-dropped lines={self._unsaid} why="the log could not keep up"'))
-                self._unsaid = 0
+            if self._unreported_drops:
+                target.send(
+                    encode_line(4, f'event=log-dropped lines={self._unreported_drops} why="the log could not keep up"')
+                )
+                self._unreported_drops = 0
             target.send(encode_line(priority, text))
         except OSError:
             self.dropped += 1
-            self._unsaid += 1
+            self._unreported_drops += 1

@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where log lines end up: standard error (the journal), files, syslog. Runs in the worker process, in a thread.
+"""Writes log lines to standard error (the journal), files and syslog. Runs in a thread of the worker process.
 
-A target that fails is complained about once, counted, and tried again with every line: a full disk costs log
-lines, nothing else. Formats of the files follow Linux-HA heartbeat 3.0.6.
+A target that fails is reported once and is tried again with every line. So a full disk only loses log lines. The
+file formats follow Linux-HA heartbeat 3.0.6.
 """
 
 from __future__ import annotations
@@ -61,7 +61,7 @@ class LogWriter:
     """Distributes records to the configured targets."""
 
     def __init__(self, journal: bool | None = None) -> None:
-        """``journal``: standard error is the journal's stream (default: as systemd's environment says)."""
+        """Create the writer. ``journal``: standard error goes to the journal (default: if JOURNAL_STREAM is set)."""
         self._journal = "JOURNAL_STREAM" in os.environ if journal is None else journal
         self._prefix = self._journal or not os.isatty(2)
         self._settings = Logging()
@@ -71,7 +71,7 @@ class LogWriter:
         self._host = platform.node().split(".")[0]
 
     def configure(self, settings: Logging, pid: int) -> None:
-        """Other targets from now on."""
+        """Set the log files and the syslog facility."""
         self._settings, self._pid = settings, pid
         wanted = {path for path in (settings.logfile, settings.debugfile) if path}
         for path in set(self._files) - wanted:
@@ -80,26 +80,26 @@ class LogWriter:
             self._files[path] = _File(path)
 
     def write(self, priority: int, text: str) -> None:
-        """One line to all targets it belongs to; never raises."""
+        """Write one line to all its targets. Never raises."""
         settings = self._settings
-        in_syslog = settings.facility is not None and self._to_syslog(settings.facility, priority, text)
+        in_syslog = settings.facility is not None and self._write_to_syslog(settings.facility, priority, text)
         if not (in_syslog and self._journal):  # journald reads the syslog socket too: once is enough
-            self._to_stderr(priority, text)
+            self._write_to_stderr(priority, text)
         stamp = time.strftime("%b %d %H:%M:%S")
         line = f"{stamp} {self._host} heartbeat: [{self._pid}]: {_NAMES.get(priority, 'info')}: {text}\n"
         data = line.encode("utf-8", "replace")
         if settings.logfile and priority < _DEBUG:
-            self._to_file(settings.logfile, data)
+            self._write_to_file(settings.logfile, data)
         if settings.debugfile and settings.debugfile != settings.logfile:
-            self._to_file(settings.debugfile, data)
+            self._write_to_file(settings.debugfile, data)
 
-    def _to_stderr(self, priority: int, text: str) -> None:
+    def _write_to_stderr(self, priority: int, text: str) -> None:
         try:
             os.write(2, f"{f'<{priority}>' if self._prefix else ''}{text}\n".encode("utf-8", "replace"))
         except OSError:
-            pass  # nobody is listening; there is no better place to say so
+            pass  # there is no other place to report this
 
-    def _to_file(self, path: str, data: bytes) -> None:
+    def _write_to_file(self, path: str, data: bytes) -> None:
         target = self._files[path]
         try:
             target.write(data)
@@ -107,14 +107,16 @@ class LogWriter:
             target.close()
             target.lost += 1
             if target.lost == 1:
-                why = f"cannot write the log file ({error.strerror}); its lines are only here until that is mended"
-                self._to_stderr(3, f'event=log-write-failed file={path} why="{why}"')
+                why = f"cannot write the log file ({error.strerror}); its lines are only here until that is fixed"
+                self._write_to_stderr(3, f'event=log-write-failed file={path} why="{why}"')
             return
         if target.lost:
             lost, target.lost = target.lost, 0
-            self._to_stderr(5, f'event=log-write-works file={path} lost={lost} why="the log file can be written again"')
+            self._write_to_stderr(
+                5, f'event=log-write-works file={path} lost={lost} why="the log file can be written again"'
+            )
 
-    def _to_syslog(self, facility: str, priority: int, text: str) -> bool:
+    def _write_to_syslog(self, facility: str, priority: int, text: str) -> bool:
         if facility not in _FACILITIES:
             return False
         number = _FACILITIES.index(facility) * 8 + priority
@@ -132,23 +134,23 @@ class LogWriter:
 
 
 def encode_line(priority: int, text: str) -> bytes:
-    """A record that carries a line."""
+    """Encode a log line as a record for the worker."""
     return b"%d%s" % (priority, text.encode("utf-8", "replace")[: _MAX_RECORD - 1])
 
 
 def encode_configuration(settings: Logging, pid: int) -> bytes:
-    """A record that carries new targets."""
+    """Encode new log settings as a record for the worker."""
     return CONFIGURE + pickle.dumps((settings, pid))
 
 
 def serve_logs(source: socket.socket) -> threading.Thread:
-    """Write what arrives on a sequenced-packet socket until its other end closes, in a thread."""
-    thread = threading.Thread(target=_serve, args=(source, LogWriter()), name="log", daemon=True)
+    """Start a thread that writes the log records from a socket until its other end closes."""
+    thread = threading.Thread(target=_process_records, args=(source, LogWriter()), name="log", daemon=True)
     thread.start()
     return thread
 
 
-def _serve(source: socket.socket, writer: LogWriter) -> None:
+def _process_records(source: socket.socket, writer: LogWriter) -> None:
     while True:
         try:
             record = source.recv(_MAX_RECORD)

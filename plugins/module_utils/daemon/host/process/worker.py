@@ -1,12 +1,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The worker's side of the wall: a small process that does everything which may block.
+"""The worker: a small process that does everything that may block.
 
-It is forked at start, before sockets are opened and before real-time scheduling, so that a hung script, a dead
-disk, a slow resolver or a full log pipe can never hold up the heartbeat loop. It runs resource scripts and
-clients, each in a session of its own, loads configurations for a reload, and writes the logs (both in threads, so
-that neither a blocked log nor a name service that is down holds up the scripts of a takeover). It ends when the
-daemon's end of the channel closes.
+It is forked at the start, before sockets are opened and before real-time scheduling. So a hung script, a dead disk,
+a slow resolver or a full log pipe never delays the heartbeat loop. It runs resource scripts and clients, each in its
+own session. It loads configurations and writes logs in threads, so that neither delays the scripts of a takeover. It
+exits when the daemon closes the channel.
 """
 
 from __future__ import annotations
@@ -57,11 +56,11 @@ class Outcome:
 
     @property
     def ok(self) -> bool:
-        """Exit code 0."""
+        """Whether the exit code is 0."""
         return self.code == 0
 
     def describe(self) -> str:
-        """For a log line."""
+        """Return how the task ended, as text for a log line."""
         if self.error:
             return self.error
         if self.timed_out:
@@ -71,32 +70,32 @@ class Outcome:
 
 
 class Runner(Protocol):
-    """What runs programs apart from the loop."""
+    """Runs programs without blocking the loop."""
 
     def run(self, task: Task, done: Callable[[Outcome], None]) -> int:
         """Start a task and return its number; ``done`` is called when it has ended."""
 
 
-def frame(payload: Any) -> bytes:
-    """One object, ready for the stream between daemon and worker."""
+def encode_frame(payload: Any) -> bytes:
+    """Encode one object for the stream between daemon and worker."""
     data = pickle.dumps(payload)
     return _HEADER.pack(len(data)) + data
 
 
-def unframe(buffer: bytearray) -> list[Any]:
-    """Take all complete objects out of the buffer."""
-    found = []
+def extract_frames(buffer: bytearray) -> list[Any]:
+    """Remove all complete frames from the buffer and return their objects."""
+    objects = []
     while len(buffer) >= _HEADER.size:
         (length,) = _HEADER.unpack_from(buffer)
         if len(buffer) < _HEADER.size + length:
             break
-        found.append(pickle.loads(bytes(buffer[_HEADER.size : _HEADER.size + length])))
+        objects.append(pickle.loads(bytes(buffer[_HEADER.size : _HEADER.size + length])))
         del buffer[: _HEADER.size + length]
-    return found
+    return objects
 
 
 @dataclass
-class _Running:
+class _Job:
     number: int
     process: subprocess.Popen[bytes]
     task: Task
@@ -109,13 +108,13 @@ class Worker:
     """The worker process's main loop."""
 
     def __init__(self, channel: socket.socket, load: Callable[..., Any]) -> None:
-        """``load(*arguments)`` reads a configuration; its result is pickled back."""
+        """Create the worker. ``load(*arguments)`` reads a configuration; its result is sent to the daemon."""
         self._channel, self._load = channel, load
         self._selector = selectors.SelectSelector()
-        self._running: dict[int, _Running] = {}
+        self._running: dict[int, _Job] = {}
         self._loaded: queue.SimpleQueue[tuple[int, Any]] = queue.SimpleQueue()
         self._buffer = bytearray()
-        self._open = True
+        self._is_open = True
         self._wake_read, self._wake_write = os.pipe()
         os.set_blocking(self._wake_write, False)
         os.set_blocking(self._wake_read, False)
@@ -125,58 +124,60 @@ class Worker:
         signal.set_wakeup_fd(self._wake_write)
         signal.signal(signal.SIGCHLD, lambda _number, _frame: None)
         self._selector.register(self._channel, selectors.EVENT_READ, self._read_channel)
-        self._selector.register(self._wake_read, selectors.EVENT_READ, lambda: _discard(self._wake_read))
-        while self._open:
-            for key, _events in self._selector.select(self._patience()):
+        self._selector.register(self._wake_read, selectors.EVENT_READ, lambda: _drain_pipe(self._wake_read))
+        while self._is_open:
+            for key, _events in self._selector.select(self._compute_timeout()):
                 key.data()
-            self._reap()
+            self._reap_tasks()
             while not self._loaded.empty():
-                self._answer("loaded", *self._loaded.get())
+                self._send_reply("loaded", *self._loaded.get())
 
-    def _patience(self) -> float | None:
+    def _compute_timeout(self) -> float | None:
         deadlines = [job.deadline for job in self._running.values() if job.deadline is not None]
         return max(0.0, min(deadlines) - time.monotonic()) if deadlines else None
 
     def _read_channel(self) -> None:
         data = self._channel.recv(65536)
         if not data:
-            self._open = False
+            self._is_open = False
             return
         self._buffer += data
-        for request in unframe(self._buffer):
+        for request in extract_frames(self._buffer):
             kind, number, arguments = request
             if kind == "run":
-                self._start(number, arguments)
+                self._start_task(number, arguments)
             elif kind == "kill":
-                self._kill(number, arguments)
+                self._signal_task(number, arguments)
             elif kind == "save-memory":
                 save_memory(*arguments)
             elif kind == "save-services":
                 save_services(*arguments)
             elif kind == "load":
-                threading.Thread(target=self._load_apart, args=(number, arguments), name="load", daemon=True).start()
+                threading.Thread(
+                    target=self._load_in_thread, args=(number, arguments), name="load", daemon=True
+                ).start()
 
-    def _load_apart(self, number: int, arguments: tuple[Any, ...]) -> None:
-        self._loaded.put((number, _guarded(self._load, arguments)))
+    def _load_in_thread(self, number: int, arguments: tuple[Any, ...]) -> None:
+        self._loaded.put((number, _call_or_return_error(self._load, arguments)))
         try:
             os.write(self._wake_write, b"\0")
         except BlockingIOError:
             pass  # it is awake already
 
-    def _answer(self, kind: str, number: int, value: Any) -> None:
+    def _send_reply(self, kind: str, number: int, value: Any) -> None:
         try:
-            self._channel.sendall(frame((kind, number, value)))
+            self._channel.sendall(encode_frame((kind, number, value)))
         except OSError:
-            self._open = False
+            self._is_open = False
 
-    def _start(self, number: int, task: Task) -> None:
+    def _start_task(self, number: int, task: Task) -> None:
         identity: dict[str, Any] = {}
         stdin = subprocess.DEVNULL
         try:
             if task.stdin:
-                stdin = _as_file(task.stdin)
+                stdin = _create_memory_file(task.stdin)
             if task.user is not None:
-                identity = _identity(task.user)
+                identity = _look_up_user(task.user)
             process = subprocess.Popen(
                 task.argv,
                 stdin=stdin,
@@ -188,21 +189,21 @@ class Worker:
                 **identity,
             )
         except (OSError, ValueError, KeyError, subprocess.SubprocessError) as error:
-            self._answer("done", number, Outcome(None, error=f"cannot run {task.argv[0]}: {error}"))
+            self._send_reply("done", number, Outcome(None, error=f"cannot run {task.argv[0]}: {error}"))
             return
         finally:
             if stdin != subprocess.DEVNULL:
                 os.close(stdin)
         deadline = time.monotonic() + task.timeout_s if task.timeout_s else None
-        job = self._running[process.pid] = _Running(number, process, task, deadline)
+        job = self._running[process.pid] = _Job(number, process, task, deadline)
         if deadline is None:
-            self._answer("started", number, process.pid)
+            self._send_reply("started", number, process.pid)
         if process.stdout is not None:
             descriptor = process.stdout.fileno()
             os.set_blocking(descriptor, False)
-            self._selector.register(descriptor, selectors.EVENT_READ, lambda: self._collect(job, descriptor))
+            self._selector.register(descriptor, selectors.EVENT_READ, lambda: self._collect_output(job, descriptor))
 
-    def _collect(self, job: _Running, descriptor: int) -> None:
+    def _collect_output(self, job: _Job, descriptor: int) -> None:
         try:
             data = os.read(descriptor, 65536)
         except BlockingIOError:
@@ -213,45 +214,46 @@ class Worker:
             if job.process.stdout is not None:
                 job.process.stdout.close()
 
-    def _kill(self, number: int, signal_number: int) -> None:
+    def _signal_task(self, number: int, signal_number: int) -> None:
         for job in self._running.values():
             if job.number == number:
                 _kill_group(job.process.pid, signal_number)
 
-    def _reap(self) -> None:
+    def _reap_tasks(self) -> None:
+        """Kill the tasks that have timed out, and report those that have exited."""
         now = time.monotonic()
         for pid, job in list(self._running.items()):
             if job.deadline is not None and now >= job.deadline and not job.timed_out:
                 job.timed_out, job.deadline = True, None
                 _kill_group(pid, signal.SIGKILL)
                 if job.task.on_timeout:
-                    _forget(job.task)
+                    _run_timeout_command(job.task)
             if job.process.poll() is None:
                 continue
             if job.process.stdout is not None and not job.process.stdout.closed:
-                self._collect(job, job.process.stdout.fileno())
+                self._collect_output(job, job.process.stdout.fileno())
             del self._running[pid]
             code = None if job.timed_out else job.process.returncode
             text = job.output.decode("utf-8", "replace")
-            self._answer("done", job.number, Outcome(code, text, job.timed_out))
+            self._send_reply("done", job.number, Outcome(code, text, job.timed_out))
 
 
-def _guarded(load: Callable[..., Any], arguments: tuple[Any, ...]) -> Any:
+def _call_or_return_error(load: Callable[..., Any], arguments: tuple[Any, ...]) -> Any:
     try:
         return load(*arguments)
-    except Exception as error:  # the daemon must live on whatever a file contains
+    except Exception as error:  # no file content may crash the daemon
         return error
 
 
-def _as_file(content: bytes) -> int:
-    """A descriptor to read this from; unlike a pipe, it never makes the writer wait for the reader."""
+def _create_memory_file(content: bytes) -> int:
+    """Return the descriptor of a memory file with this content. Unlike a pipe, it never blocks the writer."""
     descriptor = os.memfd_create("stdin")
     os.write(descriptor, content)
     os.lseek(descriptor, 0, os.SEEK_SET)
     return descriptor
 
 
-def _identity(user: str) -> dict[str, Any]:
+def _look_up_user(user: str) -> dict[str, Any]:
     import pwd  # noqa: PLC0415 - only clients need it
 
     entry = pwd.getpwnam(user)
@@ -266,7 +268,7 @@ def _kill_group(pid: int, signal_number: int) -> None:
         pass  # ended in this very moment
 
 
-def _forget(task: Task) -> None:
+def _run_timeout_command(task: Task) -> None:
     try:
         subprocess.Popen(
             task.on_timeout,
@@ -280,7 +282,7 @@ def _forget(task: Task) -> None:
         pass  # nothing more can be done about a unit that hangs
 
 
-def _discard(descriptor: int) -> None:
+def _drain_pipe(descriptor: int) -> None:
     try:
         os.read(descriptor, 4096)
     except BlockingIOError:

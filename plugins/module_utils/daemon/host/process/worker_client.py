@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The daemon's side of the wall: starts the worker process and talks to it without ever waiting.
+"""Starts the worker process and exchanges requests and replies with it, without blocking.
 
 See ``worker.py`` for what the worker does and why it exists.
 """
@@ -16,10 +16,10 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Callable
 
 from .logwriter import serve_logs
-from .worker import Outcome, Task, Worker, frame, unframe
+from .worker import Outcome, Task, Worker, encode_frame, extract_frames
 
 if TYPE_CHECKING:
-    from ...protocol.memory import Memory
+    from ...protocol.persistent_state import PersistentState
     from ..loop import Loop
     from ..state import SavedServices
 
@@ -35,57 +35,59 @@ class _Pending:
 
 
 class WorkerClient:
-    """One worker process. Should it die, a new one is started and its open tasks are reported as failed; clients that
-    it has left behind are ended."""
+    """Manages one worker process.
+
+    If it dies, a new one is started. Its open tasks are reported as failed, and its respawn clients are terminated.
+    """
 
     def __init__(self, load: Callable[..., Any]) -> None:
-        """Forks at once; call before sockets are opened and before real-time scheduling."""
+        """Fork the worker. Call this before sockets are opened and before real-time scheduling."""
         self._load = load
         self._loop: Loop | None = None
         self._number = 0
         self._pending: dict[int, _Pending] = {}
         self._buffer = bytearray()
-        self._out = bytearray()
+        self._send_buffer = bytearray()
         self.pid = 0
         self.restarts = 0
-        #: told after it was replaced, before its open tasks are reported
+        #: called after the worker was replaced, before its open tasks are reported
         self.on_death: Callable[[], None] = lambda: None
         self.log_socket: socket.socket
         self._channel: socket.socket
         self._fork()
 
     def attach(self, loop: Loop) -> None:
-        """Serve answers from this loop from now on."""
+        """Register with the loop that will receive the worker's replies."""
         self._loop = loop
-        loop.add_reader(self._channel, self._ready)
+        loop.add_reader(self._channel, self._on_channel_ready)
 
     def run(self, task: Task, done: Callable[[Outcome], None]) -> int:
         """Start a task; ``done(outcome)`` follows from the loop. Returns its number."""
-        return self._request("run", task, _Pending(task, done))
+        return self._send_request("run", task, _Pending(task, done))
 
     def kill(self, number: int, signal_number: int = signal.SIGTERM) -> None:
         """Signal a running task's whole process group; its outcome still follows."""
-        self._write(frame(("kill", number, signal_number)))
+        self._write(encode_frame(("kill", number, signal_number)))
 
     def load(self, arguments: tuple[Any, ...], done: Callable[[Any], None]) -> None:
-        """Load a configuration apart; ``done`` gets the result, or the exception that the loader raised."""
-        self._request("load", arguments, _Pending(None, done))
+        """Load a configuration in the worker; ``done`` gets the result, or the exception that the loader raised."""
+        self._send_request("load", arguments, _Pending(None, done))
 
-    def save_memory(self, directory: str, memory: Memory) -> None:
-        """Save what the next daemon has to know."""
-        self._write(frame(("save-memory", 0, (directory, memory))))
+    def save_memory(self, directory: str, memory: PersistentState) -> None:
+        """Let the worker save the state for the next daemon."""
+        self._write(encode_frame(("save-memory", 0, (directory, memory))))
 
     def save_services(self, directory: str, services: SavedServices) -> None:
         """Save which services the daemon has started, before any task that is asked for later runs."""
-        self._write(frame(("save-services", 0, (directory, services))))
+        self._write(encode_frame(("save-services", 0, (directory, services))))
 
-    def close(self, patience_s: float = 1.0) -> None:
-        """Let the worker write the last log lines, then end; bounded, so that a blocked log cannot hold up an exit."""
+    def close(self, timeout_s: float = 1.0) -> None:
+        """Stop the worker after it has written the last log lines. Kill it if that takes longer than ``timeout_s``."""
         if self._loop is not None:
             self._loop.remove(self._channel)
         self.log_socket.close()
         self._channel.close()
-        deadline = time.monotonic() + patience_s
+        deadline = time.monotonic() + timeout_s
         while time.monotonic() < deadline:
             try:
                 if os.waitpid(self.pid, os.WNOHANG)[0] == self.pid:
@@ -96,26 +98,26 @@ class WorkerClient:
         os.kill(self.pid, signal.SIGKILL)
 
     def _fork(self) -> None:
-        ours, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_STREAM)
-        log_ours, log_theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
-        log_ours.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, _LOG_BUFFER)
+        daemon_end, worker_end = socket.socketpair(socket.AF_UNIX, socket.SOCK_STREAM)
+        log_daemon_end, log_worker_end = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
+        log_daemon_end.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, _LOG_BUFFER)
         sys.stdout.flush()
         sys.stderr.flush()
-        before = signal.pthread_sigmask(signal.SIG_BLOCK, _SIGNALS)  # until the worker has handlers of its own
+        old_mask = signal.pthread_sigmask(signal.SIG_BLOCK, _SIGNALS)  # until the worker has handlers of its own
         pid = os.fork()
         if pid == 0:
-            self._be_worker(theirs, log_theirs)
-        signal.pthread_sigmask(signal.SIG_SETMASK, before)
-        theirs.close()
-        log_theirs.close()
-        ours.setblocking(False)
-        log_ours.setblocking(False)
-        self.pid, self._channel, self.log_socket = pid, ours, log_ours
+            self._run_worker(worker_end, log_worker_end)
+        signal.pthread_sigmask(signal.SIG_SETMASK, old_mask)
+        worker_end.close()
+        log_worker_end.close()
+        daemon_end.setblocking(False)
+        log_daemon_end.setblocking(False)
+        self.pid, self._channel, self.log_socket = pid, daemon_end, log_daemon_end
 
-    def _be_worker(self, channel: socket.socket, log_channel: socket.socket) -> None:
+    def _run_worker(self, channel: socket.socket, log_channel: socket.socket) -> None:
         code = 1
         try:
-            # The daemon's end of the channel decides when to go. Handlers, not SIG_IGN: programs inherit the latter.
+            # The worker exits only when the channel closes. SIG_IGN is not used, because programs would inherit it.
             for number in _SIGNALS:
                 signal.signal(number, lambda _number, _frame: None)
             signal.pthread_sigmask(signal.SIG_UNBLOCK, _SIGNALS)  # programs inherit this, too
@@ -133,29 +135,29 @@ class WorkerClient:
         finally:
             os._exit(code)
 
-    def _request(self, kind: str, argument: Any, pending: _Pending) -> int:
+    def _send_request(self, kind: str, argument: Any, pending: _Pending) -> int:
         self._number += 1
         self._pending[self._number] = pending
-        self._write(frame((kind, self._number, argument)))
+        self._write(encode_frame((kind, self._number, argument)))
         return self._number
 
     def _write(self, data: bytes) -> None:
-        self._out += data
+        self._send_buffer += data
         self._flush()
 
     def _flush(self) -> None:
         try:
-            while self._out:
-                del self._out[: self._channel.send(self._out)]
+            while self._send_buffer:
+                del self._send_buffer[: self._channel.send(self._send_buffer)]
         except BlockingIOError:
             pass
         except OSError:
-            self._out.clear()  # the worker is gone; _ready sees the end of its channel
+            self._send_buffer.clear()  # the worker is gone; _on_channel_ready sees the end of its channel
         if self._loop is not None:
-            self._loop.watch(self._channel, self._ready, read=True, write=bool(self._out))
+            self._loop.watch(self._channel, self._on_channel_ready, read=True, write=bool(self._send_buffer))
 
-    def _ready(self) -> None:
-        if self._out:
+    def _on_channel_ready(self) -> None:
+        if self._send_buffer:
             self._flush()
         try:
             data = self._channel.recv(1 << 18)
@@ -164,10 +166,10 @@ class WorkerClient:
         except OSError:
             data = b""
         if not data:
-            self._died()
+            self._restart_worker()
             return
         self._buffer += data
-        for kind, number, value in unframe(self._buffer):
+        for kind, number, value in extract_frames(self._buffer):
             if kind == "started":
                 self._pending[number].pid = value
                 continue
@@ -175,7 +177,7 @@ class WorkerClient:
             if pending is not None:
                 pending.done(value)
 
-    def _died(self) -> None:
+    def _restart_worker(self) -> None:
         if self._loop is not None:
             self._loop.remove(self._channel)
         self._channel.close()
@@ -186,21 +188,21 @@ class WorkerClient:
             pass
         self.restarts += 1
         self._buffer.clear()
-        self._out.clear()
+        self._send_buffer.clear()
         lost, self._pending = list(self._pending.values()), {}
         for pending in lost:  # scripts end by themselves; a client would run beside its successor
             if pending.pid:
-                _end_group(pending.pid)
+                _terminate_process_group(pending.pid)
         self._fork()
         if self._loop is not None:
-            self._loop.add_reader(self._channel, self._ready)
+            self._loop.add_reader(self._channel, self._on_channel_ready)
         self.on_death()
         for pending in lost:
-            gone = "the worker process died"
-            pending.done(Outcome(None, error=gone) if pending.task else RuntimeError(gone))
+            message = "the worker process died"
+            pending.done(Outcome(None, error=message) if pending.task else RuntimeError(message))
 
 
-def _end_group(pid: int) -> None:
+def _terminate_process_group(pid: int) -> None:
     try:
         os.killpg(pid, signal.SIGTERM)
     except (ProcessLookupError, PermissionError):

@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Resource scripts: where a service's script is found, how it is called, and what its answer means.
+"""Resource agents: finds a service's script, builds its calls, and interprets their results.
 
-The reading of ``status`` follows Linux-HA heartbeat 3.0.6; OCF agents follow the OCF resource agent API 1.0/1.1;
-where a name is looked for is the settings' rule, so that a check and the daemon agree.
+``status`` is interpreted as in Linux-HA heartbeat 3.0.6. OCF agents follow the OCF resource agent API 1.0/1.1. The
+search for a name is in ``config.resolve``, so that ``hbctl check`` and the daemon agree.
 """
 
 from __future__ import annotations
@@ -16,6 +16,7 @@ import shutil
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from ..process.transient_units import OCF_ROOT, PATH, build_kill_command, wrap_in_transient_unit
 from ..process.worker import Outcome, Task
 
 if TYPE_CHECKING:
@@ -30,20 +31,15 @@ from ...config.this_machine import ThisMachine
 TIMEOUT_S = {"status": 20.0, "start": 60.0, "stop": 60.0}
 #: Filesystem may run fsck before it mounts, and an fsck that is killed can damage the disk.
 FSCK_S = 3600.0
-OCF_ROOT = "/usr/lib/ocf"
-PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-#: Without this, systemd starts no transient unit while the machine shuts down.
-ALSO_AT_SHUTDOWN = "--property=DefaultDependencies=no"
-_NO_JOURNAL = ("--property=LogLevelMax=err",)
-#: how systemd-run and systemctl begin when they have not reached the script or unit
-_NOT_ASKED = ("Failed to start transient", "Failed to connect to bus", "Failed to connect to system scope bus")
+#: The output of systemd-run and systemctl begins like this if they did not reach the script or unit.
+_LAUNCH_ERRORS = ("Failed to start transient", "Failed to connect to bus", "Failed to connect to system scope bus")
 
 
 class Status(enum.Enum):
     """What a status call says about a service."""
 
     RUNNING = "running"
-    ASSUMED = "assumed"  # exit code 0 without a word: it runs by LSB, but the script may know no status at all
+    ASSUMED = "assumed"  # exit code 0 without a keyword: running by LSB, but the script may not support status
     CHANGING = "changing"  # systemd is starting or stopping it
     FAILED = "failed"  # it does not work, and parts of it may be left
     LEFTOVER = "leftover"  # systemd has given up stopping it, and its processes still run
@@ -76,7 +72,7 @@ class Agent:
     triggers: tuple[str, ...] = ()
 
     def is_unit(self) -> bool:
-        """Does systemd run it?"""
+        """Return whether the service is a systemd unit."""
         return self.kind is Kind.SYSTEMD
 
 
@@ -85,8 +81,8 @@ class AgentNotFoundError(LookupError):
 
 
 @dataclass(frozen=True)
-class Toolbox:
-    """Where services are looked for, and how they are called. ``systemd``: is it running here?"""
+class AgentPaths:
+    """Where agents are searched, and the settings for calling them. ``systemd``: whether it runs on this machine."""
 
     machine: Machine
     config_directory: str = "/etc/ha.d"
@@ -98,32 +94,35 @@ class Toolbox:
     lock_directory: str = ""
 
     @classmethod
-    def of_this_machine(cls, config_directory: str, environment: Mapping[str, str], timeout_ms: int = 0) -> Toolbox:
-        """The usual places, and whether systemd runs (sd_booted(3))."""
+    def for_this_machine(cls, config_directory: str, environment: Mapping[str, str], timeout_ms: int = 0) -> AgentPaths:
+        """Create the paths for this machine, and detect systemd (sd_booted(3))."""
         booted = os.path.isdir("/run/systemd/system")
         return cls(
             ThisMachine(config_directory), config_directory, booted, tuple(sorted(environment.items())), timeout_ms
         )
 
-    def find(self, service: Service) -> Agent:
-        """The agent of a service; raises AgentNotFoundError. A few stat calls, only when a service is to be run."""
+    def find_agent(self, service: Service) -> Agent:
+        """Return the agent of a service; raises AgentNotFoundError. A few stat calls, only when a service is to be
+        run.
+        """
         resolution = resolve_service(service.name, self.machine, self.config_directory, service.arguments)
         if resolution is None:
-            raise AgentNotFoundError(f"'{service.name}' is no service of this machine")
+            raise AgentNotFoundError(f"no script or systemd unit '{service.name}' on this machine")
         return Agent(service, resolution.kind, resolution.target, resolution.launcher)
 
-    def task(self, agent: Agent, action: str, number: int, *, monitor: bool = False) -> Task:
-        """The call for start, stop or status. ``number`` makes the transient unit's name unique.
+    def build_task(self, agent: Agent, action: str, number: int, *, monitor: bool = False) -> Task:
+        """Build the call for start, stop or status. ``number`` makes the transient unit's name unique.
 
-        ``monitor``: the call is repeated at each interval, so it waits for no other call and is not logged."""
+        ``monitor``: the call is repeated at each interval, so it waits for no other call and is not logged.
+        """
         environment = {"PATH": PATH, "LC_ALL": "C", "OCF_ROOT": OCF_ROOT, **dict(self.environment)}
-        timeout_s = self._timeout(agent, action)
+        timeout_s = self._get_timeout(agent, action)
         if agent.kind is Kind.SYSTEMD:
             verb = ("show", f"--property={_UNIT_PROPERTIES}") if action == "status" else (action, *agent.triggers)
             argv: tuple[str, ...] = ("systemctl", *verb, agent.path)
             return Task(argv, tuple(sorted(environment.items())), timeout_s)
         if agent.kind is Kind.OCF:
-            environment.update(_ocf_environment(agent))
+            environment.update(_build_ocf_environment(agent))
             argv = (agent.path, "monitor" if action == "status" else action)
         else:
             argv = (*(() if action == "status" else agent.launcher), agent.path, *agent.service.arguments, action)
@@ -132,12 +131,16 @@ class Toolbox:
         if not self.systemd:
             return Task(argv, env, timeout_s)
         unit = f"heartbeat-agent-{os.getpid()}-{number}.service"
-        return Task(transient(unit, argv, env, quiet=monitor), env, timeout_s, on_timeout=kill_unit(unit))
+        return Task(
+            wrap_in_transient_unit(unit, argv, env, quiet=monitor), env, timeout_s, on_timeout=build_kill_command(unit)
+        )
 
     def _build_lock_command(self, agent: Agent, timeout_s: float) -> tuple[str, ...]:
-        """A script outlives a daemon that crashes. With this lock, the next daemon's call waits for its end.
+        """Return the command prefix that runs a script under a lock and a time limit; empty if no lock can be used.
 
-        So the script needs a time limit of its own: if it hangs, no daemon is left to kill it."""
+        A script outlives a daemon that crashes. The lock makes the next daemon's call wait for it. The time limit is
+        needed because no daemon is left to kill the script if it hangs.
+        """
         flock = shutil.which("flock", path=PATH) if self.lock_directory else None
         # An init script looks at its parent process to decide whether it passes the call on to systemd.
         if flock is None or (self.systemd and agent.kind is Kind.INIT_D):
@@ -152,16 +155,16 @@ class Toolbox:
         limit = (timeout, "--signal=KILL", f"{timeout_s + 1:.0f}") if timeout else ()
         return (*limit, flock, "--close", path)
 
-    def _timeout(self, agent: Agent, action: str) -> float:
+    def _get_timeout(self, agent: Agent, action: str) -> float:
         if self.timeout_ms and action != "status":
             return self.timeout_ms / 1000
         return FSCK_S if (os.path.basename(agent.path), action) == ("Filesystem", "start") else TIMEOUT_S[action]
 
 
 def read_status(agent: Agent, outcome: Outcome) -> Status:
-    """What the answer to a status call means.
+    """Interpret the result of a status call.
 
-    Scripts are read by their words, as Linux-HA does: "not running" is no; running, Running or OK is yes.
+    The output of a script is read as in Linux-HA: "not running" means stopped; running, Running or OK mean running.
     """
     if outcome.code is None or not was_called(outcome):
         return Status.UNKNOWN
@@ -183,13 +186,16 @@ def read_status(agent: Agent, outcome: Outcome) -> Status:
 
 
 def read_triggers(outcome: Outcome) -> tuple[str, ...]:
-    """The socket, path and timer units in the answer to a unit's status call."""
+    """Return the socket, path and timer units in the answer to a unit's status call."""
     units = (unit for line in _TRIGGERS_LINE.findall(outcome.output) for unit in line.split())
     return tuple(unit for unit in units if unit.endswith((".socket", ".path", ".timer")))
 
 
 def _read_unit_status(unit: Mapping[str, str]) -> Status:
-    """``systemctl stop`` also succeeds when the stop has timed out, and the unit may not kill (systemd.kill(5))."""
+    """Return the status of a systemd unit from its properties.
+
+    A failed unit may still have processes: its stop has timed out, or it may not kill them (systemd.kill(5)).
+    """
     has_processes = bool(unit.get("ControlGroup")) and unit.get("TasksCurrent") != "0"
     may_survive = unit.get("Result") == "timeout" or unit.get("SendSIGKILL") == "no" or unit.get("KillMode") == "none"
     if unit.get("ActiveState") == "failed" and has_processes and may_survive:
@@ -198,53 +204,42 @@ def _read_unit_status(unit: Mapping[str, str]) -> Status:
 
 
 def was_called(outcome: Outcome) -> bool:
-    """Did the call reach the script or the unit?"""
-    return not outcome.output.startswith(_NOT_ASKED) and not outcome.error.startswith("cannot run")
+    """Return whether the call reached the script or the unit."""
+    return not outcome.output.startswith(_LAUNCH_ERRORS) and not outcome.error.startswith("cannot run")
 
 
-def script_environment(
+def build_script_environment(
     parameters: Mapping[str, str], extra: Sequence[tuple[str, str]], node: str, directory: str
 ) -> dict[str, str]:
-    """``HA_<directive>`` for every parameter, ``env`` lines, and what the scripts' shell functions expect."""
-    found = {f"HA_{name}": value for name, value in parameters.items()}
-    found.update({f"HA_{name}": value for name, value in extra})
-    found.update(HA_CURHOST=node, HA_DIR=directory, HA_FUNCS=os.path.join(directory, "shellfuncs"))
-    found.update(
+    """Build the environment of scripts: ``HA_<directive>``, the ``env`` lines, and the variables for shellfuncs."""
+    variables = {f"HA_{name}": value for name, value in parameters.items()}
+    variables.update({f"HA_{name}": value for name, value in extra})
+    variables.update(HA_CURHOST=node, HA_DIR=directory, HA_FUNCS=os.path.join(directory, "shellfuncs"))
+    variables.update(
         HA_DATEFMT="%Y/%m/%d_%T ", HA_NICEFAILBACK="yes" if parameters.get("auto_failback") != "legacy" else "no"
     )
-    found["HA_LOGFILE"] = parameters.get("logfile", "")
-    found["HA_DEBUGLOG"] = parameters.get("debugfile", "")
-    found["HA_LOGFACILITY"] = parameters.get("logfacility", "none")
-    return {name: value for name, value in found.items() if "\0" not in name + value}
+    variables["HA_LOGFILE"] = parameters.get("logfile", "")
+    variables["HA_DEBUGLOG"] = parameters.get("debugfile", "")
+    variables["HA_LOGFACILITY"] = parameters.get("logfacility", "none")
+    return {name: value for name, value in variables.items() if "\0" not in name + value}
 
 
-def _ocf_environment(agent: Agent) -> dict[str, str]:
+def _build_ocf_environment(agent: Agent) -> dict[str, str]:
     name, arguments = agent.service.name, agent.service.arguments
     provider, kind = agent.path.split("/")[-2:]
     if name in classic_scripts.SCRIPTS:
-        instance, given = classic_scripts.instance(name, arguments), classic_scripts.parameters(name, arguments)
+        instance, parameters = (
+            classic_scripts.build_instance_name(name, arguments),
+            classic_scripts.build_ocf_parameters(name, arguments),
+        )
     else:
         instance = "".join(c if c.isalnum() else "_" for c in agent.service.text or kind)
-        given = dict(argument.split("=", 1) for argument in arguments if "=" in argument)
+        parameters = dict(argument.split("=", 1) for argument in arguments if "=" in argument)
     return {
         "OCF_RA_VERSION_MAJOR": "1",
         "OCF_RA_VERSION_MINOR": "0",
         "OCF_RESOURCE_PROVIDER": provider,
         "OCF_RESOURCE_TYPE": kind,
         "OCF_RESOURCE_INSTANCE": instance,
-        **{f"OCF_RESKEY_{key}": value for key, value in given.items()},
+        **{f"OCF_RESKEY_{key}": value for key, value in parameters.items()},
     }
-
-
-def transient(
-    unit: str, argv: Sequence[str], env: Sequence[tuple[str, str]], *, quiet: bool = False
-) -> tuple[str, ...]:
-    """The command in a unit of its own: outside the daemon's sandbox, and what it leaves running outlives it."""
-    options = ("--quiet", "--wait", "--collect", "--pipe", f"--unit={unit}", "--service-type=oneshot")
-    settings = ("--property=KillMode=process", "--property=SendSIGHUP=no", ALSO_AT_SHUTDOWN, *_NO_JOURNAL * quiet)
-    return ("systemd-run", *options, *settings, *(f"--setenv={name}={value}" for name, value in env), "--", *argv)
-
-
-def kill_unit(unit: str) -> tuple[str, ...]:
-    """What ends such a unit."""
-    return ("systemctl", "kill", "--signal=KILL", unit)

@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Carries out TakeGroup, StopServices and ReleaseGroup, one procedure per group at a time.
+"""Performs TakeGroup, StopServices and ReleaseGroup, with one procedure per group at a time.
 
-The hot path - addresses up and announced - happens inside the call, without a program being started and without
-the disk. Services follow one by one, left to right, each asked for its status first: what runs is left running.
-A new order replaces the procedure that is under way as soon as its current script has ended (a pause ends at
-once); that script is never run twice at the same time. Every procedure starts from what the scripts say, not from
-memory, so it may be repeated after a crash. A report is a step of a procedure like any other: whoever hears it may
-give the next order at once.
+Addresses are added and announced inside the call, without starting a program and without disk access. Services then
+start one by one, left to right. A service that already runs is left running.
+
+A new request replaces the current procedure as soon as its script has ended; a pause ends at once. So a script never
+runs twice at the same time. Every procedure asks the scripts for the current state, so it can be repeated after a
+crash. A report is a step of a procedure too, and its receiver may send the next request at once.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from typing import TYPE_CHECKING, Callable, Optional, Union
 from ...protocol.clock import MS, SECOND
 from ...protocol.effects import Level
 from ...protocol.events import GroupReport, Stage
-from ..net.addresses import at_once
+from ..net.addresses import run_all_batches
 from ..process.worker import Outcome, Runner, Task
 from .services import Operation, Pause, Permission, Services
 
@@ -32,29 +32,29 @@ if TYPE_CHECKING:
     from ..net.addresses import Addresses
     from ..net.announce import Announcer
 
-READY_LOOK_NS = MS // 5
-READY_PATIENCE_NS = 1 * SECOND
-ANNOUNCED_LOOK_NS = 1 * MS
+READY_POLL_NS = MS // 5
+READY_TIMEOUT_NS = 1 * SECOND
+ANNOUNCED_POLL_NS = 1 * MS
 #: Stands for the group in log lines about a service that is stopped by itself.
 _NO_GROUP = "(no group)"
 
 
-#: None: go on with the next turn of the loop.
+#: None: go on with the next iteration of the loop.
 Step = Union[Task, Pause, Permission, GroupReport, None]
 Procedure = Generator[Step, Optional[Outcome], None]
 
 
 @dataclass
-class _Work:
-    """What is going on with one group."""
+class _Progress:
+    """The progress of the work on one group."""
 
     procedure: Procedure | None = None
     busy: bool = False  # a script runs
     timer: Timer | None = None
     next: Procedure | None = None
-    waiting: Timer | None = None  # addresses are up, but not ready for their packets, or not all announced
-    orders: int = 0  # how many were given so far
-    wanted: bool = False  # the last order was to take it
+    poll_timer: Timer | None = None  # addresses are up, but not ready for their packets, or not all announced
+    request_count: int = 0  # the number of requests so far
+    wanted: bool = False  # the last request was to take it
     services_down: bool = False
     started_with: tuple[Service, ...] = ()
 
@@ -73,146 +73,157 @@ class Groups:
         report: Callable[[GroupReport], None],
         log: Callable[[Level, str, Mapping[str, str]], None],
     ) -> None:
-        """``report`` may give the next order before it returns; ``log(level, code, facts)``."""
+        """Store the parts and callbacks. ``report`` may send the next request before it returns."""
         self._loop, self._runner, self._addresses, self._announcer = loop, runner, addresses, announcer
         self._report, self._log = report, log
         self._services = services
-        self._users: dict[str, list[str]] = {}  # service -> the configured groups that have it
-        self._unwanted: dict[str, _Work] = {}  # by service
+        self._groups_by_service: dict[str, list[str]] = {}  # service -> the configured groups that have it
+        self._unwanted: dict[str, _Progress] = {}  # by service
         self._groups: dict[str, Group] = {}  # and those that the last reload took out: they may have to be stopped
         self._configured: frozenset[str] = frozenset()
-        self._work: dict[str, _Work] = {}
+        self._progress: dict[str, _Progress] = {}
         self.last_take_us: dict[str, int] = {}
 
-    def configure(self, groups: Sequence[Group], ordered: AbstractSet[str] = frozenset()) -> None:
-        """These groups from now on. Groups that vanish now can still be stopped, and so can those that
-        are still up or for which an order waits."""
-        self._users = {}
+    def configure(self, groups: Sequence[Group], queued: AbstractSet[str] = frozenset()) -> None:
+        """Set the configured groups.
+
+        A removed group is kept so that it can be stopped: until the next reload, and as long as it is up or
+        ``queued``.
+        """
+        self._groups_by_service = {}
         for group in groups:
             for service in group.services():
-                self._users.setdefault(service.label(), []).append(group.key)
+                self._groups_by_service.setdefault(service.label(), []).append(group.key)
         former, self._configured = self._configured, frozenset(group.key for group in groups)
-        for key in self._groups.keys() - self._configured - former - ordered:
-            if not self._addresses.has_group(key) and (key not in self._work or self._work[key].procedure is None):
+        for key in self._groups.keys() - self._configured - former - queued:
+            if not self._addresses.has_group(key) and (
+                key not in self._progress or self._progress[key].procedure is None
+            ):
                 del self._groups[key]
-                self._work.pop(key, None)
+                self._progress.pop(key, None)
         self._groups.update({group.key: group for group in groups})
 
-    def inherit(self, groups: Sequence[Group], services: Sequence[Service]) -> frozenset[str]:
-        """At the start: the keys of the groups of which an earlier daemon has left addresses, or one of these
-        ``services``. All services of such groups count as ours until they are stopped."""
-        users = map(self.list_users, services)
-        keys = self._addresses.leftovers().union(*(keys for keys in users if len(keys) == 1))
-        self._services.inherit(
-            [*services, *(item for group in groups if group.key in keys for item in group.services())]
-        )
+    def adopt_leftovers(self, groups: Sequence[Group], services: Sequence[Service]) -> frozenset[str]:
+        """Return the keys of the groups of which an earlier daemon has left addresses or one of these ``services``.
+
+        Call this at the start. All services of these groups count as owned until they are stopped.
+        """
+        users = map(self.list_groups_with, services)
+        keys = self._addresses.find_leftover_groups().union(*(keys for keys in users if len(keys) == 1))
+        self._services.adopt([*services, *(item for group in groups if group.key in keys for item in group.services())])
         return keys
 
-    def list_users(self, service: Service) -> Sequence[str]:
-        """The keys of the configured groups that have this service."""
-        return self._users.get(service.label(), ())
+    def list_groups_with(self, service: Service) -> Sequence[str]:
+        """Return the keys of the configured groups that have this service."""
+        return self._groups_by_service.get(service.label(), ())
 
-    def size(self, key: str) -> int:
-        """How many addresses a group has."""
-        return len(self._addresses.places(key))
+    def count_addresses(self, key: str) -> int:
+        """Return how many addresses a group has."""
+        return len(self._addresses.get_placements(key))
 
-    def take(self, key: str, formerly: str = "") -> Iterator[None]:
-        """TakeGroup, in steps: of many addresses each is a portion. At its end the addresses are up, and announced
-        (IPv6: as soon as the kernel takes their packets; a large set: in slices), or START_FAILED is reported.
-        ADDRESSES_UP follows when every address was announced, because the giver removes them then."""
-        began = time.perf_counter_ns()
-        if formerly:
-            self._addresses.rename(formerly, key)
-            if formerly in self._work:
-                self._work[key] = self._work.pop(formerly)
+    def take(self, key: str, old_key: str = "") -> Iterator[None]:
+        """Take a group: add and announce its addresses, then start its services. Yields between batches of
+        addresses.
+
+        IPv6 addresses are announced when the kernel accepts their packets. ADDRESSES_UP is reported only after all
+        addresses were announced, because the old holder then removes them. An error is reported as START_FAILED.
+        """
+        start_ns = time.perf_counter_ns()
+        if old_key:
+            self._addresses.rename_group(old_key, key)
+            if old_key in self._progress:
+                self._progress[key] = self._progress.pop(old_key)
         if key not in self._configured:
-            return  # a reload took it out while this order waited; its release follows
-        self._forget_waiting(key)
-        self._work[key].wanted = True
+            return  # a reload took it out while this request waited; its release follows
+        self._cancel_polling(key)
+        self._progress[key].wanted = True
         problem = yield from self._addresses.add(key)
         if problem is None:
-            self._announce_when_ready(key, began, time.perf_counter_ns(), self._loop.now() + READY_PATIENCE_NS)
+            self._announce_when_ready(key, start_ns, time.perf_counter_ns(), self._loop.now() + READY_TIMEOUT_NS)
         else:
-            self._order(key, self._taking, problem, self._addresses.missing.get(key, ""))
+            self._start_procedure(key, self._start_group, problem, self._addresses.missing_interfaces.get(key, ""))
 
-    def _announce_when_ready(self, key: str, began: int, added: int, patience_ends: int) -> None:
-        work = self._work.setdefault(key, _Work())
-        work.waiting = None
+    def _announce_when_ready(self, key: str, start_ns: int, added_ns: int, deadline: int) -> None:
+        progress = self._progress.setdefault(key, _Progress())
+        progress.poll_timer = None
         now = self._loop.now()
-        if not self._addresses.ready(key) and now < patience_ends:
-            again = partial(self._announce_when_ready, key, began, added, patience_ends)
-            work.waiting = self._loop.call_at(now + READY_LOOK_NS, again)
+        if not self._addresses.is_ready(key) and now < deadline:
+            retry = partial(self._announce_when_ready, key, start_ns, added_ns, deadline)
+            progress.poll_timer = self._loop.call_at(now + READY_POLL_NS, retry)
             return
         ready = time.perf_counter_ns()
         self._announcer.announce(key)
-        us = {"add_us": (added - began) // 1000, "ready_us": (ready - added) // 1000}
-        us["garp_us"] = (time.perf_counter_ns() - ready) // 1000
-        self.last_take_us = us
-        self._report_when_announced(key, us)
+        timings = {"add_us": (added_ns - start_ns) // 1000, "ready_us": (ready - added_ns) // 1000}
+        timings["garp_us"] = (time.perf_counter_ns() - ready) // 1000
+        self.last_take_us = timings
+        self._report_when_announced(key, timings)
 
-    def _report_when_announced(self, key: str, us: dict[str, int]) -> None:
-        work = self._work[key]
-        work.waiting = None
-        if not self._announcer.announced(key):
-            again = partial(self._report_when_announced, key, us)
-            work.waiting = self._loop.call_at(self._loop.now() + ANNOUNCED_LOOK_NS, again)
+    def _report_when_announced(self, key: str, timings: dict[str, int]) -> None:
+        progress = self._progress[key]
+        progress.poll_timer = None
+        if not self._announcer.is_announced(key):
+            retry = partial(self._report_when_announced, key, timings)
+            progress.poll_timer = self._loop.call_at(self._loop.now() + ANNOUNCED_POLL_NS, retry)
             return
-        orders = work.orders
+        request_count = progress.request_count
         self._report(GroupReport(key, Stage.ADDRESSES_UP))
-        facts = {"group": key, "addresses": str(len(self._addresses.places(key)))}
-        self._log(Level.NOTICE, "addresses-up", {**facts, **{name: str(value) for name, value in us.items()}})
-        if work.orders == orders:  # else the report has led to another order, and that one counts
-            self._order(key, self._taking, None)
+        facts = {"group": key, "addresses": str(len(self._addresses.get_placements(key)))}
+        self._log(Level.NOTICE, "addresses-up", {**facts, **{name: str(value) for name, value in timings.items()}})
+        if progress.request_count == request_count:  # else the report has led to another request, and that one counts
+            self._start_procedure(key, self._start_group, None)
 
-    def _forget_waiting(self, key: str) -> None:
-        waiting = self._work.setdefault(key, _Work()).waiting
-        if waiting is not None:
-            waiting.cancel()
+    def _cancel_polling(self, key: str) -> None:
+        poll_timer = self._progress.setdefault(key, _Progress()).poll_timer
+        if poll_timer is not None:
+            poll_timer.cancel()
 
     def stop_services(self, key: str) -> None:
-        """StopServices: the addresses stay, but are no longer announced."""
-        self._give_up(key)
-        self._order(key, self._releasing, False)
+        """Stop the services of a group. Its addresses stay, but are no longer announced."""
+        self._cancel_take(key)
+        self._start_procedure(key, self._stop_group, False)
 
     def release(self, key: str, addresses_first: bool = False) -> None:
-        """ReleaseGroup."""
-        self._give_up(key)
-        if addresses_first and self._work[key].busy:
-            at_once(self._addresses.remove(key))  # the script that runs now may take minutes
-        self._order(key, self._releasing, True, addresses_first)
+        """Stop the services of a group and remove its addresses."""
+        self._cancel_take(key)
+        if addresses_first and self._progress[key].busy:
+            run_all_batches(self._addresses.remove(key))  # the script that runs now may take minutes
+        self._start_procedure(key, self._stop_group, True, addresses_first)
 
     def abandon(self, key: str, reason: str) -> None:
-        """AbandonGroup."""
-        self._give_up(key)
-        self._order(key, self._failing, reason)
+        """Stop a group and report that its start has failed."""
+        self._cancel_take(key)
+        self._start_procedure(key, self._roll_back_group, reason)
 
     def stop_unwanted(self, label: str) -> None:
-        """StopService; harmless while that stop is under way."""
-        service, work = self._services.lookup(label), self._unwanted.setdefault(label, _Work())
-        if service is not None and work.procedure is None:
-            work.procedure = self._stopping_unwanted(service)
-            self._advance(label, work, None)
+        """Stop a single service that must not run here. Does nothing while that stop is in progress."""
+        service, progress = self._services.find_service(label), self._unwanted.setdefault(label, _Progress())
+        if service is not None and progress.procedure is None:
+            progress.procedure = self._stop_single_service(service)
+            self._advance_procedure(label, progress, None)
 
-    def _give_up(self, key: str) -> None:
-        self._forget_waiting(key)
-        self._work[key].wanted = False
+    def _cancel_take(self, key: str) -> None:
+        self._cancel_polling(key)
+        self._progress[key].wanted = False
         self._announcer.silence(key)
 
-    def busy(self) -> bool:
-        """Is any procedure under way?"""
-        return any(work.procedure is not None for work in self._work.values())
+    def is_busy(self) -> bool:
+        """Return whether any group has a procedure in progress."""
+        return any(progress.procedure is not None for progress in self._progress.values())
 
     # --- procedures ---------------------------------------------------------------------------------------
 
-    def _taking(self, group: Group, work: _Work, problem: str | None, interface: str = "") -> Procedure:
+    def _start_group(self, group: Group, progress: _Progress, problem: str | None, interface: str = "") -> Procedure:
+        """Start the services of a group. Roll back if ``problem`` is set, or if a start fails and recovery is off."""
         key, services = group.key, group.services()
         # without its addresses a group that ran here is stopped as a whole
-        started = [service for service in work.started_with if problem is not None and service in services]
-        gone = [service for service in work.started_with if service not in services]
-        for service in reversed(gone):  # a reload took it out of the group; if it does not stop, recovery tries again
+        started = [service for service in progress.started_with if problem is not None and service in services]
+        removed = [service for service in progress.started_with if service not in services]
+        for service in reversed(
+            removed
+        ):  # a reload took it out of the group; if it does not stop, recovery tries again
             yield from self._stop_service(key, service)
-        was_running = set(work.started_with)
-        work.services_down, work.started_with = False, services
+        was_running = set(progress.started_with)
+        progress.services_down, progress.started_with = False, services
         for service in services if problem is None else ():
             started.append(service)
             problem = yield from self._services.start(key, service)
@@ -225,109 +236,122 @@ class Groups:
             yield GroupReport(key, Stage.STARTED)
             return
         running = [service for service in services if service in started or service in was_running]
-        yield from self._failing(group, work, problem, interface, running)
+        yield from self._roll_back_group(group, progress, problem, interface, running)
 
-    def _failing(
-        self, group: Group, work: _Work, problem: str, interface: str = "", services: Sequence[Service] | None = None
+    def _roll_back_group(
+        self,
+        group: Group,
+        progress: _Progress,
+        problem: str,
+        interface: str = "",
+        services: Sequence[Service] | None = None,
     ) -> Procedure:
+        """Stop the services and remove the addresses of a group whose start has failed, and report the result."""
         key = group.key
-        work.wanted = False
+        progress.wanted = False
         self._announcer.silence(key)
-        stuck = yield from self._stop_services(key, group.services() if services is None else services)
-        if stuck is None:
-            stuck = yield from self._addresses.remove(key)
-        if stuck is not None:
-            yield GroupReport(key, Stage.STOP_FAILED, stuck)
+        stop_error = yield from self._stop_services(key, group.services() if services is None else services)
+        if stop_error is None:
+            stop_error = yield from self._addresses.remove(key)
+        if stop_error is not None:
+            yield GroupReport(key, Stage.STOP_FAILED, stop_error)
             return
-        work.services_down, work.started_with = True, ()
+        progress.services_down, progress.started_with = True, ()
         yield GroupReport(key, Stage.START_FAILED, problem, interface)
 
-    def _releasing(self, group: Group, work: _Work, addresses: bool, addresses_first: bool = False) -> Procedure:
+    def _stop_group(
+        self, group: Group, progress: _Progress, remove_addresses: bool, addresses_first: bool = False
+    ) -> Procedure:
+        """Stop the services of a group, remove its addresses if requested, and report the result."""
         key = group.key
-        services = () if work.services_down else tuple(dict.fromkeys((*work.started_with, *group.services())))
+        services = () if progress.services_down else tuple(dict.fromkeys((*progress.started_with, *group.services())))
         if services and addresses_first and (yield from self._addresses.remove(key)) is None:
             yield GroupReport(key, Stage.ADDRESSES_DOWN)
-        stuck = yield from self._stop_services(key, services)
-        if stuck is not None:
-            yield GroupReport(key, Stage.STOP_FAILED, stuck)
+        stop_error = yield from self._stop_services(key, services)
+        if stop_error is not None:
+            yield GroupReport(key, Stage.STOP_FAILED, stop_error)
             return
-        work.services_down, work.started_with = True, ()
-        if not addresses:
+        progress.services_down, progress.started_with = True, ()
+        if not remove_addresses:
             yield GroupReport(key, Stage.SERVICES_STOPPED)
             return
-        stuck = yield from self._addresses.remove(key)
-        yield GroupReport(key, Stage.STOPPED if stuck is None else Stage.STOP_FAILED, stuck or "")
+        stop_error = yield from self._addresses.remove(key)
+        yield GroupReport(key, Stage.STOPPED if stop_error is None else Stage.STOP_FAILED, stop_error or "")
 
-    def _stopping_unwanted(self, service: Service) -> Procedure:
+    def _stop_single_service(self, service: Service) -> Procedure:
         yield from self._stop_service(_NO_GROUP, service)
 
     def _stop_services(self, key: str, services: Sequence[Service]) -> Operation:
         for service in reversed(services):
-            stuck = yield from self._stop_service(key, service)
-            if stuck is not None:
-                return stuck
+            stop_error = yield from self._stop_service(key, service)
+            if stop_error is not None:
+                return stop_error
         return None
 
     def _stop_service(self, key: str, service: Service) -> Operation:
         def is_needed() -> bool:
-            others = (other for other in self.list_users(service) if other != key)
-            return any(other in self._work and self._work[other].wanted for other in others)
+            others = (other for other in self.list_groups_with(service) if other != key)
+            return any(other in self._progress and self._progress[other].wanted for other in others)
 
         return self._services.stop(key, service, is_needed)
 
-    # --- running them -------------------------------------------------------------------------------------
+    # --- running procedures -------------------------------------------------------------------------------
 
-    def _order(self, key: str, make: Callable[..., Procedure], *details: object) -> None:
-        """What waits here for a service keeps its group and its work, whatever a reload calls them meanwhile."""
-        work = self._work.setdefault(key, _Work())
-        work.orders += 1
-        procedure = make(self._groups[key], work, *details)
-        if work.busy:
-            work.next = procedure
+    def _start_procedure(self, key: str, build_procedure: Callable[..., Procedure], *details: object) -> None:
+        """Replace the group's current procedure, now or when its running script has ended.
+
+        The procedure keeps its group and progress objects, even if a reload renames the group.
+        """
+        progress = self._progress.setdefault(key, _Progress())
+        progress.request_count += 1
+        procedure = build_procedure(self._groups[key], progress, *details)
+        if progress.busy:
+            progress.next = procedure
             return
-        if work.timer is not None:
-            work.timer.cancel()
-            work.timer = None
-        if work.procedure is not None:
-            work.procedure.close()
-        work.procedure = procedure
-        self._advance(key, work, None)
+        if progress.timer is not None:
+            progress.timer.cancel()
+            progress.timer = None
+        if progress.procedure is not None:
+            progress.procedure.close()
+        progress.procedure = procedure
+        self._advance_procedure(key, progress, None)
 
-    def _advance(self, key: str, work: _Work, outcome: Outcome | None) -> None:
-        if work.next is not None:
-            if work.procedure is not None:
-                work.procedure.close()
-            work.procedure, work.next, outcome = work.next, None, None
-        procedure = work.procedure
-        while procedure is not None and work.procedure is procedure:  # a report may have led to another order
+    def _advance_procedure(self, key: str, progress: _Progress, outcome: Outcome | None) -> None:
+        """Run the group's procedure until it ends, or until it waits for a script, a pause or a permission."""
+        if progress.next is not None:
+            if progress.procedure is not None:
+                progress.procedure.close()
+            progress.procedure, progress.next, outcome = progress.next, None, None
+        procedure = progress.procedure
+        while procedure is not None and progress.procedure is procedure:  # a report may have led to another request
             try:
                 step = procedure.send(outcome)
             except StopIteration:
-                work.procedure = None
+                progress.procedure = None
                 self._services.publish()
                 return
             self._services.publish()  # peers learn that a service has stopped before they learn it of the group
-            if work.procedure is not procedure:
+            if progress.procedure is not procedure:
                 return
             if isinstance(step, Permission):
-                self._services.wait_for_permission(step.service, lambda: self._resume(key, work))
+                self._services.wait_for_permission(step.service, lambda: self._resume(key, progress))
                 return
             if isinstance(step, GroupReport):
                 outcome = None
                 self._report(step)
             elif isinstance(step, Task):
-                work.busy = True
-                self._runner.run(step, lambda result: self._done(key, work, result))
+                progress.busy = True
+                self._runner.run(step, lambda result: self._on_script_exit(key, progress, result))
                 return
             else:
                 pause_ns = step.ns if step is not None else 0
-                work.timer = self._loop.call_at(self._loop.now() + pause_ns, lambda: self._resume(key, work))
+                progress.timer = self._loop.call_at(self._loop.now() + pause_ns, lambda: self._resume(key, progress))
                 return
 
-    def _done(self, key: str, work: _Work, outcome: Outcome) -> None:
-        work.busy = False
-        self._advance(key, work, outcome)
+    def _on_script_exit(self, key: str, progress: _Progress, outcome: Outcome) -> None:
+        progress.busy = False
+        self._advance_procedure(key, progress, outcome)
 
-    def _resume(self, key: str, work: _Work) -> None:
-        work.timer = None
-        self._advance(key, work, None)
+    def _resume(self, key: str, progress: _Progress) -> None:
+        progress.timer = None
+        self._advance_procedure(key, progress, None)

@@ -16,10 +16,10 @@ from typing import TYPE_CHECKING, Callable, Optional, Union
 
 from ...protocol.clock import MS, SECOND
 from ...protocol.effects import Level
-from ...protocol.events import ServicesSeen, ServiceState
+from ...protocol.events import ServiceReport, ServiceState
 from ...protocol.labels import strip_arguments
 from ..process.worker import Outcome, Runner, Task
-from .agents import Agent, AgentNotFoundError, Status, Toolbox, read_status, read_triggers, was_called
+from .agents import Agent, AgentNotFoundError, AgentPaths, Status, read_status, read_triggers, was_called
 
 if TYPE_CHECKING:
     from ...config.model import Service, Settings
@@ -28,11 +28,11 @@ if TYPE_CHECKING:
 STOP_RETRIES = 10
 STOP_RETRY_NS = 1 * SECOND
 #: How often a group looks whether another group has finished with a service that both have.
-TURN_POLL_NS = 20 * MS
+BUSY_POLL_NS = 20 * MS
 #: A unit counts as dead when systemd has been starting it for so much longer than it has run: it is in a restart loop.
 CHANGING_LIMIT_NS = 180 * SECOND
 #: While a status call takes longer than this, the state of its service is not known.
-STATUS_PATIENCE_NS = 5 * SECOND
+SLOW_STATUS_NS = 5 * SECOND
 
 _PRESENT = (Status.RUNNING, Status.CHANGING, Status.LEFTOVER)
 
@@ -52,7 +52,7 @@ class Permission:
 
 
 ServiceStep = Union[Task, Pause, Permission]
-#: A start or a stop, step by step. The result is None, or a sentence that says what went wrong.
+#: A start or a stop, step by step. The result is None, or an error message.
 Operation = Generator[ServiceStep, Optional[Outcome], Optional[str]]
 
 
@@ -80,13 +80,13 @@ class Services:
         loop: Loop,
         runner: Runner,
         *,
-        report: Callable[[ServicesSeen], None],
+        report: Callable[[ServiceReport], None],
         save: Callable[[tuple[Service, ...]], None],
         log: Callable[[Level, str, Mapping[str, str]], None],
     ) -> None:
-        """``report`` gets every change of a state; ``save`` gets the owned services before one of them is started."""
+        """Store the callbacks. ``report`` gets each change of state; ``save`` gets owned services before a start."""
         self._loop, self._runner, self._report, self._save, self._log = loop, runner, report, save, log
-        self._tools: Toolbox | None = None
+        self._agent_paths: AgentPaths | None = None
         self._records: dict[str, _Record] = {}
         self._configured: frozenset[str] = frozenset()
         self._interval_ns = 0
@@ -97,38 +97,38 @@ class Services:
         #: Does ha.cf ask for more than Linux-HA does (``service_restarts``)?
         self.recovery_enabled = False
 
-    def configure(self, services: Iterable[Service], tools: Toolbox, settings: Settings) -> None:
+    def configure(self, services: Iterable[Service], agent_paths: AgentPaths, settings: Settings) -> None:
         """Use these services and scripts from now on."""
-        self._tools, self.recovery_enabled = tools, settings.service_restarts is not None
+        self._agent_paths, self.recovery_enabled = agent_paths, settings.service_restarts is not None
         self._interval_ns = settings.monitor_interval_ms * MS
-        self._configured = frozenset(self._find_record(service).service.label() for service in services)
+        self._configured = frozenset(self._ensure_record(service).service.label() for service in services)
         self._changed = True
         for record in self._records.values() if self._monitoring else ():
             self._schedule_check(record, 0 if record.state is ServiceState.UNCHECKED else self._interval_ns)
 
-    def inherit(self, services: Iterable[Service]) -> None:
-        """Own these services: an earlier daemon had started them."""
+    def adopt(self, services: Iterable[Service]) -> None:
+        """Mark these services as owned, because an earlier daemon has started them."""
         for service in services:
-            record = self._find_record(service)
+            record = self._ensure_record(service)
             record.owned = True
             self._set_state(record, ServiceState.CHANGING)
 
     def start_monitoring(self) -> None:
-        """Ask every service for its status with the next turn of the loop, and then at each interval."""
+        """Ask every service for its status with the next iteration of the loop, and then at each interval."""
         self._monitoring = True
         for record in self._records.values():
             self._schedule_check(record, 0)
 
-    def list_states(self) -> ServicesSeen:
-        """The state of every service now."""
-        return ServicesSeen({label: record.state for label, record in self._records.items()})
+    def list_states(self) -> ServiceReport:
+        """Return the state of every service now."""
+        return ServiceReport({label: record.state for label, record in self._records.items()})
 
-    def lookup(self, label: str) -> Service | None:
-        """The service with this label, if it is known."""
+    def find_service(self, label: str) -> Service | None:
+        """Return the service with this label, if it is known."""
         return self._records[label].service if label in self._records else None
 
     def publish(self) -> None:
-        """Save and report what has changed. The report may lead to new orders: never call this inside an operation."""
+        """Save and report changed states. The report may cause new requests, so never call this inside an operation."""
         if not self._changed:
             return
         self._changed = False
@@ -144,21 +144,21 @@ class Services:
         self._report(self.list_states())
 
     def wait_for_permission(self, label: str, on_allowed: Callable[[], None]) -> None:
-        """Carry out a :class:`Permission` step."""
+        """Report that a service waits to start. ``on_allowed`` runs when the core allows the start."""
         record = self._records[label]
         record.on_allowed = on_allowed
         self._set_state(record, ServiceState.WAITING)
         self.publish()
 
     def allow_start(self, label: str) -> None:
-        """AllowStart; harmless if the service does not wait any more."""
+        """Let a waiting service start. Does nothing if it no longer waits."""
         record = self._records.get(label)
         if record is not None and record.on_allowed is not None:
             on_allowed, record.on_allowed = record.on_allowed, None
             on_allowed()
 
     def forget_missing(self) -> None:
-        """ForgetMissingServices: the operator says that a service without a script does not run."""
+        """Mark owned services whose script is missing as stopped. The operator has confirmed that they do not run."""
         for record in self._records.values():
             if record.owned and not record.busy and self._find_agent(record) is None:
                 self._mark_stopped(record)
@@ -168,37 +168,37 @@ class Services:
 
     def start(self, key: str, service: Service) -> Operation:
         """Start a service for the group ``key``, unless it runs already."""
-        while self._find_record(service).busy:
-            yield Pause(TURN_POLL_NS)
-        record = self._begin(service)
+        while self._ensure_record(service).busy:
+            yield Pause(BUSY_POLL_NS)
+        record = self._begin_operation(service)
         state_before = record.state
         try:
-            return (yield from self._start(key, record))
+            return (yield from self._start_service(key, record))
         finally:
             record.busy, record.on_allowed = False, None
-            if record.state is ServiceState.WAITING:  # another order has replaced this one
+            if record.state is ServiceState.WAITING:  # another request has replaced this one
                 self._set_state(record, state_before)
 
     def stop(self, key: str, service: Service, is_needed: Callable[[], bool]) -> Operation:
         """Stop a service for the group ``key``, unless ``is_needed()``: another group on this node has it, too."""
-        while self._find_record(service).busy and not is_needed():
-            yield Pause(TURN_POLL_NS)
+        while self._ensure_record(service).busy and not is_needed():
+            yield Pause(BUSY_POLL_NS)
         if is_needed():
             return None
-        record = self._begin(service)
+        record = self._begin_operation(service)
         try:
-            return (yield from self._stop(key, record, is_needed))
+            return (yield from self._stop_service(key, record, is_needed))
         finally:
             record.busy = False
 
-    def _start(self, key: str, record: _Record) -> Operation:
+    def _start_service(self, key: str, record: _Record) -> Operation:
         facts = {"group": key, "service": strip_arguments(record.service.label())}
         try:
-            agent = self._toolbox().find(record.service)
+            agent = self._get_agent_paths().find_agent(record.service)
         except AgentNotFoundError as error:
             self._set_state(record, ServiceState.DEAD if record.owned else ServiceState.ABSENT)
             return str(error)
-        status = _read_status(record, agent, (yield from self._call(record, agent, "status")))
+        status = _read_status(record, agent, (yield from self._call_agent(record, agent, "status")))
         if status is Status.RUNNING:
             record.owned = True
             self._set_state(record, ServiceState.KEPT if record.stop_failed else ServiceState.RUNNING)
@@ -209,8 +209,10 @@ class Services:
         was_owned, record.owned, record.stop_failed = record.owned, True, False
         self._set_state(record, ServiceState.CHANGING)
         if needs_cleanup:
-            yield from self._call(record, agent, "stop")  # what has died may have left child processes or a pid file
-        outcome = yield from self._call(record, agent, "start")
+            yield from self._call_agent(
+                record, agent, "stop"
+            )  # what has died may have left child processes or a pid file
+        outcome = yield from self._call_agent(record, agent, "start")
         if outcome.ok:
             self._set_state(record, ServiceState.RUNNING)
             self._log(Level.INFO, "service-started", facts)
@@ -219,11 +221,11 @@ class Services:
         self._set_state(record, ServiceState.DEAD if record.owned else ServiceState.STOPPED)
         return f"{facts['service']} start: {outcome.describe()}"
 
-    def _stop(self, key: str, record: _Record, is_needed: Callable[[], bool]) -> Operation:
+    def _stop_service(self, key: str, record: _Record, is_needed: Callable[[], bool]) -> Operation:
         label = strip_arguments(record.service.label())
         facts = {"group": key, "service": label}
         try:
-            agent = self._toolbox().find(record.service)
+            agent = self._get_agent_paths().find_agent(record.service)
         except AgentNotFoundError as error:
             if record.owned and record.state not in (ServiceState.MISSING, ServiceState.DEAD):
                 self._mark_stuck(record)
@@ -235,12 +237,12 @@ class Services:
         self._set_state(record, ServiceState.STUCK if record.stop_failed else ServiceState.CHANGING)
         attempts, detail, is_exit_code_wrong = 0, "", False
         while attempts < STOP_RETRIES:
-            outcome = yield from self._call(record, agent, "stop")
+            outcome = yield from self._call_agent(record, agent, "stop")
             # Some scripts of Linux-HA installations always say "running", so only recovery checks a successful stop.
             is_trusted = outcome.ok and not agent.is_unit() and not self.recovery_enabled
             status = Status.STOPPED
             if not is_trusted:
-                status = _read_status(record, agent, (yield from self._call(record, agent, "status")))
+                status = _read_status(record, agent, (yield from self._call_agent(record, agent, "status")))
             # A script that has once reported a stop that did not happen is believed only with a status.
             is_exit_code_wrong |= outcome.ok and status is Status.RUNNING
             is_unproven = is_exit_code_wrong and status is Status.UNKNOWN
@@ -252,7 +254,7 @@ class Services:
             if is_needed():
                 return None
             record.owned = True
-            # systemd limits the time of a stop itself, so waiting for it is no failed attempt.
+            # systemd limits the time of a stop itself, so waiting for it is not a failed attempt.
             attempts += status is not Status.CHANGING
             detail = "exit code 0, but it still runs" if outcome.ok else outcome.describe()
             self._log(Level.WARNING, "service-stop-retry", {**facts, "attempt": str(attempts), "detail": detail})
@@ -260,9 +262,11 @@ class Services:
         self._mark_stuck(record)
         return f"{label} stop: {detail}"
 
-    def _call(self, record: _Record, agent: Agent, action: str) -> Generator[Task, Outcome | None, Outcome]:
+    def _call_agent(self, record: _Record, agent: Agent, action: str) -> Generator[Task, Outcome | None, Outcome]:
         self._calls += 1
-        outcome = yield self._toolbox().task(replace(agent, triggers=record.triggers), action, self._calls)
+        outcome = yield self._get_agent_paths().build_task(
+            replace(agent, triggers=record.triggers), action, self._calls
+        )
         return outcome or Outcome(None, error="no outcome")
 
     # --- the monitor --------------------------------------------------------------------------------------
@@ -270,39 +274,41 @@ class Services:
     def _schedule_check(self, record: _Record, delay_ns: int) -> None:
         if record.timer is not None:
             record.timer.cancel()
-        record.timer = self._loop.call_at(self._loop.now() + delay_ns, partial(self._check, record))
+        record.timer = self._loop.call_at(self._loop.now() + delay_ns, partial(self._check_status, record))
 
-    def _check(self, record: _Record) -> None:
+    def _check_status(self, record: _Record) -> None:
         record.timer = None
         if self._records.get(record.service.label()) is not record:
             return
         self._schedule_check(record, self._interval_ns)
         if record.busy:
             # A start begins with a status call. While that hangs, an earlier "running" says nothing.
-            if record.state is ServiceState.RUNNING and self._loop.now() >= record.busy_since + STATUS_PATIENCE_NS:
-                self._note_status(record, Status.UNKNOWN)
+            if record.state is ServiceState.RUNNING and self._loop.now() >= record.busy_since + SLOW_STATUS_NS:
+                self._apply_status(record, Status.UNKNOWN)
             return
         if record.checking_since is not None:
-            is_late = self._loop.now() >= record.checking_since + STATUS_PATIENCE_NS
+            is_late = self._loop.now() >= record.checking_since + SLOW_STATUS_NS
             if is_late and record.state not in (ServiceState.MISSING, ServiceState.DEAD):
-                self._note_status(record, Status.UNKNOWN)
+                self._apply_status(record, Status.UNKNOWN)
             return
         agent = self._find_agent(record)
         if agent is None:
-            self._set_state(record, _judge_owned(record, Status.UNKNOWN) if record.owned else ServiceState.ABSENT)
+            self._set_state(
+                record, _derive_owned_state(record, Status.UNKNOWN) if record.owned else ServiceState.ABSENT
+            )
             self.publish()
             return
         self._calls += 1
         record.checking_since = self._loop.now()
-        task = self._toolbox().task(agent, "status", self._calls, monitor=True)
-        self._runner.run(task, partial(self._checked, record, agent, record.operations))
+        task = self._get_agent_paths().build_task(agent, "status", self._calls, monitor=True)
+        self._runner.run(task, partial(self._on_status_result, record, agent, record.operations))
 
-    def _checked(self, record: _Record, agent: Agent, operations: int, outcome: Outcome) -> None:
+    def _on_status_result(self, record: _Record, agent: Agent, operations: int, outcome: Outcome) -> None:
         record.checking_since = None
         if record.operations == operations:
-            self._note_status(record, _read_status(record, agent, outcome))
+            self._apply_status(record, _read_status(record, agent, outcome))
 
-    def _note_status(self, record: _Record, status: Status) -> None:
+    def _apply_status(self, record: _Record, status: Status) -> None:
         if status is not Status.CHANGING:
             record.changing_ns = max(0, record.changing_ns - self._interval_ns)
         elif record.changing_ns < CHANGING_LIMIT_NS:
@@ -310,22 +316,24 @@ class Services:
         else:
             status = Status.FAILED
         record.stop_failed = record.stop_failed and status is not Status.STOPPED
-        self._set_state(record, _judge_owned(record, status) if record.owned else _judge_unowned(record, status))
+        self._set_state(
+            record, _derive_owned_state(record, status) if record.owned else _derive_unowned_state(record, status)
+        )
         self.publish()
 
     # --- records ------------------------------------------------------------------------------------------
 
-    def _find_record(self, service: Service) -> _Record:
+    def _ensure_record(self, service: Service) -> _Record:
         return self._records.setdefault(service.label(), _Record(service))
 
     def _find_agent(self, record: _Record) -> Agent | None:
         try:
-            return self._toolbox().find(record.service)
+            return self._get_agent_paths().find_agent(record.service)
         except AgentNotFoundError:
             return None
 
-    def _begin(self, service: Service) -> _Record:
-        record = self._find_record(service)
+    def _begin_operation(self, service: Service) -> _Record:
+        record = self._ensure_record(service)
         # A restart gives a unit some time again, but not so much that the earlier restarts are forgotten meanwhile.
         record.busy, record.changing_ns = True, min(record.changing_ns, CHANGING_LIMIT_NS * 3 // 4)
         record.operations += 1
@@ -345,10 +353,10 @@ class Services:
         self._changed = self._changed or record.state is not state
         record.state = state
 
-    def _toolbox(self) -> Toolbox:
-        if self._tools is None:
-            raise RuntimeError("configure() comes first")
-        return self._tools
+    def _get_agent_paths(self) -> AgentPaths:
+        if self._agent_paths is None:
+            raise RuntimeError("Services.configure() must be called first")
+        return self._agent_paths
 
 
 def _read_status(record: _Record, agent: Agent, outcome: Outcome) -> Status:
@@ -358,7 +366,7 @@ def _read_status(record: _Record, agent: Agent, outcome: Outcome) -> Status:
 
 
 def _has_stopped(stop: Outcome, status: Status, *, owned: bool) -> bool:
-    """Is the service known to have stopped? A stop that was killed proves nothing, whatever the status says then."""
+    """Return whether the service is known to have stopped. A killed stop call proves nothing, whatever the status."""
     if status in _PRESENT:
         return False
     if stop.ok or not owned:
@@ -366,7 +374,8 @@ def _has_stopped(stop: Outcome, status: Status, *, owned: bool) -> bool:
     return status is Status.STOPPED and stop.code is not None
 
 
-def _judge_owned(record: _Record, status: Status) -> ServiceState:
+def _derive_owned_state(record: _Record, status: Status) -> ServiceState:
+    """Return the new state of a service that should run here, from the result of a status call."""
     if record.stop_failed:
         return record.state
     if status in (Status.STOPPED, Status.FAILED, Status.LEFTOVER):
@@ -378,7 +387,8 @@ def _judge_owned(record: _Record, status: Status) -> ServiceState:
     return ServiceState.CHANGING if status is Status.CHANGING else ServiceState.RUNNING
 
 
-def _judge_unowned(record: _Record, status: Status) -> ServiceState:
+def _derive_unowned_state(record: _Record, status: Status) -> ServiceState:
+    """Return the new state of a service that should not run here, from the result of a status call."""
     is_stray = status in _PRESENT
     if is_stray or (status is Status.UNKNOWN and record.state is ServiceState.STRAY):
         return ServiceState.STRAY

@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the core wants done with groups, in order, and never for long at a time.
+"""Runs the core's requests for groups in order, in short time slices.
 
-To take a thousand groups lasts longer than a short dead time. So the rest of a long list waits for the next turn of the
-loop, and heartbeats go out and come in meanwhile.
+Taking a thousand groups lasts longer than a short dead time. So the rest of a long queue waits for the next
+iteration of the loop, and heartbeats are sent and received in between.
 """
 
 from __future__ import annotations
@@ -13,85 +13,90 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Union
 
 from ...protocol.clock import MS
-from ...protocol.effects import AbandonGroup, Announce, ReleaseGroup, Silence, StopServices, TakeGroup
-from ..net.addresses import PORTION
+from ...protocol.effects import AbandonGroup, Announce, ReleaseGroup, StopAnnouncing, StopServices, TakeGroup
+from ..net.addresses import BATCH_SIZE
 
 if TYPE_CHECKING:
     from ..loop import Loop
     from ..net.announce import Announcer
     from .groups import Groups
 
-#: After so long in one turn of the loop no further order is begun.
+#: After this time in one loop iteration, no further request is started.
 SLICE_NS = 5 * MS
-#: But so many are begun in any case: on a busy machine other programs get most of a slice, and each turn has its price.
-AT_LEAST = 5
-Order = Union[TakeGroup, StopServices, ReleaseGroup, AbandonGroup, Announce, Silence]
+#: This many requests are started in any case. On a busy machine, other programs use most of a slice, and each iteration
+#: has an overhead.
+MIN_REQUESTS = 5
+GroupRequest = Union[TakeGroup, StopServices, ReleaseGroup, AbandonGroup, Announce, StopAnnouncing]
 
 
-class Orders:
-    """Carries out at once what is ordered, unless it is long, others wait already or this turn has had its share."""
+class WorkQueue:
+    """Runs a request at once, unless it is large, other requests wait, or the time slice is used up."""
 
     def __init__(self, loop: Loop, groups: Groups, announcer: Announcer) -> None:
         self._loop, self._groups = loop, groups
-        self._ways = {
+        self._handlers = {
             StopServices: groups.stop_services,
             Announce: announcer.announce,
-            Silence: announcer.silence,
+            StopAnnouncing: announcer.silence,
         }
-        self._queue: deque[Order] = deque()
-        self._taking: Iterator[None] | None = None  # the order at the head of the queue, if it has begun
-        self._turn = -1
-        self._until = self._begun = 0
+        self._queue: deque[GroupRequest] = deque()
+        self._take_steps: Iterator[None] | None = None  # the request at the head of the queue, if it has begun
+        self._iteration = -1
+        self._slice_end = self._started = 0
 
-    def add(self, order: Order) -> None:
-        """The next order."""
+    def add(self, request: GroupRequest) -> None:
+        """Run a request now if possible, else queue it."""
         if self._queue:
-            self._queue.append(order)
-        elif self._is_long(order) or not self._has_time() or not self._carry_out(order):
-            self._queue.append(order)
-            self._later()
+            self._queue.append(request)
+        elif self._is_large(request) or not self._reserve_time() or not self._run_step(request):
+            self._queue.append(request)
+            self._schedule_processing()
 
-    def waiting(self) -> frozenset[str]:
-        """The groups for which an order waits."""
-        return frozenset(order.key for order in self._queue)
+    def list_queued_groups(self) -> frozenset[str]:
+        """Return the keys of the groups that have a queued request."""
+        return frozenset(request.key for request in self._queue)
 
-    def _is_long(self, order: Order) -> bool:
-        """A group of several portions is taken with the next turn of the loop. So our status leaves before, and a giver
-        that shuts down knows that we have begun: it does not wait long for somebody who has not."""
-        return isinstance(order, TakeGroup) and self._groups.size(order.key) > PORTION
+    def _is_large(self, request: GroupRequest) -> bool:
+        """Return whether the request takes a group with more than one batch of addresses.
 
-    def _has_time(self) -> bool:
+        It then waits for the next iteration, so that our status is sent first. An old holder that shuts down waits
+        longer if it knows that we have started.
+        """
+        return isinstance(request, TakeGroup) and self._groups.count_addresses(request.key) > BATCH_SIZE
+
+    def _reserve_time(self) -> bool:
+        """Count one more step in this loop iteration, and return whether it fits into the time slice."""
         now = self._loop.now()
-        if self._turn != self._loop.turns:
-            self._turn, self._until, self._begun = self._loop.turns, now + SLICE_NS, 0
-        self._begun += 1
-        return now < self._until or (self._begun <= AT_LEAST and self._taking is None)
+        if self._iteration != self._loop.iterations:
+            self._iteration, self._slice_end, self._started = self._loop.iterations, now + SLICE_NS, 0
+        self._started += 1
+        return now < self._slice_end or (self._started <= MIN_REQUESTS and self._take_steps is None)
 
-    def _work(self) -> None:
-        while self._queue and self._has_time():
-            if self._carry_out(self._queue[0]):  # what this leads to is added behind the others
+    def _process_queue(self) -> None:
+        while self._queue and self._reserve_time():
+            if self._run_step(self._queue[0]):  # requests that this causes go to the end of the queue
                 self._queue.popleft()
         if self._queue:
-            self._later()
+            self._schedule_processing()
 
-    def _carry_out(self, order: Order) -> bool:
-        """Begin an order, or go on with it. False: there is more to do."""
-        if not isinstance(order, TakeGroup):
-            self._begin(order)
+    def _run_step(self, request: GroupRequest) -> bool:
+        """Start or continue a request. Return whether it is complete."""
+        if not isinstance(request, TakeGroup):
+            self._dispatch_request(request)
             return True
-        taking, self._taking = self._taking or self._groups.take(order.key, order.formerly), None
-        for _portion in taking:
-            self._taking = taking
+        steps, self._take_steps = self._take_steps or self._groups.take(request.key, request.former_key), None
+        for _batch in steps:
+            self._take_steps = steps
             return False
         return True
 
-    def _begin(self, order: Order) -> None:
-        if isinstance(order, ReleaseGroup):
-            self._groups.release(order.key, order.addresses_first)
-        elif isinstance(order, AbandonGroup):
-            self._groups.abandon(order.key, order.reason)
+    def _dispatch_request(self, request: GroupRequest) -> None:
+        if isinstance(request, ReleaseGroup):
+            self._groups.release(request.key, request.addresses_first)
+        elif isinstance(request, AbandonGroup):
+            self._groups.abandon(request.key, request.reason)
         else:
-            self._ways[type(order)](order.key)
+            self._handlers[type(request)](request.key)
 
-    def _later(self) -> None:
-        self._loop.call_at(self._loop.now(), self._work)
+    def _schedule_processing(self) -> None:
+        self._loop.call_at(self._loop.now(), self._process_queue)

@@ -16,7 +16,7 @@ from daemon.protocol.clock import MS, SECOND
 from daemon.protocol.events import Command, Verb
 from daemon.protocol.message import Message
 from daemon.simulator.machine import Machine
-from daemon.simulator.transport import Parcel
+from daemon.simulator.transport import Packet
 from daemon.simulator.world import Watcher, World
 from daemon.wire.codec import decode
 
@@ -24,7 +24,7 @@ from daemon.wire.codec import decode
 CONTROL = frozenset({"src", "srcuuid", "destuuid", "seq", "hg", "ts", "ld", "ttl", "auth"})
 
 #: A message as it is compared: its specific fields in wire order.
-Said = tuple[tuple[str, str], ...]
+Fields = tuple[tuple[str, str], ...]
 
 
 @dataclass(frozen=True)
@@ -33,10 +33,10 @@ class Line:
 
     at_s: float
     sender: str
-    said: Said
+    fields: Fields
 
     def get(self, name: str) -> str:
-        return dict(self.said).get(name, "")
+        return dict(self.fields).get(name, "")
 
     def text(self) -> str:
         """Short: the type and the values that distinguish messages of one type."""
@@ -57,8 +57,8 @@ def normalise(lines: Iterable[tuple[float, str, int, int, list[tuple[str, str]]]
         if (sender, generation, mark) in seen:
             continue
         seen.add((sender, generation, mark))
-        said = tuple((name, value) for name, value in fields if name not in CONTROL)
-        result.append((sender, generation, seq, Line(at, sender, said)))
+        payload = tuple((name, value) for name, value in fields if name not in CONTROL)
+        result.append((sender, generation, seq, Line(at, sender, payload)))
     ordered = sorted(range(len(result)), key=lambda n: result[n][:3])
     slots: dict[tuple[str, int], list[int]] = {}
     for n, (sender, generation, _, _) in enumerate(result):
@@ -69,7 +69,7 @@ def normalise(lines: Iterable[tuple[float, str, int, int, list[tuple[str, str]]]
     return [line for line in lines_in_order if line is not None]
 
 
-class Tape(World):
+class RecordingWorld(World):
     """A world that keeps what is sent."""
 
     def __init__(self, configuration: Configuration, seed: int, watcher: Watcher | None = None) -> None:
@@ -77,13 +77,13 @@ class Tape(World):
         self.network.delay = (300_000, 300_000)  # in order, as on a quiet wire
         self.messages: list[tuple[float, str, Message]] = []
 
-    def _transmit(self, machine: Machine, parcels: tuple[Parcel, ...]) -> None:
-        for parcel in parcels:
-            message = decode(parcel.datagram, self.configuration.keyring).message
+    def _transmit(self, machine: Machine, packets: tuple[Packet, ...]) -> None:
+        for packet in packets:
+            message = decode(packet.datagram, self.configuration.keyring).message
             self.messages.append((self.now / SECOND, machine.name, message))
-        super()._transmit(machine, parcels)
+        super()._transmit(machine, packets)
 
-    def played(self, since_s: float = 0.0) -> list[Line]:
+    def list_sent(self, since_s: float = 0.0) -> list[Line]:
         """What was sent, normalised; ``since_s``: only from this moment on."""
         raw = [
             (at, name, int(m.get("hg"), 16), int(m.get("seq") or "0", 16), [(f.name, f.text()) for f in m])
@@ -91,9 +91,9 @@ class Tape(World):
         ]
         return [line for line in normalise(raw) if line.at_s >= since_s]
 
-    def texts(self, sender: str, since_s: float = 0.0) -> list[str]:
+    def list_texts(self, sender: str, since_s: float = 0.0) -> list[str]:
         """What one node said, in short."""
-        return [line.text() for line in self.played(since_s) if line.sender == sender]
+        return [line.text() for line in self.list_sent(since_s) if line.sender == sender]
 
     def run(self, seconds: float) -> None:
         """Let time pass."""
@@ -101,9 +101,9 @@ class Tape(World):
 
     def command(self, name: str, verb: Verb, scope: str = "all", key: str | None = None) -> None:
         """An operator asks now."""
-        self.ask(name, Command(verb, scope, key))
+        self.send_command(name, Command(verb, scope, key))
 
-    def where(self) -> list[tuple[str, ...]]:
+    def list_holders(self) -> list[tuple[str, ...]]:
         """The holders of each group, in file order."""
         return [self.holders(group.key) for group in self.configuration.groups]
 
@@ -119,13 +119,13 @@ class Tape(World):
         """What the last command was answered."""
         return [(answer.ok, answer.text) for answer in self.asked[-1].answers]
 
-    def hear(self, sender: str, *pairs: tuple[str, str]) -> None:
+    def inject_message(self, sender: str, *pairs: tuple[str, str]) -> None:
         """Let a node say something that our own code would not."""
-        courier = self.machines[sender].courier
-        assert courier is not None
-        self._transmit(self.machines[sender], courier.send(Message.of(*pairs), self.now))
+        transport = self.machines[sender].transport
+        assert transport is not None
+        self._transmit(self.machines[sender], transport.send(Message.of(*pairs), self.now))
 
-    def told(self, name: str) -> dict[str, Any]:
+    def get_status(self, name: str) -> dict[str, Any]:
         """The node's status report."""
         node = self.machines[name].node
         assert node is not None
@@ -147,26 +147,28 @@ GROUPS = {
 
 
 @pytest.fixture
-def tape(recorded: Any) -> Callable[..., Tape]:
+def tape(recorded: Any) -> Callable[..., RecordingWorld]:
     """``tape(run, **settings)``: a world with the files of a recorded run, dialect classic, nothing booted yet."""
 
-    def make(run: str = "tl-main", *, groups: str = "", watcher: Any = None, seed: int = 1, **settings: Any) -> Tape:
+    def make(
+        run: str = "tl-main", *, groups: str = "", watcher: Any = None, seed: int = 1, **settings: Any
+    ) -> RecordingWorld:
         configuration = recorded.configuration(run)
         changed = replace(configuration.settings, dialect=DialectChoice.CLASSIC, **settings)
         configuration = replace(configuration, settings=changed, groups=GROUPS.get(groups, configuration.groups))
-        return Tape(configuration, seed, watcher)
+        return RecordingWorld(configuration, seed, watcher)
 
     return make
 
 
 @pytest.fixture
-def two(tape: Callable[..., Tape]) -> Tape:
+def two(tape: Callable[..., RecordingWorld]) -> RecordingWorld:
     """One group at home on each node, both running."""
     world = tape(groups="two")
     world.boot("n5")
     world.boot("n6")
     world.run(5)
-    assert world.where() == [("n5",), ("n6",)]
+    assert world.list_holders() == [("n5",), ("n6",)]
     return world
 
 
@@ -189,4 +191,4 @@ def recording(recorded: Any) -> Callable[..., list[Line]]:
     return read
 
 
-__all__ = ["MS", "Line", "Tape"]
+__all__ = ["MS", "Line", "RecordingWorld"]

@@ -11,7 +11,7 @@ import pytest
 from daemon.config.model import DialectChoice, Failback
 from daemon.protocol.events import Verb
 from daemon.simulator.oracle import Oracle
-from daemon.simulator.samples import sample
+from daemon.simulator.samples import build_sample
 from daemon.simulator.world import shut_down
 
 
@@ -22,8 +22,10 @@ def mixed(tape: Callable[..., Any]) -> Any:
     world.boot("n5")
     world.boot("n6")
     world.run(5)
-    manner = world.machines["n5"].node._dialect._nice
-    manner.ask_around = manner._take_own = manner.peer_is_active = manner.conflicts.settle = lambda *_, **__: False
+    manner = world.machines["n5"].node._dialect._failback
+    manner.query_peer = manner._take_own_groups = manner.on_peer_active = manner.conflicts.resolve = lambda *_, **__: (
+        False
+    )
     return world
 
 
@@ -36,16 +38,16 @@ def partition(world: Any) -> None:
 def test_we_keep_everything_while_a_c_daemon_restarts_after_a_partition(mixed: Any) -> None:
     partition(mixed)
     mixed.run(2)
-    assert mixed.where() == [("n5", "n6")] * 2
+    assert mixed.list_holders() == [("n5", "n6")] * 2
     shut_down(mixed, "n5")
     mixed.run(3)
-    assert mixed.where() == [("n6",)] * 2
+    assert mixed.list_holders() == [("n6",)] * 2
 
 
 def test_we_let_go_what_the_other_node_keeps_for_good(mixed: Any) -> None:
     partition(mixed)
     mixed.run(7)
-    assert mixed.where() == [("n5",)] * 2
+    assert mixed.list_holders() == [("n5",)] * 2
 
 
 @pytest.mark.parametrize("fault", ["kill", "power_off"])
@@ -56,14 +58,14 @@ def test_a_holder_that_is_back_before_it_was_missed_has_everything_again(mixed: 
     getattr(mixed, fault)("n6")
     mixed.boot("n6")
     mixed.run(3)
-    assert mixed.where() == [("n6",)] * 2
-    assert bool(oracle.holes) is (fault == "power_off")
+    assert mixed.list_holders() == [("n6",)] * 2
+    assert bool(oracle.outages) is (fault == "power_off")
 
 
 def test_we_leave_everything_to_a_node_that_does_not_hear_us(mixed: Any) -> None:
     mixed.network.cut.add(("n6", "n5"))
     mixed.run(6)
-    assert mixed.where() == [("n5",)] * 2
+    assert mixed.list_holders() == [("n5",)] * 2
 
 
 def test_a_node_that_hears_us_and_does_not_report_gets_nothing(tape: Callable[..., Any]) -> None:
@@ -74,15 +76,15 @@ def test_a_node_that_hears_us_and_does_not_report_gets_nothing(tape: Callable[..
     world.reload("n6", tape(groups="two", auto_failback=Failback.LEGACY).configuration)
     world.boot("n6")
     world.run(20)
-    assert world.where()[0] == ("n5",)
+    assert world.list_holders()[0] == ("n5",)
 
 
 def test_addresses_without_services_are_taken_when_the_other_node_begins_to_stop(mixed: Any) -> None:
     mixed.command("n6", Verb.STANDBY, "all")
     mixed.run(3)
-    mixed.hear("n5", ("t", "resource"), ("rsc_hold", "none"), ("isstable", "0"), ("info", "shutdown"))
+    mixed.inject_message("n5", ("t", "resource"), ("rsc_hold", "none"), ("isstable", "0"), ("info", "shutdown"))
     mixed.run(1)
-    assert mixed.where() == [("n5",), ("n5", "n6")]
+    assert mixed.list_holders() == [("n5",), ("n5", "n6")]
 
 
 def test_legacy_has_one_holder_after_a_partition(tape: Callable[..., Any]) -> None:
@@ -92,25 +94,25 @@ def test_legacy_has_one_holder_after_a_partition(tape: Callable[..., Any]) -> No
     world.run(5)
     partition(world)
     world.run(3)
-    assert world.where() == [("n5",), ("n6",)]
+    assert world.list_holders() == [("n5",), ("n6",)]
 
 
 def test_a_node_that_is_alone_tries_a_failed_start_again(tape: Callable[..., Any]) -> None:
     world = tape(groups="two")
-    script = world.machines["n5"].script(world.configuration.groups[0].key)
+    script = world.machines["n5"].get_scripts(world.configuration.groups[0].key)
     script.start_fails = True
     world.boot("n5")
     world.run(8)
     script.start_fails = False
     world.run(35)
-    assert world.where() == [("n5",)] * 2
+    assert world.list_holders() == [("n5",)] * 2
 
 
 def test_of_two_survivors_only_the_first_takes_over(two: Any) -> None:
-    world = type(two)(sample(3, dialect=DialectChoice.CLASSIC), 1)
+    world = type(two)(build_sample(3, dialect=DialectChoice.CLASSIC), 1)
     for name in world.machines:
         world.boot(name)
     world.run(15)
     world.power_off("n1")
     world.run(10)
-    assert world.where() == [("n2",)] * 2
+    assert world.list_holders() == [("n2",)] * 2

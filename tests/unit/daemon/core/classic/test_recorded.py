@@ -3,7 +3,7 @@
 """Against recorded runs of two C daemons: same message types, fields and order per node, after normalisation.
 
 What is left out on both sides: periodic statuses, delivery (NS_*), messages to oneself, time stamps, numbers,
-uuids. Every other deviation is in DIFFERENCES, by the name of its row in docs/heartbeat-differences.md.
+uuids. Every other deviation is in DIFFERENCES, by the name of its row in docs/daemon/differences.md.
 """
 
 from __future__ import annotations
@@ -39,10 +39,10 @@ REPLIES = [
 ]
 
 
-def said(lines: Iterable[Any], sender: str) -> list[Any]:
+def list_messages(lines: Iterable[Any], sender: str) -> list[Any]:
     """The messages of one node, with the dead time of the first seconds taken for the configured one."""
     return [
-        tuple((name, "7d0" if name == "dt" and value == "fa0" else value) for name, value in line.said)
+        tuple((name, "7d0" if name == "dt" and value == "fa0" else value) for name, value in line.fields)
         for line in lines
         if line.sender == sender
     ]
@@ -51,7 +51,7 @@ def said(lines: Iterable[Any], sender: str) -> list[Any]:
 def check(ours: list[Any], theirs: list[Any], nodes: Iterable[str]) -> None:
     assert theirs
     for node in nodes:
-        assert said(ours, node) == said(theirs, node), node
+        assert list_messages(ours, node) == list_messages(theirs, node), node
     check_order(theirs)
     check_order(ours)
     # What is more than a keepalive and a reaction apart in the recording is in the same order here.
@@ -75,7 +75,7 @@ def check_order(lines: list[Any]) -> None:
 
 
 def test_the_allowed_differences_are_documented(project: Path) -> None:
-    text = (project / "docs" / "heartbeat-differences.md").read_text(encoding="utf-8")
+    text = (project / "docs/daemon/differences.md").read_text(encoding="utf-8")
     for row in DIFFERENCES:
         assert f"\n| {row} |" in text, row
 
@@ -90,12 +90,12 @@ def test_cold_start_of_both(tape: Callable[..., Any], recording: Callable[..., A
     world.run(0.0001)  # before its first packet arrives
     world.boot("n6")
     world.run(3)
-    check(world.played(), theirs, ["n5", "n6"])
-    assert world.where() == [("n5",)]
+    check(world.list_sent(), theirs, ["n5", "n6"])
+    assert world.list_holders() == [("n5",)]
     settled = {line.at_s: line for line in theirs if line.get("isstable") == "1"}
     first = next(line for line in theirs if line.get("isstable") == "0")
     assert min(settled) - first.at_s > 10  # the 10 s rule ...
-    ours = world.played()
+    ours = world.list_sent()
     first = next(line for line in ours if line.get("isstable") == "0")
     assert (
         min(line.at_s for line in ours if line.get("isstable") == "1") - first.at_s < 0.5
@@ -114,10 +114,10 @@ def test_other_runs_are_part_of_what_we_do(run: str, tape: Callable[..., Any], r
     world.run(6)
     world.boot("n1")
     world.run(4)
-    ours = world.played()
+    ours = world.list_sent()
     for node in ("n1", "n2"):
-        available = said(ours, node)
-        recorded = said(theirs, node)
+        available = list_messages(ours, node)
+        recorded = list_messages(theirs, node)
         assert recorded
         for message in recorded:
             assert message in available, (node, message)
@@ -129,13 +129,13 @@ def test_lone_start(tape: Callable[..., Any], recording: Callable[..., Any]) -> 
     world = tape("alone")
     world.boot("n5")
     world.run(12)
-    ours = world.played()
+    ours = world.list_sent()
     late = ours[-1]
     assert late.text() == "resource all 1"  # the C daemon says it 10 s after, beyond the end of the recording
     assert [line.text() for line in ours[:2]] == ["status init", "status up"]  # before the recording begins
     recorded_part = ours[1:-1]
     check(recorded_part, theirs, ["n5"])
-    assert world.where() == [("n5",)]
+    assert world.list_holders() == [("n5",)]
 
 
 # --- stop, return, crash ----------------------------------------------------------------------------------
@@ -148,7 +148,7 @@ def running(tape: Callable[..., Any]) -> Any:
     world.boot("n5")
     world.boot("n6")
     world.run(5)
-    assert world.where() == [("n5",)]
+    assert world.list_holders() == [("n5",)]
     return world
 
 
@@ -160,10 +160,10 @@ def test_clean_stop(running: Any, recording: Callable[..., Any]) -> None:
     since = running.seconds()
     shut_down(running, "n5")
     running.run(1.5)
-    check(running.played(since), without_status(recording("tl-main", "clean stop")), ["n5", "n6"])
-    assert running.where() == [("n6",)]
+    check(running.list_sent(since), without_status(recording("tl-main", "clean stop")), ["n5", "n6"])
+    assert running.list_holders() == [("n6",)]
     running.run(3)
-    assert running.texts("n6", since)[-1] == "stonith unneeded"  # as recorded in v-md5 and v-crc
+    assert running.list_texts("n6", since)[-1] == "stonith unneeded"  # as recorded in v-md5 and v-crc
 
 
 def test_return_with_failback(running: Any, recording: Callable[..., Any]) -> None:
@@ -174,8 +174,8 @@ def test_return_with_failback(running: Any, recording: Callable[..., Any]) -> No
     running.run(4)
     theirs = recording("tl-main", "n5 starts again")
     known = [line for line in theirs if line.sender == "n5" or line.get("t") != "status"]
-    check(running.played(since), known, ["n5", "n6"])
-    assert running.where() == [("n5",)]
+    check(running.list_sent(since), known, ["n5", "n6"])
+    assert running.list_holders() == [("n5",)]
 
 
 def test_return_without_failback(tape: Callable[..., Any], recording: Callable[..., Any]) -> None:
@@ -187,19 +187,19 @@ def test_return_without_failback(tape: Callable[..., Any], recording: Callable[.
     world.run(4)
     theirs = recording("tl-afb-off", "n5 joins")
     check(
-        world.played(since),
+        world.list_sent(since),
         [line for line in theirs if line.text() != "status active" or line.sender == "n5"],
         ["n5", "n6"],
     )
-    assert world.where() == [("n6",)]
+    assert world.list_holders() == [("n6",)]
 
 
 def test_crash(running: Any, recording: Callable[..., Any]) -> None:
     since = running.seconds()
     running.power_off("n5")
     running.run(4)
-    check(running.played(since), without_status(recording("tl-main", "crash")), ["n6"])
-    assert running.where() == [("n6",)]
+    check(running.list_sent(since), without_status(recording("tl-main", "crash")), ["n6"])
+    assert running.list_holders() == [("n6",)]
 
 
 # --- operators --------------------------------------------------------------------------------------------
@@ -220,8 +220,8 @@ def test_standby_and_takeover(tape: Callable[..., Any], recording: Callable[...,
         since = world.seconds()
         world.command(node, verb, scope)
         world.run(3)
-        check(world.played(since), without_status(recording("tl-afb-off", situation)), ["n5", "n6"])
-        assert world.where() == [(holder,)]
+        check(world.list_sent(since), without_status(recording("tl-afb-off", situation)), ["n5", "n6"])
+        assert world.list_holders() == [(holder,)]
         assert [answer.ok for answer in world.asked[-1].answers] == [True]
 
 
@@ -235,14 +235,14 @@ def test_healed_partition(tape: Callable[..., Any], recording: Callable[..., Any
     world.run(5)
     world.cut()
     world.run(5)
-    assert world.where() == [("n7", "n8")]
+    assert world.list_holders() == [("n7", "n8")]
     since = world.seconds()
     world.network.cut.clear()
     world.run(10)
-    ours = world.played(since)
+    ours = world.list_sent(since)
     first = without_status(recording("tl-split", "split-brain heal: first packets"))
     for node in ("n7", "n8"):
-        assert said(ours, node)[0] == said(first, node)[0]  # stonith unneeded, as the C daemon
+        assert list_messages(ours, node)[0] == list_messages(first, node)[0]  # stonith unneeded, as the C daemon
     theirs = recording("tl-split", "split-brain heal: both nodes give up")
     assert [line.text() for line in theirs if line.get("t") == "shutdone"] == ["shutdone dead"] * 2
     assert [line.text() for line in ours if line.sender == "n7"] == [
@@ -252,7 +252,7 @@ def test_healed_partition(tape: Callable[..., Any], recording: Callable[..., Any
         "resource local 1",
     ]
     assert not [line for line in ours if line.get("t") == "shutdone"]
-    assert world.where() == [("n7",)]
+    assert world.list_holders() == [("n7",)]
 
 
 def test_a_short_cut_changes_nothing(running: Any) -> None:
@@ -261,10 +261,10 @@ def test_a_short_cut_changes_nothing(running: Any) -> None:
     running.run(1.3)
     running.network.cut.clear()
     running.run(3)
-    assert running.played(since) == []
+    assert running.list_sent(since) == []
     asked = [m for at, _, m in running.messages if m.kind == "NS_rexmit" and at >= since]
     assert len(asked) >= 10
-    assert running.where() == [("n5",)]
+    assert running.list_holders() == [("n5",)]
 
 
 # --- auto_failback legacy ---------------------------------------------------------------------------------
@@ -275,17 +275,17 @@ def test_legacy(tape: Callable[..., Any], recording: Callable[..., Any]) -> None
     world.boot("n5")
     world.boot("n6")
     world.run(3)
-    assert world.where() == [("n5",)]
+    assert world.list_holders() == [("n5",)]
     shut_down(world, "n5")
     world.run(6)
-    assert world.where() == [("n6",)]
+    assert world.list_holders() == [("n6",)]
     world.boot("n5")
     world.run(3)
-    assert world.where() == [("n5",)]
-    ours = world.played()
+    assert world.list_holders() == [("n5",)]
+    ours = world.list_sent()
     for node in ("n5", "n6"):
-        for message in said(recording("legacy"), node):
-            assert message in said(ours, node), (node, message)
+        for message in list_messages(recording("legacy"), node):
+            assert message in list_messages(ours, node), (node, message)
     kinds = {line.get("t") for line in ours}
     assert kinds == {"status", "reqnodes", "repnodes", "shutdone", "stonith", "ip-request", "ip-request-resp"}
     assert not {line.get("t") for line in recording("legacy")} - kinds

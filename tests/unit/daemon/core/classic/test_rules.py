@@ -12,7 +12,7 @@ import pytest
 from daemon.config.model import DialectChoice, Failback, PingNode
 from daemon.core.classic import messages
 from daemon.core.classic.messages import Holding
-from daemon.core.membership import PING
+from daemon.core.peers.membership import PING
 from daemon.protocol.events import Verb
 from daemon.protocol.message import Message
 from daemon.simulator.oracle import Oracle
@@ -29,7 +29,7 @@ def test_a_killed_daemon_adopts_its_addresses_again(two: Any) -> None:
     two.run(0.3)
     two.boot("n5")
     two.run(3)
-    assert two.where() == [("n5",), ("n6",)]
+    assert two.list_holders() == [("n5",), ("n6",)]
 
 
 def test_leftovers_that_the_other_node_has_taken_are_swept(tape: Callable[..., Any]) -> None:
@@ -39,22 +39,22 @@ def test_leftovers_that_the_other_node_has_taken_are_swept(tape: Callable[..., A
     world.run(5)
     world.kill("n5")
     world.run(4)
-    assert world.where()[0] == ("n5", "n6")
+    assert world.list_holders()[0] == ("n5", "n6")
     world.boot("n5")
     world.run(1)
-    assert world.where() == [("n6",), ("n6",)]
+    assert world.list_holders() == [("n6",), ("n6",)]
 
 
 def test_a_woken_node_listens_before_it_speaks(two: Any) -> None:
     two.freeze("n5")
     two.run(5)
-    assert two.where() == [("n5", "n6"), ("n6",)]
+    assert two.list_holders() == [("n5", "n6"), ("n6",)]
     since = two.seconds()
     two.thaw("n5")
     two.run(0.3)
     assert [m for at, name, m in two.messages if name == "n5" and at >= since and not m.kind.startswith("NS_")] == []
     two.run(5)
-    assert two.where() == [("n5",), ("n6",)]
+    assert two.list_holders() == [("n5",), ("n6",)]
 
 
 def test_a_woken_node_does_not_take_on_old_news(two: Any) -> None:
@@ -65,23 +65,23 @@ def test_a_woken_node_does_not_take_on_old_news(two: Any) -> None:
     two.boot("n5")
     two.run(8)
     announced: list[tuple[str, str]] = []
-    two._watcher.announced = lambda world, machine, key: announced.append((machine.name, key))
+    two._watcher.on_announcement = lambda world, machine, key: announced.append((machine.name, key))
     two.thaw("n6")
     two.run(5)
     assert ("n6", KEY) not in announced
     assert [line.text for line in two.lines if line.machine == "n6" and f"{KEY}: taken" in line.text] == []
-    assert two.where() == [("n5",), ("n6",)]
+    assert two.list_holders() == [("n5",), ("n6",)]
 
 
 @pytest.mark.parametrize("manner", [Failback.ON, Failback.LEGACY])
 def test_a_woken_node_announces_again_what_it_still_has(tape: Callable[..., Any], manner: Failback) -> None:
-    """Its announcements ended with the pause, because somebody else could have taken everything."""
+    """Its announcements ended with the pause, because another node could have taken everything."""
     world = tape(groups="two", auto_failback=manner)
     world.boot("n5")
     world.run(60)
-    assert world.where() == [("n5",), ("n5",)]
+    assert world.list_holders() == [("n5",), ("n5",)]
     announced: set[str] = set()
-    world._watcher.announced = lambda _world, _machine, key: announced.add(key)
+    world._watcher.on_announcement = lambda _world, _machine, key: announced.add(key)
     world.freeze("n5")
     world.run(5)
     world.thaw("n5")
@@ -102,23 +102,23 @@ def test_a_healed_partition_costs_no_outage(tape: Callable[..., Any], failback: 
     world.run(8)
     world.network.cut.clear()
     world.run(3)
-    assert world.where() == [("n5",), ("n6",)]
-    assert watcher.holes == {}
+    assert world.list_holders() == [("n5",), ("n6",)]
+    assert watcher.outages == {}
 
 
-def test_old_news_does_not_override_new(two: Any) -> None:
+def test_an_old_report_does_not_override_a_newer_one(two: Any) -> None:
     """A report that was lost and comes again after a newer one."""
     node = two.machines["n5"].node
-    manner, ledger = node._dialect._nice, node._dialect._ledger
+    manner, protocol = node._dialect._failback, node._dialect._protocol
 
     def report(holding: Holding, stable: bool, seq: str) -> Message:
-        return Message.of(*messages.resource(holding, stable=stable), ("seq", seq))
+        return Message.of(*messages.build_resource(holding, stable=stable), ("seq", seq))
 
-    manner.peer_reports("n6", report(Holding.LOCAL, True, "fffffffff"))
-    manner.peer_reports("n6", report(Holding.NONE, False, "ffffffffe"))
-    assert (ledger.theirs, ledger.other_stable) == (Holding.LOCAL, True)
-    manner.peer_reports("n6", report(Holding.NONE, False, "1000000000"))
-    assert (ledger.theirs, ledger.other_stable) == (Holding.NONE, False)
+    manner.on_resource_report("n6", report(Holding.LOCAL, True, "fffffffff"))
+    manner.on_resource_report("n6", report(Holding.NONE, False, "ffffffffe"))
+    assert (protocol.peer_classes, protocol.is_peer_stable) == (Holding.LOCAL, True)
+    manner.on_resource_report("n6", report(Holding.NONE, False, "1000000000"))
+    assert (protocol.peer_classes, protocol.is_peer_stable) == (Holding.NONE, False)
 
 
 def test_messages_of_a_partition_are_not_asked_for(two: Any) -> None:
@@ -131,8 +131,8 @@ def test_messages_of_a_partition_are_not_asked_for(two: Any) -> None:
 
 def test_nothing_is_sent_to_oneself_and_the_dead_time_is_the_configured_one(two: Any) -> None:
     assert all(message.get("dest") != name for _at, name, message in two.messages)
-    told = {int(message.get("dt"), 16) for _at, _name, message in two.messages if message.kind == "status"}
-    assert told == {two.configuration.settings.deadtime_ms}
+    dead_times = {int(message.get("dt"), 16) for _at, _name, message in two.messages if message.kind == "status"}
+    assert dead_times == {two.configuration.settings.deadtime_ms}
 
 
 def test_each_start_begins_with_another_message_number(two: Any) -> None:
@@ -154,59 +154,59 @@ def pinging(tape: Callable[..., Any]) -> Any:
     world.boot("n5")
     world.boot("n6")
     world.run(6)
-    assert world.where() == [("n5",), ("n6",)]
+    assert world.list_holders() == [("n5",), ("n6",)]
     assert world.machines["n5"].node.snapshot(0)["pings"] == [{"name": "10.0.0.254", "state": PING}]
     return world
 
 
 def test_the_node_that_loses_its_ping_node_gives_everything(pinging: Any) -> None:
-    pinging.network.dark_pings.add(("n5", "10.0.0.254"))
+    pinging.network.lost_pings.add(("n5", "10.0.0.254"))
     pinging.run(5)
-    assert pinging.where() == [("n6",), ("n6",)]
-    assert "num_ping_nodes" in pinging.texts("n5")
+    assert pinging.list_holders() == [("n6",), ("n6",)]
+    assert "num_ping_nodes" in pinging.list_texts("n5")
 
 
 def test_a_ping_node_that_both_lose_moves_nothing(pinging: Any) -> None:
-    pinging.network.dark_pings |= {("n5", "10.0.0.254"), ("n6", "10.0.0.254")}
+    pinging.network.lost_pings |= {("n5", "10.0.0.254"), ("n6", "10.0.0.254")}
     pinging.run(6)
-    assert pinging.where() == [("n5",), ("n6",)]
+    assert pinging.list_holders() == [("n5",), ("n6",)]
 
 
 def test_fewer_ping_nodes_than_the_other_one_is_reason_enough(pinging: Any) -> None:
-    pinging.hear("n6", *messages.num_ping_nodes("n6", "n5", 2))
+    pinging.inject_message("n6", *messages.build_num_ping_nodes("n6", "n5", 2))
     pinging.run(3)
-    assert pinging.where() == [("n6",), ("n6",)]
-    assert "you_are_dead" not in pinging.texts("n6")
+    assert pinging.list_holders() == [("n6",), ("n6",)]
+    assert "you_are_dead" not in pinging.list_texts("n6")
 
 
 @pytest.mark.parametrize("count", ["", "\u00b2", "9" * 5000, "-1"])
-def test_a_count_that_is_none_changes_nothing(pinging: Any, count: str) -> None:
-    pinging.hear("n6", ("t", "num_ping_nodes"), ("dest", "n5"), ("num_ping", count or "x"))
+def test_an_invalid_ping_count_is_ignored(pinging: Any, count: str) -> None:
+    pinging.inject_message("n6", ("t", "num_ping_nodes"), ("dest", "n5"), ("num_ping", count or "x"))
     pinging.run(3)
-    assert pinging.where() == [("n5",), ("n6",)]
+    assert pinging.list_holders() == [("n5",), ("n6",)]
 
 
-def test_a_balance_in_time_keeps_everything(pinging: Any) -> None:
-    pinging.hear("n6", *messages.num_ping_nodes("n6", "n5", 2))
+def test_equal_ping_counts_cancel_the_hand_over(pinging: Any) -> None:
+    pinging.inject_message("n6", *messages.build_num_ping_nodes("n6", "n5", 2))
     pinging.run(0.1)
-    pinging.hear("n6", *messages.abort_giveup("n6", "n5"))
+    pinging.inject_message("n6", *messages.build_abort_giveup("n6", "n5"))
     pinging.run(3)
-    assert pinging.where() == [("n5",), ("n6",)]
+    assert pinging.list_holders() == [("n5",), ("n6",)]
 
 
 def test_the_c_daemons_takeover_failback_gets_the_askers_own_groups(two: Any) -> None:
     two.command("n6", Verb.TAKEOVER, "all")
     two.run(3)
-    two.hear("n5", ("t", "hb_takeover"), ("rsc_hold", "failback"))
+    two.inject_message("n5", ("t", "hb_takeover"), ("rsc_hold", "failback"))
     two.run(3)
-    assert two.where() == [("n5",), ("n6",)]
+    assert two.list_holders() == [("n5",), ("n6",)]
 
 
 def test_questions_about_our_ipfail_are_answered(pinging: Any) -> None:
-    pinging.hear("n5", ("t", "query-cstatus"), ("dest", "n6"), ("cn", "ipfail"), ("from_id", "3326"))
+    pinging.inject_message("n5", ("t", "query-cstatus"), ("dest", "n6"), ("cn", "ipfail"), ("from_id", "3326"))
     pinging.run(0.1)
-    reply = [line for line in pinging.played() if line.get("t") == "respond-cstatus"][-1]
-    assert reply.said[1:] == (("dest", "n5"), ("result", "OK"), ("cn", "ipfail"), ("to_id", "3326"), ("cs", "online"))
+    reply = [line for line in pinging.list_sent() if line.get("t") == "respond-cstatus"][-1]
+    assert reply.fields[1:] == (("dest", "n5"), ("result", "OK"), ("cn", "ipfail"), ("to_id", "3326"), ("cs", "online"))
 
 
 # --- auto_failback legacy ---------------------------------------------------------------------------------
@@ -216,30 +216,30 @@ def test_legacy_asks_and_gives(tape: Callable[..., Any]) -> None:
     world = tape("legacy", groups="two")
     world.boot("n5")
     world.run(8)
-    assert world.where() == [("n5",), ("n5",)]
+    assert world.list_holders() == [("n5",), ("n5",)]
     world.boot("n6")
     world.run(3)
-    assert world.where() == [("n5",), ("n6",)]
+    assert world.list_holders() == [("n5",), ("n6",)]
     world.command("n5", Verb.STANDBY, "all")
     assert world.answers()[0][0] is False
     world.power_off("n5")
     world.run(4)
-    assert world.where() == [("n6",), ("n6",)]
-    assert world.texts("n6")[-1] == "stonith n_stnth"
-    assert world.told("n6")["rscstatus"] == "none"
+    assert world.list_holders() == [("n6",), ("n6",)]
+    assert world.list_texts("n6")[-1] == "stonith n_stnth"
+    assert world.get_status("n6")["rscstatus"] == "none"
 
 
 def test_legacy_takes_a_group_only_when_the_other_node_has_let_that_one_go(tape: Callable[..., Any]) -> None:
     world = tape("legacy", groups="three")  # two of n5, of which one has a service that takes its time to stop
     world.boot("n6")
     world.run(8)
-    assert world.where() == [("n6",)] * 3
+    assert world.list_holders() == [("n6",)] * 3
     world.boot("n5")
     seen = set()
     for _moment in range(1000):
         world.run(0.005)
-        seen.update(enumerate(world.where()))
-    assert world.where() == [("n5",), ("n6",), ("n5",)]
+        seen.update(enumerate(world.list_holders()))
+    assert world.list_holders() == [("n5",), ("n6",), ("n5",)]
     assert [holders for _group, holders in seen if len(holders) > 1] == []
 
 
@@ -247,7 +247,7 @@ def test_legacy_takes_a_group_only_when_the_other_node_has_let_that_one_go(tape:
 
 
 def test_a_native_node_follows_a_peer_that_changes_its_dialect(tape: Callable[..., Any]) -> None:
-    """A migration: the other node is a C daemon (here: told to be one), later one of ours, then a C daemon again."""
+    """A migration: the other node is a C daemon (here: dialect classic), later one of ours, then a C daemon again."""
     world = tape(groups="two")
     classic = world.configuration
     ours = replace(classic, settings=replace(classic.settings, dialect=DialectChoice.AUTO))
@@ -260,8 +260,8 @@ def test_a_native_node_follows_a_peer_that_changes_its_dialect(tape: Callable[..
             world.boot("n5")
             world.boot("n6")
             world.run(8)
-            assert world.where() == [("n5",), ("n6",)]
-            assert (world.told("n5")["dialect"], world.told("n6")["dialect"]) == (dialect, dialect)
+            assert world.list_holders() == [("n5",), ("n6",)]
+            assert (world.get_status("n5")["dialect"], world.get_status("n6")["dialect"]) == (dialect, dialect)
             shut_down(world, "n6")
             world.run(5)
-            assert world.where() == [("n5",), ("n5",)]
+            assert world.list_holders() == [("n5",), ("n5",)]

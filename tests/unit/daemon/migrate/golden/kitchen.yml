@@ -31,7 +31,7 @@
 #   ha.cf:17: mapped: ping 192.0.2.3 -- becomes a host of the ping resource
 #   ha.cf:18: mapped: respawn hacluster /usr/lib/heartbeat/ipfail -- a ping resource on every node, by which groups choose their place
 #   ha.cf:19: dropped: respawn root /usr/local/bin/collector -- make it a systemd unit that is enabled on every node, or a clone
-#   ha.cf:20: dropped: apiauth ipfail gid=haclient uid=hacluster -- who may use the cluster is said by pacemaker_acl_users
+#   ha.cf:20: dropped: apiauth ipfail gid=haclient uid=hacluster -- pacemaker_acl_users sets who may use the cluster
 #   ha.cf:21: dropped: crm off -- was about the resource manager inside heartbeat, which pacemaker is today
 #   ha.cf:22: kept: node db1 db2 -- a member: a host of the inventory group, whose name in the cluster is what `uname -n` says
 #   haresources:1: dropped: drbddisk::r0 -- needs a promotable clone of ocf:linbit:drbd and constraints, see the guide to the migration

@@ -1,0 +1,196 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Choose the holder of a group. Nodes with the same information compute the same result."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Sequence
+from dataclasses import dataclass, replace
+
+from .gossip import ADDRESSED, CONTENDERS, HOLDERS, IDLE_ENTRY, Entry, WireState
+
+
+@dataclass(frozen=True)
+class Candidate:
+    """A live node (this one or a peer) as a possible holder of one group.
+
+    * ``rank``: its position in the configuration.
+    * ``deaf``: it does not hear this node, and so considers it dead.
+    * ``echoed``: it has acknowledged our current claim.
+    * ``failback_ready``: it has been active long enough for an optional move.
+    * ``steady``: its interfaces are not flapping.
+    * ``reachable``: it is heard on an interface that has carrier.
+    * ``config_matches``: it defines the group as we do. Otherwise optional moves could repeat for ever.
+    * ``held_ms``: how long it had held the group when it detected a second holder. None until it reports that.
+    * ``is_version_0_1``: it resolves conflicts by claim numbers and by its own file.
+    * ``isolated``: it hears no node, while other nodes hear each other.
+    * ``unstoppable``: a service of the group failed to stop there.
+    * ``broken``: a service of the group is dead or absent there.
+    """
+
+    name: str
+    rank: int
+    entry: Entry = IDLE_ENTRY
+    active: bool = True
+    leaving: bool = False
+    preferred: bool = False
+    pings: int = 0
+    deaf: bool = False
+    echoed: bool = True
+    failback_ready: bool = True
+    steady: bool = True
+    reachable: bool = True
+    config_matches: bool = True
+    held_ms: int | None = None
+    is_version_0_1: bool = False
+    isolated: bool = False
+    unstoppable: bool = False
+    broken: bool = False
+
+    def is_holder(self) -> bool:
+        """Return whether the node holds the group."""
+        return self.entry.state in HOLDERS
+
+    def has_addresses(self) -> bool:
+        """Return whether the node holds the group and has configured its addresses."""
+        return self.entry.state in ADDRESSED
+
+    def is_contender(self) -> bool:
+        """Return whether the node wants to become the holder."""
+        return self.entry.state in CONTENDERS
+
+    def is_eligible(self) -> bool:
+        """Return whether the node may take the group."""
+        return self.active and not self.leaving and self.entry.state not in (WireState.FAILED, WireState.STUCK)
+
+
+def _rank_candidate(candidate: Candidate) -> tuple[bool, bool, bool, bool, int, bool, int]:
+    """Return the sort key for choosing a holder. Smaller is better.
+
+    A deaf node comes first, because it takes the group anyway, unless it is unable. Unable and standby nodes come
+    last. Ties are broken by takeover request, ping nodes, preferred node and configuration order.
+    """
+    entry = candidate.entry
+    return (
+        not candidate.deaf or entry.unable,
+        entry.unable,
+        entry.standby,
+        not entry.asked,
+        -candidate.pings,
+        not candidate.preferred,
+        candidate.rank,
+    )
+
+
+def choose_holder(candidates: Iterable[Candidate]) -> Candidate | None:
+    """Return the node that should take a group without a holder, or None if no node can."""
+    return min((candidate for candidate in candidates if candidate.is_eligible()), key=_rank_candidate, default=None)
+
+
+def choose_target(others: Iterable[Candidate], *, skip_standby: bool) -> Candidate | None:
+    """Return the best peer to hand a group to, or None.
+
+    The peer must be eligible, hear this node and have carrier. It must not hold the group already, because a
+    hand-over does not resolve a conflict. ``skip_standby`` excludes peers in standby.
+    """
+    return choose_holder(
+        candidate
+        for candidate in others
+        if candidate.reachable
+        and not (
+            candidate.deaf
+            or candidate.is_holder()
+            or candidate.broken
+            or candidate.entry.unable
+            or (skip_standby and candidate.entry.standby)
+        )
+    )
+
+
+def has_successor(me: Candidate, others: Iterable[Candidate], linked: Container[str]) -> bool:
+    """Return whether another node can take a group whose service fails here.
+
+    A peer that is ``linked`` to one network of the group may lack carrier on another, if this node does too. A
+    direct cable loses its carrier at both ends.
+    """
+    candidates = (
+        replace(candidate, entry=replace(candidate.entry, unable=False))
+        if me.entry.unable and candidate.name in linked
+        else candidate
+        for candidate in others
+    )
+    return choose_target(candidates, skip_standby=False) is not None
+
+
+def choose_last_resort(others: Iterable[Candidate]) -> Candidate | None:
+    """Return any peer with carrier, even after recent faults. This is for a holder that serves no client.
+
+    A node without carrier reports both that it is unable and that it is not steady.
+    """
+    return choose_holder(
+        candidate
+        for candidate in others
+        if candidate.reachable
+        and not (candidate.deaf or candidate.is_holder())
+        and (candidate.steady or not candidate.entry.unable)
+    )
+
+
+def outranks(peer: Candidate, me: Candidate) -> bool:
+    """Return whether ``me`` must yield to ``peer`` when both hold the group.
+
+    A deaf peer wins, because it cannot detect the conflict. It loses if it hears no node at all, because clients do
+    not reach it then. Nodes that are leaving or were isolated recently yield. A node that cannot stop a service
+    wins, so that the service runs only once. Otherwise the longer hold time wins, then the smaller name. The rules
+    do not depend on files, which may differ between nodes.
+    """
+    if peer.deaf:
+        return not peer.isolated
+    if peer.is_version_0_1 or me.is_version_0_1:
+        return _rank_by_claim(peer) > _rank_by_claim(me)
+    if me.entry.to == peer.name or peer.entry.to == me.name:
+        return me.entry.to == peer.name  # a planned move
+    if _rank_holder(peer) != _rank_holder(me):
+        return _rank_holder(peer) < _rank_holder(me)
+    if peer.held_ms is None or me.held_ms is None:
+        return False  # both keep it until both hold times are known
+    return (peer.held_ms, me.name) > (me.held_ms, peer.name)
+
+
+def choose_winner(holders: Sequence[Candidate]) -> Candidate | None:
+    """Return the holder that is expected to keep the group, or None if there is no holder."""
+    for candidate in holders:
+        if not any(outranks(other, candidate) for other in holders if other is not candidate):
+            return candidate
+    return holders[0] if holders else None
+
+
+def has_claim_priority(peer: Candidate, me: Candidate) -> bool:
+    """Return whether the peer's claim wins over ours. A node with leftover addresses wins: it only has to adopt
+    them.
+    """
+    has_leftovers = (peer.entry.state is WireState.FOUND, me.entry.state is WireState.FOUND)
+    if peer.is_version_0_1:
+        return (has_leftovers[0], *_rank_by_claim(peer)) > (has_leftovers[1], *_rank_by_claim(me))
+    return (has_leftovers[0], peer.entry.claim, me.name) > (has_leftovers[1], me.entry.claim, peer.name)
+
+
+def choose_better_connected(me: Candidate, others: Iterable[Candidate]) -> Candidate | None:
+    """Return the best peer that reaches more ping nodes than this node, or None.
+
+    A peer in standby counts only if this node reaches no ping node, because its clients may be cut off then.
+    """
+    return choose_target(
+        (candidate for candidate in others if candidate.config_matches and candidate.pings > me.pings),
+        skip_standby=me.pings > 0,
+    )
+
+
+def _rank_holder(candidate: Candidate) -> tuple[bool, bool, bool, bool]:
+    """Return the sort key for a conflict between holders. The smaller key wins."""
+    return candidate.leaving, not candidate.unstoppable, candidate.entry.state is WireState.STUCK, not candidate.steady
+
+
+def _rank_by_claim(candidate: Candidate) -> tuple[int, bool, int]:
+    """Return the sort key that version 0.1 uses for conflicts. The greater key wins."""
+    return candidate.entry.claim, candidate.preferred, -candidate.rank
