@@ -2,24 +2,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Drills: break a running cluster on purpose, measure what a client saw, keep the proof.
 
-The folders::
+The parts::
 
     model      what all of them share: Outcome, Sample
-    probe/     touches the network: one file per kind of probe, a runner that paces them
-    timeline/  pure: samples -> outages, blind time, statistics
-    events/    pure: log lines of the cluster and clocks -> events on the client's axis
-    verdict/   pure: measures against budgets -> pass, fail, inconclusive, each with a reason
+    probe/     touches the network: the probes, and the runner that schedules them
+    analysis/  pure: samples and logs -> outages, events, measures, verdicts
     report/    pure: a versioned JSON document -> text, pictures, JUnit
-    fault/     touches the node: one file per kind of fault, and the dead man's switch
-    profile    what a system tells a drill about itself
+    fault/     touches the node: the faults, and the auto-heal timer
+    profile    what a drill needs to know about a system
     engine/    pure: the state machine of a series
 
 Standard library only, Python 3.9 and newer: a client host needs nothing but ``python3``.
-Nothing in here knows of Ansible.
+Nothing here imports Ansible.
 """
 
 from __future__ import annotations
-
-__all__ = ["__version__"]
 
 __version__ = "0.2.0"

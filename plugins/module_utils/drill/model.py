@@ -1,18 +1,16 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The words that probes, analysis and reports share.
+"""The types that probes, analysis and reports share.
 
-Times are integers: nanoseconds (``_ns``) where clocks are read, microseconds (``_us``) in
-samples and everything derived from them. Sample times count from the run's own epoch, an
-instant on CLOCK_MONOTONIC that the run's header pins to the wall clock.
+Times are integers. Clocks are read in nanoseconds (``_ns``). Samples and their results use microseconds (``_us``).
+The times of samples count from the epoch of the run. That is an instant on CLOCK_MONOTONIC; the header of the
+samples file has its wall-clock time.
 """
 
 from __future__ import annotations
 
 from enum import Enum
 from typing import NamedTuple, Optional, TypedDict
-
-__all__ = ["BLIND_OUTCOMES", "Detail", "Outcome", "Sample", "is_blind", "is_lost"]
 
 
 class Outcome(str, Enum):
@@ -26,9 +24,9 @@ class Outcome(str, Enum):
     WRONG = "wrong"
     """An answer came, but not the expected one: HTTP status, body, banner, identity."""
     LOCAL = "local"
-    """The client host could not even try (no descriptors, no buffers): says nothing of the service."""
+    """The client host could not send (no descriptors, no buffers). The state of the service is unknown."""
     PENDING = "pending"
-    """Still unanswered when the run was stopped, before its timeout: says nothing either."""
+    """The run was stopped before the answer or the timeout. The state of the service is unknown."""
 
     def __str__(self) -> str:
         return self.value
@@ -60,9 +58,9 @@ class Detail(TypedDict, total=False):
 class Sample(NamedTuple):
     """One attempt.
 
-    seq: the slot of the pace this attempt belongs to; slots that were never run leave holes.
+    seq: the number of its time slot. Skipped slots leave gaps in the numbers.
     sent_us: when it was sent, since the run's epoch.
-    late_us: how much later than its slot that was – the probe's own fault, never the service's.
+    late_us: how much later than its slot that was. The client causes this delay, not the service.
     latency_us: from sending to the end of the attempt, whatever the outcome.
     """
 
@@ -75,10 +73,12 @@ class Sample(NamedTuple):
 
 
 def is_blind(sample: Sample) -> bool:
-    """Whether this attempt says nothing about the service."""
+    """Return whether the attempt failed on the client itself or was unfinished, so the state of the service is
+    unknown.
+    """
     return sample.outcome in BLIND_OUTCOMES
 
 
 def is_lost(sample: Sample) -> bool:
-    """Whether the client asked and did not get what it asked for."""
+    """Return whether the attempt was sent and did not get the expected answer."""
     return sample.outcome is not Outcome.OK and sample.outcome not in BLIND_OUTCOMES

@@ -18,9 +18,9 @@ REACTION_MS = 200
 class Effect(Enum):
     """How a cluster learns of a fault. That decides which timers it has to wait for."""
 
-    #: the daemon says goodbye
+    #: the daemon stops cleanly, and informs its peers
     STOP = "stop"
-    #: all daemons of the node say goodbye; like STOP, unless the node runs several
+    #: all daemons of the node stop cleanly; like STOP, unless the node runs several
     REBOOT = "reboot"
     #: its process ends, and the kernel closes its connections
     CRASH = "crash"
@@ -34,7 +34,7 @@ class Effect(Enum):
     SERVICE = "service"
     #: a node that was stopped or off comes back
     RETURN = "return"
-    #: a node comes back that has gone on alone
+    #: a node comes back that kept running while it was cut off
     REJOIN = "rejoin"
 
 
@@ -81,7 +81,7 @@ class Profile:
     standbys: Sequence[str]
     #: node -> the unit that a fault stops, kills or freezes there
     units: Mapping[str, str]
-    #: how that unit logs; see ``events.interpret``
+    #: how that unit logs; see ``analysis.events``
     log_reader: str
     probes: Sequence[ProbeOptions]
     #: Node -> what its faults may cost. A node that is not listed serves no client, and may cost nothing.

@@ -176,10 +176,10 @@ argument_specs:
       drill_tries:
         type: int
         default: 3
-        description: How often a drill is held if the client was too busy to judge it.
+        description: How often a drill is run if the client was too busy to judge it.
       drill_quorum:
         type: int
-        description: How many nodes must stay whole. Unless set, the majority; of two nodes, one.
+        description: How many nodes must stay without a fault. Unless set, the majority; of two nodes, one.
       drill_accept_quorum_loss:
         type: str
         default: ''

@@ -10,6 +10,6 @@
   become: "{{ drill_become }}"
   check_mode: false
 
-- name: Check again if the cluster is still moving
+- name: Check again if the service is still moving between nodes
   ansible.builtin.include_tasks: "{{ role_path }}/tasks/check.yml"
   when: query('steadfast.ha.drill_pending', 'check') | length > 0

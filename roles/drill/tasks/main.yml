@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Hold a series of drills
+- name: Run a series of drills
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/run.yml"
   vars:
     __drill_kind: series

@@ -22,7 +22,7 @@
   steadfast.ha.drill_step:
     phase: plan
 
-- name: Hold the drills
+- name: Run the drills
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/series.yml"
 
 - name: Show the verdict

@@ -2,12 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Hold each drill
+- name: Run each drill
   ansible.builtin.include_tasks: "{{ role_path }}/tasks/step.yml"
   loop: "{{ query('steadfast.ha.drill_pending', 'steps') }}"
   loop_control:
     loop_var: __drill_title
 
-- name: Hold the drills that are left after a repetition
+- name: Run the drills that are left after a repetition
   ansible.builtin.include_tasks: "{{ role_path }}/tasks/series.yml"
   when: query('steadfast.ha.drill_pending', 'steps') | length > 0

@@ -101,7 +101,7 @@ class Browser:
         """A value out of the page; the tester's own script, the page's stay off."""
         return self.call("Runtime.evaluate", expression=expression, returnByValue=True)["result"].get("value")
 
-    def seen(self, method: str) -> list[dict[str, Any]]:
+    def list_events(self, method: str) -> list[dict[str, Any]]:
         """The parameters of all events of a kind since the page was opened."""
         return [event["params"] for event in self.events if event.get("method") == method]
 
@@ -122,5 +122,5 @@ class Browser:
                 raise RuntimeError("the browser does not answer")
             self._waiting += chunk
         line, _, self._waiting = self._waiting.partition(b"\0")
-        found: dict[str, Any] = json.loads(line)
-        return found
+        message: dict[str, Any] = json.loads(line)
+        return message

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from drill.probe.rundir import RunDirectory
+from drill.probe.run_directory import RunDirectory
 from drill.probe.spec import parse_run
 
 
@@ -19,10 +19,12 @@ def start(tmp_path: Path) -> Iterator[Callable[..., RunDirectory]]:
     """Start a run and return it probing; whatever the test does, it is ended."""
     runs: list[RunDirectory] = []
 
-    def begin(probes: list[dict[str, Any]], max_seconds: float = 60, run_id: str = "r1", **more: Any) -> RunDirectory:
+    def begin(
+        probes: list[dict[str, Any]], max_seconds: float = 60, run_id: str = "r1", **options: Any
+    ) -> RunDirectory:
         run = RunDirectory(str(tmp_path / "runs"), run_id)
         runs.append(run)
-        run.start(parse_run({"run_id": run_id, "probes": probes, "max_seconds": max_seconds, **more}))
+        run.start(parse_run({"run_id": run_id, "probes": probes, "max_seconds": max_seconds, **options}))
         return run
 
     yield begin

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A responder with gaps that keeps its own record of them – the truth that probes are held to.
+"""An echo server that is silent at planned times, and records them. Probes are compared with that record.
 
 It decides by the time at which the kernel received a datagram (SO_TIMESTAMPNS), not by the time
 at which it got round to reading it: a busy machine may delay this process, but it cannot shift
@@ -15,7 +15,7 @@ import threading
 import time
 from dataclasses import dataclass, field
 
-from drill.probe.udp import HEAD
+from drill.probe.datagram import HEADER_BYTES
 
 SO_TIMESTAMPNS = 35
 
@@ -80,7 +80,7 @@ class GappedResponder(threading.Thread):
                     break
             else:
                 self.record.unstamped += 1
-            (seq,) = struct.unpack_from("!Q", data, HEAD - 8)
+            (seq,) = struct.unpack_from("!Q", data, HEADER_BYTES - 8)
             self.record.arrivals_ns[seq] = at_ns
             if any(begin <= at_ns < end for begin, end in self.record.gaps_ns):
                 self.record.ignored.append(seq)

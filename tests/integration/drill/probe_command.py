@@ -11,8 +11,8 @@ import json
 import sys
 from pathlib import Path
 
-from drill.probe.follow import Follower, Patience
-from drill.probe.rundir import RunDirectory
+from drill.probe.follow import Follower, Timeouts
+from drill.probe.run_directory import RunDirectory
 from drill.probe.spec import parse_run
 
 if __name__ == "__main__":
@@ -20,6 +20,8 @@ if __name__ == "__main__":
     if verb == "start":
         run.start(parse_run(json.loads(Path(sys.argv[3]).read_text())))
     elif verb == "steady":
-        sys.exit(Follower(run.samples_path()).wait(int(sys.argv[3]) * 1000, Patience(60), run.is_alive) or 0)
+        sys.exit(
+            Follower(run.get_samples_path()).wait_until_steady(int(sys.argv[3]) * 1000, Timeouts(60), run.is_alive) or 0
+        )
     else:
         {"stop": run.stop, "remove": run.remove}[verb]()

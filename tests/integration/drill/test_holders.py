@@ -17,9 +17,9 @@ from typing import Any
 import pytest
 
 import drill
+from drill.analysis.measures import collect_measures
+from drill.analysis.timeline import analyse_samples
 from drill.probe.samples import read_recording_file
-from drill.timeline.analysis import analyse
-from drill.verdict.measures import measures_of
 
 pytestmark = pytest.mark.needs_root
 PROBE_COMMAND = str(Path(__file__).with_name("probe_command.py"))
@@ -27,12 +27,12 @@ VIP, VIP6 = "10.91.7.100", "fd91:7::100"
 
 
 def ip(*arguments: str) -> str:
-    done = subprocess.run(["ip", *arguments], check=False, capture_output=True, text=True)
-    assert done.returncode == 0, f"ip {' '.join(arguments)}: {done.stderr}"
-    return done.stdout
+    result = subprocess.run(["ip", *arguments], check=False, capture_output=True, text=True)
+    assert result.returncode == 0, f"ip {' '.join(arguments)}: {result.stderr}"
+    return result.stdout
 
 
-class Wire:
+class Network:
     """client, a and b, each with eth0 on one bridge."""
 
     def __init__(self, directory: Path) -> None:
@@ -42,12 +42,12 @@ class Wire:
         self.names = ("client", "a", "b")
         self.hub = f"{self.prefix}-hub"
 
-    def lay(self) -> None:
+    def create(self) -> None:
         ip("netns", "add", self.hub)
         ip("-n", self.hub, "link", "add", "name", "br0", "type", "bridge")
         ip("-n", self.hub, "link", "set", "dev", "br0", "up")
         for number, name in enumerate(self.names):
-            ip("netns", "add", self.space(name))
+            ip("netns", "add", self.get_namespace(name))
             ip(
                 "-n",
                 self.hub,
@@ -61,34 +61,34 @@ class Wire:
                 "name",
                 "eth0",
                 "netns",
-                self.space(name),
+                self.get_namespace(name),
             )
             ip("-n", self.hub, "link", "set", "dev", name, "master", "br0", "up")
-            ip("-n", self.space(name), "addr", "add", f"10.91.7.{number + 1}/24", "dev", "eth0")
-            ip("-n", self.space(name), "addr", "add", f"fd91:7::{number + 1}/64", "dev", "eth0", "nodad")
-            ip("-n", self.space(name), "link", "set", "eth0", "up")
-            ip("-n", self.space(name), "link", "set", "lo", "up")
+            ip("-n", self.get_namespace(name), "addr", "add", f"10.91.7.{number + 1}/24", "dev", "eth0")
+            ip("-n", self.get_namespace(name), "addr", "add", f"fd91:7::{number + 1}/64", "dev", "eth0", "nodad")
+            ip("-n", self.get_namespace(name), "link", "set", "eth0", "up")
+            ip("-n", self.get_namespace(name), "link", "set", "lo", "up")
 
-    def space(self, name: str) -> str:
+    def get_namespace(self, name: str) -> str:
         return f"{self.prefix}-{name}"
 
     def mac(self, name: str) -> str:
-        return str(json.loads(ip("-n", self.space(name), "-j", "link", "show", "eth0"))[0]["address"])
+        return str(json.loads(ip("-n", self.get_namespace(name), "-j", "link", "show", "eth0"))[0]["address"])
 
     def hold(self, name: str) -> None:
-        ip("-n", self.space(name), "addr", "add", f"{VIP}/32", "dev", "eth0")
-        ip("-n", self.space(name), "addr", "add", f"{VIP6}/128", "dev", "eth0", "nodad")
+        ip("-n", self.get_namespace(name), "addr", "add", f"{VIP}/32", "dev", "eth0")
+        ip("-n", self.get_namespace(name), "addr", "add", f"{VIP6}/128", "dev", "eth0", "nodad")
 
     def release(self, name: str) -> None:
-        ip("-n", self.space(name), "addr", "del", f"{VIP}/32", "dev", "eth0")
-        ip("-n", self.space(name), "addr", "del", f"{VIP6}/128", "dev", "eth0")
+        ip("-n", self.get_namespace(name), "addr", "del", f"{VIP}/32", "dev", "eth0")
+        ip("-n", self.get_namespace(name), "addr", "del", f"{VIP6}/128", "dev", "eth0")
 
     def python(self, name: str, *arguments: str, may_fail: bool = False) -> subprocess.CompletedProcess[str]:
         environment = {**os.environ, "PYTHONPATH": str(Path(drill.__file__).parents[1])}
-        command = ["ip", "netns", "exec", self.space(name), sys.executable, *arguments]
-        done = subprocess.run(command, env=environment, check=False, capture_output=True, text=True)
-        assert may_fail or done.returncode == 0, done.stderr
-        return done
+        command = ["ip", "netns", "exec", self.get_namespace(name), sys.executable, *arguments]
+        result = subprocess.run(command, env=environment, check=False, capture_output=True, text=True)
+        assert may_fail or result.returncode == 0, result.stderr
+        return result
 
     def start(self, probes: list[dict[str, Any]]) -> None:
         spec = self.directory / "spec.json"
@@ -106,79 +106,81 @@ class Wire:
 
     def close(self) -> None:
         for name in self.names:
-            subprocess.run(["ip", "netns", "del", self.space(name)], check=False, capture_output=True)
+            subprocess.run(["ip", "netns", "del", self.get_namespace(name)], check=False, capture_output=True)
         subprocess.run(["ip", "netns", "del", self.hub], check=False, capture_output=True)
 
 
 @pytest.fixture
-def wire(tmp_path: Path) -> Iterator[Wire]:
+def network(tmp_path: Path) -> Iterator[Network]:
     if os.geteuid() != 0 or shutil.which("ip") is None:
         pytest.skip("needs root and iproute2 for network namespaces")
-    found = Wire(tmp_path)
+    namespaces = Network(tmp_path)
     try:
-        found.lay()
-        yield found
+        namespaces.create()
+        yield namespaces
     finally:
         subprocess.run(
-            [sys.executable, PROBE_COMMAND, found.base, "remove"],
+            [sys.executable, PROBE_COMMAND, namespaces.base, "remove"],
             env={**os.environ, "PYTHONPATH": str(Path(drill.__file__).parents[1])},
             check=False,
             capture_output=True,
         )
-        found.close()
+        namespaces.close()
 
 
 GRATUITOUS = """
 import socket
-from drill.probe.neighbour_wire import arp_request
+from drill.probe.neighbour_wire import build_arp_request
 mac = bytes.fromhex(open("/sys/class/net/eth0/address").read().strip().replace(":", ""))
 vip = socket.inet_aton("{vip}")
 sock = socket.socket(socket.AF_PACKET, socket.SOCK_RAW)
 sock.bind(("eth0", 0))
-sock.send(arp_request(mac, vip, vip))
+sock.send(build_arp_request(mac, vip, vip))
 """
 
 
-def test_holder_double_holder_announcement_and_stale_entry(wire: Wire) -> None:
-    wire.hold("a")
+def test_holder_double_holder_announcement_and_stale_entry(network: Network) -> None:
+    network.hold("a")
     common = {"kind": "neighbour", "interval_ms": 20, "timeout_ms": 15}
-    wire.start([{"name": "v4", "target": VIP, **common}, {"name": "v6", "target": VIP6, "interface": "eth0", **common}])
+    network.start(
+        [{"name": "v4", "target": VIP, **common}, {"name": "v6", "target": VIP6, "interface": "eth0", **common}]
+    )
     time.sleep(0.4)
     # The client talks to the VIP once, so that its own table has an entry.
-    wire.python(
+    network.python(
         "client", "-c", f"import socket; socket.socket(socket.AF_INET, socket.SOCK_DGRAM).sendto(b'', ('{VIP}', 9))"
     )
-    wire.hold("b")
+    network.hold("b")
     time.sleep(0.6)
-    wire.release("a")
+    network.release("a")
     time.sleep(0.4)
-    wire.python("b", "-c", GRATUITOUS.format(vip=VIP))
+    network.python("b", "-c", GRATUITOUS.format(vip=VIP))
     time.sleep(0.4)
-    found = wire.finish()
-    a, b = wire.mac("a"), wire.mac("b")
+    results = network.finish()
+    a, b = network.mac("a"), network.mac("b")
     for name in ("v4", "v6"):
-        samples, interval_us = found[name]
-        analysis = analyse(samples, interval_us)
-        assert analysis.holdings[0].who == a
-        assert analysis.holdings[-1].who == b
-        assert {holding.who for holding in analysis.holdings} == {a, b}
+        samples, interval_us = results[name]
+        analysis = analyse_samples(samples, interval_us)
+        assert analysis.holder_periods[0].holder == a
+        assert analysis.holder_periods[-1].holder == b
+        assert {holding.holder for holding in analysis.holder_periods} == {a, b}
         split = [sample for sample in samples if (sample.detail or {}).get("also")]
         assert {frozenset([sample.detail["who"], *sample.detail["also"]]) for sample in split} == {frozenset([a, b])}
         # Both had it for 0.6 s at least; each attempt that heard both stands for its interval.
         assert analysis.two_holders_us >= 300_000
         assert analysis.moves >= 1
-    announced = [mac for sample in found["v4"][0] for mac in (sample.detail or {}).get("announced", [])]
+    announced = [mac for sample in results["v4"][0] for mac in (sample.detail or {}).get("announced", [])]
     assert announced == [b]
-    stale = [sample for sample in found["v4"][0] if (sample.detail or {}).get("entry")]
+    stale = [sample for sample in results["v4"][0] if (sample.detail or {}).get("entry")]
     assert stale
     # Before the announcement the client believed in a, though b alone answered.
     assert {sample.detail["entry"] for sample in stale if sample.detail["who"] == b} == {a}
-    assert measures_of(analyse(*found["v4"]), "neighbour")["stale_us"] >= 100_000
+    assert collect_measures(analyse_samples(*results["v4"]), "neighbour")["stale_us"] >= 100_000
 
 
-def test_nobody_has_it(wire: Wire) -> None:
-    wire.start([{"name": "v4", "kind": "neighbour", "target": VIP, "interval_ms": 20, "timeout_ms": 15}])
+def test_an_address_without_a_holder_times_out(network: Network) -> None:
+    network.start([{"name": "v4", "kind": "neighbour", "target": VIP, "interval_ms": 20, "timeout_ms": 15}])
     time.sleep(0.4)
-    samples, _interval_us = wire.finish()["v4"]
+    samples, _interval_us = network.finish()["v4"]
     assert samples
     assert {sample.outcome.value for sample in samples} <= {"timeout", "pending"}

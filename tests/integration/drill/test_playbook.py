@@ -71,7 +71,7 @@ def stage(tmp_path: Path) -> Iterator[Path]:
         pass
 
 
-def drill(
+def run_drill(
     project: Path, stage: Path, variables: dict[str, Any], *flags: str, playbook: str = "drill"
 ) -> subprocess.CompletedProcess[str]:
     """Run the playbook against three names for this machine."""
@@ -101,7 +101,7 @@ def drill(
                 "interval_ms": 10,
             }
         ],
-        # A node that is off would say that it still holds the service, if anybody asked.
+        # A node that is off must not be asked: it would still report that it holds the service.
         "drill_holder_command": f"test {{{{ node }}}} = $(cat {stage}/holder) || test -e {stage}/off-{{{{ node }}}}",
         "drill_power_off_command": f"{hook} off {{{{ node }}}}",
         "drill_power_on_command": f"{hook} on {{{{ node }}}}",
@@ -145,12 +145,12 @@ SERIES = [
 
 
 def test_a_series_is_measured_judged_and_kept(project: Path, stage: Path) -> None:
-    done = drill(project, stage, {"drill_series": SERIES}, "-e", "drill_confirm=yes")
-    assert done.returncode == 0, done.stdout[-3000:] + done.stderr
-    assert "Crash of the holder  page" in done.stdout
-    # each result is told before the next drill begins
-    assert done.stdout.index("PASS  Crash of the holder: ") < done.stdout.index("gives n1 its power back")
-    assert len(done.stdout.splitlines()) <= 60 * len(SERIES) + 30
+    process = run_drill(project, stage, {"drill_series": SERIES}, "-e", "drill_confirm=yes")
+    assert process.returncode == 0, process.stdout[-3000:] + process.stderr
+    assert "Crash of the holder  page" in process.stdout
+    # each result is printed before the next drill begins
+    assert process.stdout.index("PASS  Crash of the holder: ") < process.stdout.index("gives n1 its power back")
+    assert len(process.stdout.splitlines()) <= 60 * len(SERIES) + 30
     report = json.loads((stage / "report" / "report.json").read_text())
     crash, back = report["runs"]
     assert (crash["fault"]["kind"], crash["fault"]["target"], crash["verdict"]) == ("power_off", "n1", "pass")
@@ -174,14 +174,14 @@ def test_a_series_is_measured_judged_and_kept(project: Path, stage: Path) -> Non
 
 def test_a_drill_over_its_budget_fails_the_play_and_keeps_the_report(project: Path, stage: Path) -> None:
     series = [{**SERIES[0], "budgets": {"page": 5}}]
-    done = drill(project, stage, {"drill_series": series}, "-e", "drill_confirm=yes")
-    assert done.returncode == 2
-    assert "1 of 1 drills failed" in done.stdout + done.stderr
+    process = run_drill(project, stage, {"drill_series": series}, "-e", "drill_confirm=yes")
+    assert process.returncode == 2
+    assert "1 of 1 drills failed" in process.stdout + process.stderr
     assert json.loads((stage / "report" / "report.json").read_text())["verdict"] == "fail"
 
 
 @pytest.mark.parametrize(
-    ("variables", "flags", "said"),
+    ("variables", "flags", "message"),
     [
         (
             {"drill_probes": [{"name": "page", "kind": "http", "target": "127.0.0.1", "port": 1}]},
@@ -208,46 +208,47 @@ def test_a_drill_over_its_budget_fails_the_play_and_keeps_the_report(project: Pa
     ],
 )
 def test_it_refuses_before_it_breaks_anything(
-    project: Path, stage: Path, variables: dict[str, Any], flags: list[str], said: str
+    project: Path, stage: Path, variables: dict[str, Any], flags: list[str], message: str
 ) -> None:
     before = (stage / "pid").read_text()
-    done = drill(project, stage, {"drill_series": SERIES[:1], **variables}, *flags)
-    assert done.returncode == 2
-    assert said in " ".join((done.stdout + done.stderr).split())
+    process = run_drill(project, stage, {"drill_series": SERIES[:1], **variables}, *flags)
+    assert process.returncode == 2
+    assert message in " ".join((process.stdout + process.stderr).split())
     assert (stage / "pid").read_text() == before
     os.kill(int(before), 0)
 
 
-def test_a_module_that_crashes_is_no_success(project: Path, stage: Path) -> None:
+def test_a_module_that_crashes_fails_the_drill(project: Path, stage: Path) -> None:
     copy = stage / "collection/ansible_collections/steadfast/ha"
     for name in ("meta", "playbooks", "plugins", "roles/drill"):
         shutil.copytree(project / name, copy / name)
     module = copy / "plugins/modules/drill_fault.py"
     module.write_text(module.read_text().replace("    main()\n", "    raise KeyError('a bug')\n"))
     (stage / "playbooks").symlink_to(copy / "playbooks")
-    done = drill(stage, stage, {"drill_series": SERIES[:1]}, "-e", "drill_confirm=yes")
-    assert done.returncode == 2
-    assert "drill_fault has failed" in " ".join(done.stdout.split()), done.stdout
-    assert "a bug" in " ".join(done.stdout.split())
+    process = run_drill(stage, stage, {"drill_series": SERIES[:1]}, "-e", "drill_confirm=yes")
+    assert process.returncode == 2
+    assert "drill_fault has failed" in " ".join(process.stdout.split()), process.stdout
+    assert "a bug" in " ".join(process.stdout.split())
 
 
 def test_check_mode_breaks_nothing(project: Path, stage: Path) -> None:
     before = (stage / "pid").read_text()
-    done = drill(project, stage, {"drill_series": SERIES[:1]}, "--check")
-    assert done.returncode == 0, done.stdout[-3000:] + done.stderr
+    process = run_drill(project, stage, {"drill_series": SERIES[:1]}, "--check")
+    assert process.returncode == 0, process.stdout[-3000:] + process.stderr
     assert (stage / "pid").read_text() == before
     assert not (stage / "report").exists()
 
 
 def test_a_game_day_goes_on_where_it_has_stopped(project: Path, stage: Path) -> None:
-    def hold(budget_ms: int) -> subprocess.CompletedProcess[str]:
+    def run_gameday(budget_ms: int) -> subprocess.CompletedProcess[str]:
         (stage / "holder").write_text("n1")
         drills = [{"name": "crash", "steps": [{"fault": "power_off"}]}]
         variables = {"drill_gameday": drills, "drill_budget_ms": budget_ms, "drill_confirm": True}
-        return drill(project, stage, variables, playbook="gameday")
+        return run_drill(project, stage, variables, playbook="gameday")
 
-    assert "The same command goes on" in hold(1).stdout
+    output = run_gameday(1).stdout
+    assert "The same command goes on" in " ".join(output.split()), output
     day = (stage / "report" / "latest").resolve()
-    assert hold(30_000).returncode == 0
+    assert run_gameday(30_000).returncode == 0
     assert (stage / "report" / "latest").resolve() == day
     assert [run["verdict"] for run in json.loads((day / "report.json").read_text())["runs"]] == ["pass"]

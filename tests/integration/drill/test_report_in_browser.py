@@ -14,18 +14,18 @@ from typing import Any
 
 import pytest
 
-from drill.events.event import Event
+from drill.analysis.events import Event
+from drill.analysis.measures import parse_budgets
 from drill.model import Outcome, Sample
 from drill.probe.samples import Recording
-from drill.report.build import Fault, RunInput, add_run, build_run, new_report
-from drill.verdict.budget import parse_budgets
+from drill.report.build import Fault, RunInput, add_run, build_run, create_report
 from plugins.plugin_utils.drill_report import render_html
 
 T0 = 1_795_180_000_000_000_000
 LONG = "a-probe-with-a-name-as-long-as-names-may-be-0123456789-0123456789"
 
 
-def beside(name: str) -> ModuleType:
+def import_sibling(name: str) -> ModuleType:
     """A module beside this file."""
     spec = importlib.util.spec_from_file_location(name, Path(__file__).with_name(f"{name}.py"))
     assert spec is not None
@@ -36,7 +36,7 @@ def beside(name: str) -> ModuleType:
     return module
 
 
-def run_of(run_id: str, title: str, gap_us: int, unseen: tuple[int, int] = (0, 0)) -> dict[str, Any]:
+def make_run(run_id: str, title: str, gap_us: int, unseen: tuple[int, int] = (0, 0)) -> dict[str, Any]:
     probes, lanes = [], []
     for name, kind, interval_us in (
         ("vip-icmp", "icmp", 5_000),
@@ -77,7 +77,7 @@ def run_of(run_id: str, title: str, gap_us: int, unseen: tuple[int, int] = (0, 0
 @pytest.fixture(scope="module")
 def report() -> dict[str, Any]:
     """Every section there is: passes, a failure, blindness."""
-    built = new_report("Heartbeat pair in the lab", T0, {"configuration": "sha256:" + "4f" * 32})
+    built = create_report("Heartbeat pair in the lab", T0, {"configuration": "sha256:" + "4f" * 32})
     rows = [
         ("Clean stop", 0),
         ("Crash of the holder", 530_000),
@@ -86,22 +86,22 @@ def report() -> dict[str, Any]:
     ]
     for number, (title, gap_us) in enumerate(rows):
         built = add_run(
-            built, run_of(f"r{number}", title, gap_us, (6_000_000, 6_400_000) if number == 3 else (0, 0)), T0
+            built, make_run(f"r{number}", title, gap_us, (6_000_000, 6_400_000) if number == 3 else (0, 0)), T0
         )
     return built
 
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Any]:
-    module = beside("browser")
+    module = import_sibling("browser")
     program = module.find_chromium()
     if program is None:
         if os.environ.get("CI"):
             pytest.fail("CI has no browser: install the package chromium")
         pytest.skip("needs a browser: apt-get install chromium")
-    found = module.Browser(program)
-    yield found
-    found.close()
+    chromium = module.Browser(program)
+    yield chromium
+    chromium.close()
 
 
 @pytest.fixture(scope="module")
@@ -115,11 +115,11 @@ def url(report: dict[str, Any], tmp_path_factory: pytest.TempPathFactory) -> str
 @pytest.mark.parametrize("width", [1280, 390])
 def test_it_loads_clean_and_fits(browser: Any, url: str, report: dict[str, Any], width: int, dark: bool) -> None:
     browser.open(url, width, dark=dark)
-    assert browser.seen("Log.entryAdded") == []
-    assert browser.seen("Runtime.exceptionThrown") == []
-    # Self-contained: the page itself is all that is asked for (data: is no request to anybody).
-    asked = [event["request"]["url"] for event in browser.seen("Network.requestWillBeSent")]
-    assert [address for address in asked if not address.startswith("data:")] == [url]
+    assert browser.list_events("Log.entryAdded") == []
+    assert browser.list_events("Runtime.exceptionThrown") == []
+    # Self-contained: the page itself is all that is asked for (data: is not a network request).
+    urls = [event["request"]["url"] for event in browser.list_events("Network.requestWillBeSent")]
+    assert [address for address in urls if not address.startswith("data:")] == [url]
     assert browser.evaluate("document.documentElement.scrollWidth") <= width
     # Nothing sticks out of its card either, where the window's own width would hide it.
     sticking_out = browser.evaluate(
@@ -167,7 +167,7 @@ def test_everything_has_an_accessible_name(browser: Any, url: str, report: dict[
     assert all(charts)
     assert "vip-icmp: 530 ms, 106 of 2400 attempts lost" in charts
     for role in ("heading", "link", "region", "group"):
-        names = [name for found, name in seen if found == role]
+        names = [name for chromium, name in seen if chromium == role]
         assert names, f"no {role} at all"
         assert all(names), f"a {role} without a name"
     assert "table" in {role for role, _ in seen}

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs from start to end: detached, single, bounded, honest about their own pauses."""
+"""Runs of the detached probe agent, from start to end."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ from typing import ClassVar
 import pytest
 
 import drill
+from drill.analysis.timeline import analyse_samples
 from drill.model import Outcome
-from drill.probe.follow import Follower, Patience
-from drill.probe.rundir import RunDirectory, RunError
+from drill.probe.follow import Follower, Timeouts
+from drill.probe.run_directory import RunDirectory, RunError
 from drill.probe.samples import Recording, read_recording_file
 from drill.probe.spec import parse_run
-from drill.timeline.analysis import analyse
 
 Start = Callable[..., RunDirectory]
 ECHO = {"name": "lo", "kind": "icmp", "target": "127.0.0.1", "interval_ms": 5}
@@ -40,13 +40,13 @@ def wait_until(condition: Callable[[], bool], seconds: float = 20) -> None:
         time.sleep(0.02)
 
 
-def recorded(run: RunDirectory) -> Recording:
+def read_samples(run: RunDirectory) -> Recording:
     run.stop()
-    return read_recording_file(run.samples_path())
+    return read_recording_file(run.get_samples_path())
 
 
-def steady(run: RunDirectory, steady_us: int = 300_000) -> list[str]:
-    return list(Follower(run.samples_path()).wait(steady_us, Patience(20), run.is_alive))
+def wait_until_steady(run: RunDirectory, steady_us: int = 300_000) -> list[str]:
+    return list(Follower(run.get_samples_path()).wait_until_steady(steady_us, Timeouts(20), run.is_alive))
 
 
 class Page(BaseHTTPRequestHandler):
@@ -72,7 +72,7 @@ class Page(BaseHTTPRequestHandler):
 
 
 @contextlib.contextmanager
-def serving(handler: type[BaseHTTPRequestHandler]) -> Iterator[int]:
+def serve_http(handler: type[BaseHTTPRequestHandler]) -> Iterator[int]:
     """The port of a web server on loopback."""
     server = ThreadingHTTPServer(("127.0.0.1", 0), handler)
     thread = threading.Thread(target=server.serve_forever, daemon=True)
@@ -86,7 +86,7 @@ def serving(handler: type[BaseHTTPRequestHandler]) -> Iterator[int]:
 @pytest.fixture
 def page() -> Iterator[int]:
     Page.counts.clear()
-    with serving(Page) as port:
+    with serve_http(Page) as port:
         yield port
 
 
@@ -97,11 +97,11 @@ def test_a_run_starts_once_and_ends_with_a_footer(start: Start) -> None:
     assert run.start(again) is False
     with pytest.raises(RunError, match="running with other probes"):
         run.start(parse_run({"run_id": "r1", "probes": [{**ECHO, "interval_ms": 7}]}))
-    assert steady(run) == []
+    assert wait_until_steady(run) == []
     assert run.stop() is True
     assert run.stop() is False
     assert run.read_state()["state"] == "ended"
-    recording = recorded(run)
+    recording = read_samples(run)
     assert recording.footer is not None
     assert recording.footer["reason"] == "stopped"
     with pytest.raises(RunError, match="its samples are kept"):
@@ -110,11 +110,11 @@ def test_a_run_starts_once_and_ends_with_a_footer(start: Start) -> None:
     assert run.read_state() == {"state": "absent"}
 
 
-def test_probes_survive_whoever_started_them(tmp_path: Path) -> None:
+def test_probes_survive_their_parent_process(tmp_path: Path) -> None:
     base = str(tmp_path / "runs")
     program = (
         "import json, os, signal, sys\n"
-        "from drill.probe.rundir import RunDirectory\n"
+        "from drill.probe.run_directory import RunDirectory\n"
         "from drill.probe.spec import parse_run\n"
         f"RunDirectory({base!r}, 'r').start(parse_run({{'run_id': 'r', 'probes': [{ECHO!r}], 'max_seconds': 30}}))\n"
         "os.killpg(os.getpgrp(), signal.SIGKILL)\n"
@@ -127,7 +127,7 @@ def test_probes_survive_whoever_started_them(tmp_path: Path) -> None:
     run = RunDirectory(base, "r")
     try:
         assert run.read_state()["state"] == "running"
-        assert steady(run) == []
+        assert wait_until_steady(run) == []
     finally:
         assert run.stop() is True
 
@@ -141,30 +141,30 @@ def test_a_full_file_ends_the_run_within_its_bounds(start: Start) -> None:
     run = start([{**ECHO, "interval_ms": 1}], max_bytes=8192)
     wait_until(lambda: run.read_state()["state"] == "ended")
     assert run.read_state()["reason"] == "file full"
-    assert os.path.getsize(run.samples_path()) <= 8192
+    assert os.path.getsize(run.get_samples_path()) <= 8192
 
 
 def test_a_killed_agent_is_told_apart_from_an_ended_one(start: Start) -> None:
     run = start([ECHO])
-    assert steady(run, 100_000) == []
+    assert wait_until_steady(run, 100_000) == []
     os.kill(int(run.read_state()["pid"]), signal.SIGKILL)
     wait_until(lambda: run.read_state()["state"] == "killed")
-    recording = recorded(run)
+    recording = read_samples(run)
     assert recording.footer is None
     assert recording.samples[0]
 
 
 def test_a_probe_that_is_stopped_for_a_while_is_blind_and_counts_nothing_as_lost(start: Start) -> None:
     run = start([ECHO])
-    assert steady(run, 200_000) == []
+    assert wait_until_steady(run, 200_000) == []
     pid = int(run.read_state()["pid"])
     os.kill(pid, signal.SIGSTOP)
     time.sleep(0.6)
     os.kill(pid, signal.SIGCONT)
-    assert steady(run, 300_000) == []
-    found = analyse(recorded(run).samples[0], 5_000)
-    assert found.outages == []
-    assert found.blind_us >= 500_000
+    assert wait_until_steady(run, 300_000) == []
+    analysis = analyse_samples(read_samples(run).samples[0], 5_000)
+    assert analysis.outages == []
+    assert analysis.blind_us >= 500_000
 
 
 def test_a_run_that_cannot_start_says_why(start: Start) -> None:
@@ -209,7 +209,7 @@ def test_every_kind_side_by_side(start: Start, page: int) -> None:
         ]
     )
     time.sleep(1)
-    recording = recorded(run)
+    recording = read_samples(run)
     echo.shutdown()
     echo.server_close()
     thread.join()
@@ -241,8 +241,8 @@ def test_https_checks_the_certificate(start: Start, tmp_path: Path) -> None:
     key, cert = tmp_path / "key.pem", tmp_path / "cert.pem"
     command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=vip"
     files = ["-addext", "subjectAltName=IP:127.0.0.1", "-keyout", str(key), "-out", str(cert)]
-    made = subprocess.run([*command.split(), *files], capture_output=True, check=False)
-    if made.returncode != 0:
+    openssl = subprocess.run([*command.split(), *files], capture_output=True, check=False)
+    if openssl.returncode != 0:
         pytest.skip("needs openssl 1.1.1 or later to make a certificate")
     server = ThreadingHTTPServer(("127.0.0.1", 0), Page)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
@@ -260,18 +260,18 @@ def test_https_checks_the_certificate(start: Start, tmp_path: Path) -> None:
         ]
     )
     time.sleep(1)
-    recording = recorded(run)
+    recording = read_samples(run)
     server.shutdown()
     server.server_close()
     thread.join()
-    found = [{s.outcome for s in samples if s.outcome is not Outcome.PENDING} for samples in recording.samples]
-    assert found == [{Outcome.OK}, {Outcome.WRONG}, {Outcome.OK}]
+    outcomes = [{s.outcome for s in samples if s.outcome is not Outcome.PENDING} for samples in recording.samples]
+    assert outcomes == [{Outcome.OK}, {Outcome.WRONG}, {Outcome.OK}]
     assert "certificate verify failed" in str(recording.samples[1][0].detail)
 
 
 SPIN = """
 import os, time
-from drill.probe.priority import raise_priority
+from drill.probe.timing import raise_priority
 granted = raise_priority()
 end = time.monotonic() + 20
 while granted == "real-time" and os.sched_getscheduler(0) & ~os.SCHED_RESET_ON_FORK == os.SCHED_RR:
@@ -282,8 +282,8 @@ print(granted)
 
 def test_a_probe_that_never_sleeps_loses_its_priority() -> None:
     environment = {**os.environ, "PYTHONPATH": str(Path(drill.__file__).parents[1])}
-    done = subprocess.run(
+    result = subprocess.run(
         [sys.executable, "-c", SPIN], env=environment, capture_output=True, text=True, check=False, timeout=60
     )
-    assert done.returncode == 0, done.stderr
-    assert done.stdout.strip() in ("real-time", "nice", "normal")
+    assert result.returncode == 0, result.stderr
+    assert result.stdout.strip() in ("real-time", "nice", "normal")

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Acknowledged writes with a store that lies: a file that drops some lines and doubles others."""
+"""Acknowledged writes with a faulty store: a file that drops some lines and duplicates others."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
+from drill.analysis.writes import compare_writes
 from drill.model import Outcome
-from drill.probe.rundir import RunDirectory, RunError
+from drill.probe.run_directory import RunDirectory, RunError
 from drill.probe.samples import Recording, read_recording_file
-from drill.timeline.accounting import account
 
 Start = Callable[..., RunDirectory]
 
@@ -25,10 +25,10 @@ STORE = """#!/bin/sh
 """
 
 
-def collected(run: RunDirectory) -> Recording:
+def collect_recording(run: RunDirectory) -> Recording:
     run.stop()
     run.read_back()
-    return read_recording_file(run.samples_path())
+    return read_recording_file(run.get_samples_path())
 
 
 @pytest.fixture
@@ -39,7 +39,7 @@ def store(tmp_path: Path) -> Path:
     return path
 
 
-def test_every_lie_is_found(start: Start, store: Path) -> None:
+def test_lost_and_duplicated_writes_are_found(start: Start, store: Path) -> None:
     read = ["sed", "-n", "s/^{run} //p", f"{store}.data"]
     run = start(
         [
@@ -55,30 +55,30 @@ def test_every_lie_is_found(start: Start, store: Path) -> None:
     with pytest.raises(RunError, match="has not ended"):
         run.read_back()
     time.sleep(2.5)
-    recording = collected(run)
+    recording = collect_recording(run)
     samples = [sample for sample in recording.samples[0] if sample.outcome is not Outcome.PENDING]
     numbers = [sample.seq for sample in samples]
     assert len(numbers) >= 20
     assert {sample.seq for sample in samples if sample.outcome is Outcome.WRONG} == {n for n in numbers if n % 10 == 9}
-    found = account(recording.samples[0], recording.readbacks[0]["numbers"])
-    assert set(found.lost) == {n for n in numbers if n % 7 == 3 and n % 11 != 5 and n % 10 != 9}
-    assert set(found.duplicates) >= {n for n in numbers if n % 11 == 5 and n % 7 != 3}
-    assert found.strange == []
+    summary = compare_writes(recording.samples[0], recording.readbacks[0]["numbers"])
+    assert set(summary.lost) == {n for n in numbers if n % 7 == 3 and n % 11 != 5 and n % 10 != 9}
+    assert set(summary.duplicates) >= {n for n in numbers if n % 11 == 5 and n % 7 != 3}
+    assert summary.foreign == []
     # Asking again gives the same answer, not another one.
     run.read_back()
-    assert read_recording_file(run.samples_path()).readbacks == recording.readbacks
+    assert read_recording_file(run.get_samples_path()).readbacks == recording.readbacks
 
 
-def test_a_store_that_cannot_be_read_is_said_so(start: Start, store: Path) -> None:
+def test_an_unreadable_store_is_reported(start: Start, store: Path) -> None:
     run = start(
         [{"name": "w", "kind": "command", "command": [str(store), "{number}", "{run}"], "read_command": ["false"]}]
     )
     time.sleep(0.3)
-    assert collected(run).readbacks[0]["error"] == "false ended with 1: "
+    assert collect_recording(run).readbacks[0]["error"] == "false ended with 1: "
 
 
-def runs(pid: int) -> bool:
-    """Is it there, and no zombie?"""
+def is_running(pid: int) -> bool:
+    """Return whether a process exists and is not a zombie."""
     try:
         return Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()[0] != "Z"
     except (FileNotFoundError, ProcessLookupError):
@@ -99,12 +99,12 @@ def test_a_hanging_command_is_killed_with_all_it_has_started(start: Start, tmp_p
         ]
     )
     time.sleep(1)
-    recording = collected(run)
+    recording = collect_recording(run)
     assert Outcome.TIMEOUT in {sample.outcome for sample in recording.samples[0]}
     assert recording.readbacks == {}
     children = [int(path.read_text()) for path in tmp_path.glob("child.*") if path.read_text()]
     assert children
     deadline = time.monotonic() + 60
-    while any(map(runs, children)):  # what was killed may need the processor once more to end
+    while any(map(is_running, children)):  # what was killed may need the processor once more to end
         assert time.monotonic() < deadline
         time.sleep(0.01)

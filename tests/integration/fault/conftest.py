@@ -21,10 +21,10 @@ MODULE_UTILS = Path(__file__).resolve().parents[3] / "plugins" / "module_utils"
 #: What a controller does by way of the module: ask for a fault, then wait for something, here for ever.
 CONTROLLER = """
 import json, sys, time
-from drill.fault import answer
-from drill.fault.place import Place
-asked, directory, state, stay = json.loads(sys.argv[1]), sys.argv[2], sys.argv[3], sys.argv[4] == "stay"
-print(json.dumps(answer.STATES[state](asked, Place(directory, "process"), False)), flush=True)
+from drill.fault import actions
+from drill.fault.state_directory import StateDirectory
+arguments, directory, state, stay = json.loads(sys.argv[1]), sys.argv[2], sys.argv[3], sys.argv[4] == "stay"
+print(json.dumps(actions.ACTIONS[state](arguments, StateDirectory(directory, "process"), False)), flush=True)
 while stay:
     time.sleep(1)
 """
@@ -70,7 +70,7 @@ def ip(*arguments: str) -> None:
 
 @dataclass
 class Net:
-    """The namespaces, by the names n1, n2 and n3, and the place of n1's notes."""
+    """The namespaces, by the names n1, n2 and n3, and the state directory of n1."""
 
     prefix: str
     notes: str
@@ -81,14 +81,14 @@ class Net:
     def run(self, node: str, *argv: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(self.command(node, *argv), capture_output=True, text=True, check=False)
 
-    def reaches(self, node: str, other: str, version: int = 4) -> bool:
+    def can_ping(self, node: str, other: str, version: int = 4) -> bool:
         """Whether a ping comes back; one of up to three, since address resolution may take one."""
         address = ADDRESSES[other][0 if version == 4 else 1]
         return self.run(node, "ping", "-i0.1", "-c3", "-W0.4", address).stdout.count("bytes from") > 0
 
-    def ask(self, state: str, *, stay: bool = False, **asked: Any) -> subprocess.Popen[str]:
-        """The controller in n1, which stays or ends."""
-        argv = [sys.executable, "-c", CONTROLLER, json.dumps({**DEFAULTS, **asked}), self.notes, state]
+    def start_controller(self, state: str, *, stay: bool = False, **arguments: Any) -> subprocess.Popen[str]:
+        """Start a controller process in n1. With ``stay``, it keeps running after its action."""
+        argv = [sys.executable, "-c", CONTROLLER, json.dumps({**DEFAULTS, **arguments}), self.notes, state]
         return subprocess.Popen(
             self.command("n1", *argv, "stay" if stay else "end"),
             stdout=subprocess.PIPE,
@@ -97,13 +97,13 @@ class Net:
             start_new_session=True,
         )
 
-    def answer(self, state: str, **asked: Any) -> dict[str, Any]:
-        text, _none = self.ask(state, **asked).communicate(timeout=60)
-        found: dict[str, Any] = json.loads(text)
-        return found
+    def run_action(self, state: str, **arguments: Any) -> dict[str, Any]:
+        text, _none = self.start_controller(state, **arguments).communicate(timeout=60)
+        reply: dict[str, Any] = json.loads(text)
+        return reply
 
-    def heard(self, source: str, target: str, port: int = 694) -> tuple[int, int]:
-        """How many of 20 datagrams arrive, and how many the sender was told of as lost."""
+    def count_datagrams(self, source: str, target: str, port: int = 694) -> tuple[int, int]:
+        """Send 20 datagrams. Return how many arrive, and for how many the sender gets an error."""
         argv = self.command(target, sys.executable, "-c", HEAR.format(port=port))
         with subprocess.Popen(argv, stdout=subprocess.PIPE, text=True) as ear:
             assert ear.stdout
@@ -112,7 +112,7 @@ class Net:
             errors = int(self.run(source, sys.executable, "-c", send).stdout)
             return int(ear.stdout.read()), errors
 
-    def tables(self) -> str:
+    def list_tables(self) -> str:
         return self.run("n1", "nft", "list", "tables").stdout
 
 
@@ -121,38 +121,38 @@ def net(tmp_path: Path) -> Iterator[Net]:
     missing = [program for program in ("ip", "nft", "ping") if shutil.which(program) is None]
     if os.geteuid() != 0 or missing:
         pytest.skip("network namespaces need root, ip, nft and ping")
-    made = Net(f"ft{os.getpid()}", str(tmp_path / "notes"))
+    network = Net(f"ft{os.getpid()}", str(tmp_path / "notes"))
     names = ["sw", *ADDRESSES]
     try:
         for name in names:
-            ip("netns", "add", f"{made.prefix}{name}")
-            ip("-n", f"{made.prefix}{name}", "link", "set", "lo", "up")
-        switch = f"{made.prefix}sw"
+            ip("netns", "add", f"{network.prefix}{name}")
+            ip("-n", f"{network.prefix}{name}", "link", "set", "lo", "up")
+        switch = f"{network.prefix}sw"
         ip("-n", switch, "link", "add", "br0", "type", "bridge")
         ip("-n", switch, "link", "set", "br0", "up")
         for name, (four, six) in ADDRESSES.items():
-            inside = f"{made.prefix}{name}"
+            inside = f"{network.prefix}{name}"
             ip("-n", switch, "link", "add", f"p{name}", "type", "veth", "peer", "name", "eth0", "netns", inside)
             ip("-n", switch, "link", "set", f"p{name}", "master", "br0", "up")
             ip("-n", inside, "address", "add", f"{four}/24", "dev", "eth0")
             ip("-n", inside, "address", "add", f"{six}/64", "dev", "eth0", "nodad")
             ip("-n", inside, "link", "set", "eth0", "up")
-        eventually(lambda: made.reaches("n1", "n2") and made.reaches("n1", "n2", 6), "the network is up")
-        yield made
-        made.answer("healed", id=None)
+        wait_until(lambda: network.can_ping("n1", "n2") and network.can_ping("n1", "n2", 6), "the network is up")
+        yield network
+        network.run_action("healed", id=None)
     finally:
         for name in names:
-            subprocess.run(["ip", "netns", "delete", f"{made.prefix}{name}"], check=False, capture_output=True)
+            subprocess.run(["ip", "netns", "delete", f"{network.prefix}{name}"], check=False, capture_output=True)
 
 
-def eventually(condition: Callable[[], object], what: str) -> None:
-    """Wait for what must come; the bound only ends a test that has failed already."""
+def wait_until(condition: Callable[[], object], description: str) -> None:
+    """Wait until a condition is true. The timeout only ends a test that has failed."""
     deadline = time.monotonic() + 60
     while not condition():
-        assert time.monotonic() < deadline, what
+        assert time.monotonic() < deadline, description
         time.sleep(0.05)
 
 
 @pytest.fixture
 def wait() -> Callable[[Callable[[], object], str], None]:
-    return eventually
+    return wait_until

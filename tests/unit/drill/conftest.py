@@ -9,17 +9,17 @@ from typing import Any
 
 import pytest
 
-from drill.events.event import Event
+from drill.analysis.events import Event
+from drill.analysis.measures import parse_budgets
 from drill.model import Outcome, Sample
 from drill.probe.samples import Recording
-from drill.report.build import Fault, RunInput, add_run, build_run, new_report
-from drill.verdict.budget import parse_budgets
+from drill.report.build import Fault, RunInput, add_run, build_run, create_report
 
 EPOCH_NS = 1_795_180_000_000_000_000
 FAULT_US = 2_000_000
 
 
-def row_of_samples(
+def make_samples(
     interval_us: int,
     length_us: int,
     gaps: Sequence[tuple[int, int]] = (),
@@ -38,8 +38,8 @@ def row_of_samples(
     return samples
 
 
-def recording_of(lanes: dict[str, tuple[str, int, list[Sample]]]) -> Recording:
-    """A recording with one probe per lane: name -> (kind, interval_us, samples)."""
+def make_recording(lanes: dict[str, tuple[str, int, list[Sample]]]) -> Recording:
+    """A recording of these probes: name -> (kind, interval_us, samples)."""
     header: dict[str, Any] = {
         "format": 1,
         "version": "0.1.0",
@@ -73,12 +73,12 @@ def make_run() -> Callable[..., dict[str, Any]]:
     ) -> dict[str, Any]:
         gaps = [(FAULT_US, FAULT_US + gap_us)] if gap_us else []
         lanes = {
-            "vip-icmp": ("icmp", 5_000, row_of_samples(5_000, 10_000_000, gaps)),
-            "vip-page": ("http", 20_000, row_of_samples(20_000, 10_000_000, gaps)),
+            "vip-icmp": ("icmp", 5_000, make_samples(5_000, 10_000_000, gaps)),
+            "vip-page": ("http", 20_000, make_samples(20_000, 10_000_000, gaps)),
         }
         fault = Fault("power_off", "node1", EPOCH_NS + FAULT_US * 1000)
         parsed = parse_budgets({"*": 650} if budgets is None else budgets)
-        return build_run(RunInput(run_id, title, fault, recording_of(lanes), events=events, budgets=parsed, **more))
+        return build_run(RunInput(run_id, title, fault, make_recording(lanes), events=events, budgets=parsed, **more))
 
     return make
 
@@ -88,7 +88,7 @@ def make_report(make_run: Callable[..., dict[str, Any]]) -> Callable[..., dict[s
     """A report of the given runs, or of one standard run."""
 
     def make(*runs: dict[str, Any], title: str = "Drill") -> dict[str, Any]:
-        report = new_report(title, EPOCH_NS, {"system": "heartbeat"})
+        report = create_report(title, EPOCH_NS, {"system": "heartbeat"})
         for run in runs or [make_run()]:
             report = add_run(report, run, EPOCH_NS)
         return report

@@ -14,7 +14,7 @@ from .types import CONTROLLER, Assess, DrillError, Reply, Request
 _TRY_STEADY_MS, _TRY_TIMEOUT_S = 300, 4
 #: seconds to wait for a steady service before a fault
 _BASELINE_TIMEOUT_S = 30
-#: These kinds write. Before the drill is confirmed, a connection has to do.
+#: These kinds write. Before the drill is confirmed, they only open a connection.
 _WRITING_KINDS = ("redis", "session", "elasticsearch", "elasticsearch_master", "elasticsearch_health")
 
 
@@ -27,7 +27,7 @@ def list_probes(machine: Machine) -> list[ProbeOptions]:
     if not probes:
         error = machine.cluster.profile_error
         raise DrillError(
-            f"{error}. Or set drill_probes." if error else "What clients ask is not known. Set drill_probes."
+            f"{error}. Or set drill_probes." if error else "No probes are known for this cluster. Set drill_probes."
         )
     try:
         parse_run({"run_id": settings.id, "probes": probes})
@@ -46,7 +46,7 @@ def describe_client(machine: Machine) -> str:
 def list_candidates(machine: Machine) -> list[str]:
     """Return the hosts that are tried as the client, in this order. Raises DrillError."""
     settings, cluster = machine.settings, machine.cluster
-    probes = _make_harmless(list_probes(machine))
+    probes = _make_read_only(list_probes(machine))
     if settings.client and (settings.probes or not probes):
         machine.client = settings.client
         return []
@@ -62,13 +62,13 @@ def list_candidates(machine: Machine) -> list[str]:
     return [CONTROLLER, *bystanders]
 
 
-def request_try(machine: Machine, _host: str) -> Request:
-    """Ask the service for a moment, without writing."""
+def request_client_test(machine: Machine, _host: str) -> Request:
+    """Return the request that tests whether a host reaches the service. It writes nothing."""
     return Request(
         probe={
             "state": "tried",
             "run_id": f"{machine.settings.id}-try",
-            "probes": _make_harmless(list_probes(machine)),
+            "probes": _make_read_only(list_probes(machine)),
             "max_seconds": 30,
             "steady_ms": _TRY_STEADY_MS,
             "timeout": _TRY_TIMEOUT_S,
@@ -76,19 +76,21 @@ def request_try(machine: Machine, _host: str) -> Request:
     )
 
 
-def take_try(machine: Machine, host: str, reply: Reply) -> None:
-    """The first host that reaches the service is the client."""
+def handle_client_test(machine: Machine, host: str, reply: Reply) -> None:
+    """Make the host the client if it has reached the service. Otherwise record why it is rejected."""
     profile, problems = machine.cluster.profile, reply.probe.get("problems", {})
     optional = profile.optional_probes if profile and not machine.settings.probes else ()
     if reply.error or set(problems) - set(optional) or len(problems) == len(list_probes(machine)):
-        machine.rejected_clients["the controller" if host == CONTROLLER else host] = reply.error or _join(problems)
+        machine.rejected_clients["the controller" if host == CONTROLLER else host] = reply.error or _format_problems(
+            problems
+        )
         return
     machine.client, machine.dropped_probes, machine.pending = host, list(problems), []
-    machine.messages += [f"Left out: {_join(problems)}."] if problems else []
+    machine.messages += [f"Probes left out: {_format_problems(problems)}."] if problems else []
 
 
-def finish_choice(machine: Machine, _assess: Assess) -> Phase:
-    """Without a client there is no drill. Raises DrillError."""
+def finish_client_choice(machine: Machine, _assess: Assess) -> Phase:
+    """Go on to the plan. Raises DrillError if no host has reached the service."""
     if machine.client:
         return Phase.PLAN
     reasons = " ".join(f"From {host}: {reason}." for host, reason in machine.rejected_clients.items())
@@ -123,8 +125,8 @@ def request_probes(machine: Machine, host: str) -> Request:
     )
 
 
-def take_probes(machine: Machine, host: str, reply: Reply) -> None:
-    """Only a service that is steady is broken."""
+def handle_probe_start(machine: Machine, host: str, reply: Reply) -> None:
+    """Store the files that a node has returned. Fail the series if the probes did not start or are not steady."""
     machine.client_files.update(reply.node.get("files", {}))
     machine.current.began_ns = reply.at_ns
     if reply.error:
@@ -134,7 +136,7 @@ def take_probes(machine: Machine, host: str, reply: Reply) -> None:
 
 
 def finish_probes(machine: Machine, _assess: Assess) -> Phase:
-    """An earlier step may have left something to heal."""
+    """Go on to the fault. After an error, heal the faults of earlier steps, or end."""
     if not machine.error:
         return Phase.BREAK
     return Phase.HEAL if machine.faults else Phase.END
@@ -156,20 +158,23 @@ def request_samples(machine: Machine, _host: str) -> Request:
     )
 
 
-def take_samples(machine: Machine, host: str, reply: Reply) -> None:
-    """A service that does not come back is a result, and no error."""
+def handle_samples(machine: Machine, host: str, reply: Reply) -> None:
+    """Store the samples. A service that has not come back gives a note, not an error."""
     measurement = machine.current
     measurement.samples = reply.probe.get("samples", "")
     if reply.error:
         machine.fail(f"The samples of '{measurement.planned.title}' are lost. On {host}: {reply.error}")
     if any(0 < fault.deadline_ns < reply.done_ns for fault in machine.faults):
-        measurement.notes.append("The dead man's switch healed the fault while it was being measured.")
+        measurement.notes.append("The auto-heal timer healed the fault while it was being measured.")
     if problems := reply.probe.get("problems"):
-        measurement.notes.append(f"The service was not steady again. {_join(problems)}.")
+        measurement.notes.append(f"The service was not steady again. {_format_problems(problems)}.")
 
 
 def _compute_timeout_s(machine: Machine) -> float:
-    """At twice the budget the verdict is certain. To wait longer would only keep the cluster broken."""
+    """Return how long to wait for a steady service after the fault.
+
+    At twice the budget the verdict is certain. To wait longer would only keep the cluster broken.
+    """
     planned, settings = machine.current.planned, machine.settings
     spare_s = settings.steady_ms / 1000 + 15
     if planned.restarts_unit and not (settings.budgets or planned.step.get("budgets")):
@@ -187,18 +192,19 @@ def _list_missing_files(machine: Machine) -> dict[str, tuple[str, str]]:
     }
 
 
-def _make_harmless(probes: Sequence[ProbeOptions]) -> list[ProbeOptions]:
-    harmless: list[ProbeOptions] = []
+def _make_read_only(probes: Sequence[ProbeOptions]) -> list[ProbeOptions]:
+    """Return probes that write nothing: writing kinds become TCP probes, and commands are left out."""
+    read_only: list[ProbeOptions] = []
     for probe in probes:
         if probe["kind"] in _WRITING_KINDS:
             port = probe.get("port") or (443 if probe.get("tls") else 80)
-            harmless.append(
+            read_only.append(
                 {"name": probe["name"], "kind": "tcp", "target": probe["target"], "port": port, "interval_ms": 50}
             )
         elif probe["kind"] != "command":
-            harmless.append(probe)
-    return harmless
+            read_only.append(probe)
+    return read_only
 
 
-def _join(problems: dict[str, str]) -> str:
+def _format_problems(problems: dict[str, str]) -> str:
     return "; ".join(f"{name}: {cause}" for name, cause in problems.items())

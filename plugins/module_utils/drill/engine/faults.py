@@ -24,10 +24,10 @@ def list_fault_host(machine: Machine) -> list[str]:
 
 
 def request_fault(machine: Machine, host: str) -> Request:
-    """Start the fault. Its module arms the dead man's switch first."""
+    """Start the fault. Its module arms the auto-heal timer first."""
     settings, planned = machine.settings, machine.current.planned
     if planned.fault == "heal":
-        return _request_end(machine, machine.faults[-1]) if machine.faults else Request()
+        return _build_heal_request(machine, machine.faults[-1]) if machine.faults else Request()
     return Request(
         reads_clock=host not in machine.clocks,
         fault={
@@ -48,8 +48,8 @@ def request_fault(machine: Machine, host: str) -> Request:
     )
 
 
-def take_fault(machine: Machine, host: str, reply: Reply) -> None:
-    """Take note of when the fault began, and of what is broken now."""
+def handle_fault(machine: Machine, host: str, reply: Reply) -> None:
+    """Record when the fault began, and which faults are in force now."""
     measurement, planned, fault = machine.current, machine.current.planned, reply.fault
     if reply.error:
         machine.fail(f"'{planned.title}' could not be started on {host}: {reply.error}")
@@ -82,7 +82,7 @@ def take_fault(machine: Machine, host: str, reply: Reply) -> None:
 
 
 def finish_fault(machine: Machine, _assess: Assess) -> Phase:
-    """If nothing was broken, the probes are only removed."""
+    """Go on to wait for the nodes. If the fault did not start, go on to remove the probes."""
     return Phase.COLLECT if machine.error else Phase.SETTLE
 
 
@@ -94,11 +94,11 @@ def list_healing_hosts(machine: Machine) -> list[str]:
 
 def request_healing(machine: Machine, _host: str) -> Request:
     """Heal the newest fault."""
-    return _request_end(machine, machine.faults[-1])
+    return _build_heal_request(machine, machine.faults[-1])
 
 
-def take_healing(machine: Machine, host: str, reply: Reply) -> None:
-    """A fault that does not heal ends the series. Its dead man's switch goes on trying."""
+def handle_healing(machine: Machine, host: str, reply: Reply) -> None:
+    """Drop the newest fault from the list. Fail the series if it was not healed; its timer will try again."""
     fault = machine.faults.pop()
     if reply.error and fault.deadline_ns:
         machine.fail(
@@ -110,7 +110,7 @@ def take_healing(machine: Machine, host: str, reply: Reply) -> None:
 def _build_recovery_command(machine: Machine) -> str:
     """Return what the phase CHECK does on the broken node, for the case that the drill does not get so far."""
     planned = machine.current.planned
-    # Nothing heals these later, so a dead man's switch for them would fire into the next drill.
+    # Nothing heals these later, so an auto-heal timer for them would fire into the next drill.
     is_over = planned.fault in (*RETURNS, "reboot") or (planned.fault == "process_kill" and not planned.is_healed)
     unit, cleanup = find_stopped_unit(machine), planned.step.get("heal_command") or planned.cleanup_command
     if is_over or planned.host != planned.target or not (unit or cleanup):
@@ -121,7 +121,10 @@ def _build_recovery_command(machine: Machine) -> str:
     return "\n".join(filter(None, [variables, start, cleanup]))
 
 
-def _request_end(machine: Machine, fault: ActiveFault) -> Request:
-    """A node that is cut off answers when its dead man's switch has healed it, or when it has booted."""
+def _build_heal_request(machine: Machine, fault: ActiveFault) -> Request:
+    """Return the request that heals a fault.
+
+    It is retried: a node that is cut off answers only after its auto-heal timer has fired, or after its boot.
+    """
     patience_s = max(machine.settings.timeout_seconds, min(fault.planned.max_seconds, 300)) if fault.deadline_ns else 0
-    return Request(fault={"state": "healed", "id": fault.id}, patience_s=patience_s)
+    return Request(fault={"state": "healed", "id": fault.id}, retry_s=patience_s)

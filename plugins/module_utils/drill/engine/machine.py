@@ -7,7 +7,7 @@
     CHECK -> CLIENT -> PLAN -> PROBE -> BREAK -> SETTLE -> COLLECT -> HEAL -> CHECK -> JUDGE -> END
                                  ^-------------------- the next step ---------------------'
 
-In each phase, some hosts get a request, one after the other. An error does not leave the circle at once: the probes
+In each phase, some hosts get a request, one after the other. An error does not end the loop at once: the probes
 are removed, and the faults are healed.
 """
 
@@ -16,7 +16,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
-from . import client, course, faults, nodes
+from . import client, controller, faults, nodes
 from .series import begin_gameday, list_drills
 from .state import Machine, Phase
 from .types import CONTROLLER, Assess, DrillError, Reply, Request, Settings
@@ -25,7 +25,7 @@ from .types import CONTROLLER, Assess, DrillError, Reply, Request, Settings
 class _Rule(NamedTuple):
     list_hosts: Callable[[Machine], list[str]]
     build_request: Callable[[Machine, str], Request]
-    take_reply: Callable[[Machine, str, Reply], None]
+    handle_reply: Callable[[Machine, str, Reply], None]
     #: returns the next phase, when all hosts have answered
     finish: Callable[[Machine, Assess], Phase]
 
@@ -43,20 +43,26 @@ def _go_to(phase: Phase) -> Callable[[Machine, Assess], Phase]:
 
 
 _RULES: Mapping[Phase, _Rule] = {
-    Phase.CHECK: _Rule(nodes.list_whole_nodes, nodes.request_check, nodes.take_reading, nodes.finish_check),
-    Phase.CLIENT: _Rule(client.list_candidates, client.request_try, client.take_try, client.finish_choice),
-    Phase.PLAN: _Rule(_list_controller, lambda *_all: Request(), lambda *_all: None, course.finish_plan),
-    Phase.PROBE: _Rule(client.list_probe_hosts, client.request_probes, client.take_probes, client.finish_probes),
-    Phase.BREAK: _Rule(faults.list_fault_host, faults.request_fault, faults.take_fault, faults.finish_fault),
-    Phase.SETTLE: _Rule(nodes.list_settling_nodes, nodes.request_settling, nodes.take_reading, nodes.finish_settling),
-    Phase.COLLECT: _Rule(_list_client, client.request_samples, client.take_samples, _go_to(Phase.HEAL)),
-    Phase.HEAL: _Rule(faults.list_healing_hosts, faults.request_healing, faults.take_healing, _go_to(Phase.CHECK)),
-    Phase.JUDGE: _Rule(_list_controller, course.request_verdict, course.take_verdict, course.finish_verdict),
+    Phase.CHECK: _Rule(nodes.list_intact_nodes, nodes.request_check, nodes.handle_node_reply, nodes.finish_check),
+    Phase.CLIENT: _Rule(
+        client.list_candidates, client.request_client_test, client.handle_client_test, client.finish_client_choice
+    ),
+    Phase.PLAN: _Rule(_list_controller, lambda *_all: Request(), lambda *_all: None, controller.finish_plan),
+    Phase.PROBE: _Rule(client.list_probe_hosts, client.request_probes, client.handle_probe_start, client.finish_probes),
+    Phase.BREAK: _Rule(faults.list_fault_host, faults.request_fault, faults.handle_fault, faults.finish_fault),
+    Phase.SETTLE: _Rule(
+        nodes.list_settling_nodes, nodes.request_settling, nodes.handle_node_reply, nodes.finish_settling
+    ),
+    Phase.COLLECT: _Rule(_list_client, client.request_samples, client.handle_samples, _go_to(Phase.HEAL)),
+    Phase.HEAL: _Rule(faults.list_healing_hosts, faults.request_healing, faults.handle_healing, _go_to(Phase.CHECK)),
+    Phase.JUDGE: _Rule(
+        _list_controller, controller.request_verdict, controller.handle_verdict, controller.finish_verdict
+    ),
 }
 
 
 def begin_series(settings: Settings) -> Machine:
-    """Return a machine in its first phase. Raises DrillError if the drills have mistakes."""
+    """Return a machine in its first phase. Raises DrillError if the drills are invalid."""
     drills = list_drills(settings)
     progress = begin_gameday(settings, drills) if settings.is_gameday else None
     if progress:
@@ -70,12 +76,12 @@ def build_request(machine: Machine) -> Request:
     return _RULES[machine.phase].build_request(machine, machine.pending[0])
 
 
-def take_reply(machine: Machine, reply: Reply, assess: Assess) -> None:
-    """Take the reply of ``machine.pending[0]``, and go on to the next phase in which a host has something to do."""
+def handle_reply(machine: Machine, reply: Reply, assess: Assess) -> None:
+    """Handle the reply of ``machine.pending[0]``, and go on to the next phase in which a host has something to do."""
     host = machine.pending.pop(0)
     if reply.clock:
         machine.clocks[host] = reply.clock
-    _RULES[machine.phase].take_reply(machine, host, reply)
+    _RULES[machine.phase].handle_reply(machine, host, reply)
     while not machine.pending and machine.phase is not Phase.END:
         try:
             machine.phase = _RULES[machine.phase].finish(machine, assess)

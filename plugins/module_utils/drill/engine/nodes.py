@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from ..fault.place import ROOT_DIRECTORY
 from ..fault.record import IN_FORCE
+from ..fault.state_directory import ROOT_DIRECTORY
 from . import names
 from .series import RETURNS
 from .state import Machine, Phase, Round
@@ -43,7 +43,7 @@ _LEAVE_STOPPED = (
 )
 
 
-def list_whole_nodes(machine: Machine) -> list[str]:
+def list_intact_nodes(machine: Machine) -> list[str]:
     """Return the nodes without a fault. The one that had it is first, because the others may wait for its repair."""
     target = machine.measurement.planned.target if machine.measurement else ""
     nodes = [node for node in machine.settings.nodes if node not in machine.broken_nodes]
@@ -51,16 +51,16 @@ def list_whole_nodes(machine: Machine) -> list[str]:
 
 
 def list_settling_nodes(machine: Machine) -> list[str]:
-    """Return the nodes that have to come to rest while the probes run."""
+    """Return the nodes that have to settle while the probes run."""
     planned = machine.current.planned
-    nodes = [node for node in list_whole_nodes(machine) if node != planned.target or planned.fault in RETURNS]
+    nodes = [node for node in list_intact_nodes(machine) if node != planned.target or planned.fault in RETURNS]
     return [node for node in nodes if machine.settings.system or _get_settled_command(machine, node)]
 
 
 def request_settling(machine: Machine, node: str) -> Request:
     """Wait until a node has no problem of its own."""
     settings = machine.settings
-    timeout_s = _share_time(machine, max(settings.timeout_seconds, 2 * machine.current.planned.watch_s))
+    timeout_s = _compute_remaining_timeout(machine, max(settings.timeout_seconds, 2 * machine.current.planned.watch_s))
     arguments = _build_arguments(machine, node, _get_settled_command(machine, node), timeout_s)
     absent = [other for other in settings.nodes if other not in list_settling_nodes(machine)]
     planned = machine.current.planned
@@ -70,7 +70,7 @@ def request_settling(machine: Machine, node: str) -> Request:
     return Request(
         node=arguments if arguments["wait_command"] or arguments.keys() & {"start_unit", "heal_command"} else None,
         state=StateRequest(timeout_s, absent, is_fault_measured=True) if _can_judge_states(machine) else None,
-        patience_s=timeout_s,
+        retry_s=timeout_s,
     )
 
 
@@ -78,20 +78,22 @@ def request_check(machine: Machine, node: str) -> Request:
     """Wait until a node is healthy, and read what the next drill and the report need."""
     settings, commands, measurement = machine.settings, machine.settings.get_commands(node), machine.measurement
     timeout_s = (
-        _share_time(machine, settings.timeout_seconds) if measurement else min(settings.timeout_seconds, _FIRST_WAIT_S)
+        _compute_remaining_timeout(machine, settings.timeout_seconds)
+        if measurement
+        else min(settings.timeout_seconds, _FIRST_WAIT_S)
     )
-    is_whole_again = measurement is not None and not machine.faults
-    arguments = _build_arguments(machine, node, commands.healthy or commands.settled * is_whole_again, timeout_s)
-    wanted = {"holder": commands.holder, "about": "" if node in machine.about else commands.about}
-    wanted["faults"] = "" if measurement else _FAULTS
+    is_healed = measurement is not None and not machine.faults
+    arguments = _build_arguments(machine, node, commands.healthy or commands.settled * is_healed, timeout_s)
+    queries = {"holder": commands.holder, "about": "" if node in machine.about else commands.about}
+    queries["faults"] = "" if measurement else _FAULTS
     options = [step.get("options", {}) for drill in machine.queue for step in drill["steps"]]
-    wanted[names.OUTPUT] = "" if measurement else names.build_name_check([{"unit": settings.service}, *options])
+    queries[names.OUTPUT] = "" if measurement else names.build_name_check([{"unit": settings.service}, *options])
     if measurement and node not in measurement.visited:
-        wanted["log"] = commands.log or (_JOURNAL if arguments["environment"]["UNIT"] else "")
-        if is_whole_again and node == measurement.planned.target:
+        queries["log"] = commands.log or (_JOURNAL if arguments["environment"]["UNIT"] else "")
+        if is_healed and node == measurement.planned.target:
             planned = measurement.planned
             arguments["heal_command"] = planned.step.get("heal_command") or planned.cleanup_command
-    arguments["commands"] = {name: command for name, command in wanted.items() if command}
+    arguments["commands"] = {name: command for name, command in queries.items() if command}
     restore = machine.round.restore
     return Request(
         pause_s=_PAUSE_S if machine.round.number > 1 and not machine.round.facts else 0,
@@ -101,12 +103,12 @@ def request_check(machine: Machine, node: str) -> Request:
         state=StateRequest(timeout_s, machine.broken_nodes, bool(machine.faults))
         if _can_judge_states(machine)
         else None,
-        patience_s=timeout_s if measurement else 0,
+        retry_s=timeout_s if measurement else 0,
     )
 
 
-def take_reading(machine: Machine, node: str, reply: Reply) -> None:
-    """Take note of what a node says."""
+def handle_node_reply(machine: Machine, node: str, reply: Reply) -> None:
+    """Record the facts, state, log and problems that a node has returned."""
     facts, measurement = reply.node, machine.measurement
     if reply.error or facts.get("problem"):
         machine.round.problems.append(f"{node}: {reply.error or facts['problem']}")
@@ -126,7 +128,7 @@ def take_reading(machine: Machine, node: str, reply: Reply) -> None:
 
 
 def finish_settling(machine: Machine, assess: Assess) -> Phase:
-    """The samples are collected in any case: they show what clients saw."""
+    """Fail the series if the nodes have not settled. Collect the samples in any case: they show what clients saw."""
     reading, machine.round = machine.round, Round()
     problems = reading.problems or (assess(reading.states, {}).node_problems if reading.states else ())
     if problems:
@@ -135,24 +137,24 @@ def finish_settling(machine: Machine, assess: Assess) -> Phase:
 
 
 def finish_check(machine: Machine, assess: Assess) -> Phase:
-    """Read the nodes again, or go on with what they say."""
+    """Assess the health of the cluster, and return the next phase. Repeat the check while the service is moving."""
     reading, machine.round = machine.round, Round()
     # What a system chooses for a drill must not depend on the order of the reading.
     reading.states = {node: reading.states[node] for node in machine.settings.nodes if node in reading.states}
     reading.facts = {node: reading.facts[node] for node in machine.settings.nodes if node in reading.facts}
-    is_whole = not machine.faults
+    has_no_fault = not machine.faults
     can_assess = reading.states and not reading.problems
-    assessment = assess(reading.states, reading.facts if is_whole else {}) if can_assess else Assessment()
+    assessment = assess(reading.states, reading.facts if has_no_fault else {}) if can_assess else Assessment()
     problems = reading.problems or assessment.node_problems
     is_moving = assessment.cluster_problems or any(facts.get("has_waited") for facts in reading.facts.values())
-    if not problems and is_whole and is_moving and reading.number < _ROUNDS:
+    if not problems and has_no_fault and is_moving and reading.number < _ROUNDS:
         machine.round = Round(reading.number + 1, has_restored=reading.has_restored)
         return Phase.CHECK
     if problems := problems or assessment.cluster_problems:
         when = f"after '{machine.current.planned.title}'" if machine.measurement else "now, so nothing was broken"
         problems = _describe_earlier_faults(reading.facts) or problems
         machine.fail(f"The cluster is not healthy {when}: {'; '.join(problem.rstrip('.') for problem in problems)}")
-    elif is_whole:
+    elif has_no_fault:
         before = machine.cluster_before.profile if machine.cluster_before else None
         if before and assessment.profile and before.restore != assessment.profile.restore and not reading.has_restored:
             machine.round = Round(restore=before.restore, has_restored=True)
@@ -173,12 +175,15 @@ def find_stopped_unit(machine: Machine) -> str:
 
 
 def _can_judge_states(machine: Machine) -> bool:
-    """A node with a full disk may leave and join again and again. Until it is healed, only the client can judge."""
+    """Return whether the health rules of the system apply now.
+
+    They do not while a disk is full: that node may leave and join the cluster repeatedly.
+    """
     return bool(machine.settings.system) and all(fault.planned.fault != "disk_full" for fault in machine.faults)
 
 
-def _share_time(machine: Machine, timeout_s: float) -> float:
-    """The nodes of a reading share the time, because clients may be without service all the while."""
+def _compute_remaining_timeout(machine: Machine, timeout_s: float) -> float:
+    """Return the timeout for the next node. All nodes share one timeout, because clients may be without service."""
     return max(timeout_s - machine.round.waited_s, min(timeout_s, _FIRST_WAIT_S))
 
 
@@ -186,8 +191,8 @@ def _describe_earlier_faults(facts: dict[str, NodeFacts]) -> list[str]:
     return [
         f"a fault of an earlier drill is in force on {node}. It ends by itself. To end it now, run: "
         f"ansible -i INVENTORY {node} --become -m steadfast.ha.drill_fault -a state=healed"
-        for node, own in facts.items()
-        if "faults" in own.get("outputs", {}) and not own["outputs"]["faults"]["code"]
+        for node, node_facts in facts.items()
+        if "faults" in node_facts.get("outputs", {}) and not node_facts["outputs"]["faults"]["code"]
     ]
 
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which drills are held, and in which order. Everything here is checked before the first node is read."""
+"""Which drills run, and in which order. Everything here is checked before the first node is read."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ import random
 import re
 from collections.abc import Collection, Iterator, Sequence
 
+from ..analysis.measures import BudgetError, parse_budgets
 from ..fault.kinds import KINDS
-from ..verdict.budget import BudgetError, parse_budgets
 from .types import Drill, DrillError, Progress, Settings, Step
 
 #: the steps that end the fault of the step before
@@ -50,22 +50,22 @@ def group_steps(steps: Sequence[Step]) -> list[Drill]:
 
 
 def list_drills(settings: Settings) -> list[Drill]:
-    """Return the user's drills, or the standard series. Raises DrillError with every mistake in them."""
+    """Return the user's drills, or the standard series. Raises DrillError with every error in them."""
     has_power_switch = all(
         commands.power_off and commands.power_on for commands in map(settings.get_commands, settings.nodes)
     )
     drills = list(settings.drills) or build_standard_series(has_power_switch)
     names = [drill["name"] for drill in drills]
     errors = [
-        f"drill_gameday: give '{name}' a name of its own, with at most 32 letters, digits, - and _"
+        f"drill_gameday: give '{name}' a unique name, with at most 32 letters, digits, - and _"
         for name in dict.fromkeys(names)
         if names.count(name) > 1 or not re.fullmatch(r"[\w-]{1,32}", name, re.ASCII)
     ]
     errors += [f"drill_gameday: '{drill['name']}' has no steps" for drill in drills if not drill["steps"]]
     for drill in drills:
         for index, step in enumerate(drill["steps"]):
-            mistakes = list(_check_step(settings, step, is_first=index == 0, has_power_switch=has_power_switch))
-            errors += [f"'{format_title(step)}': {mistake}" for mistake in mistakes]
+            step_errors = list(_check_step(settings, step, is_first=index == 0, has_power_switch=has_power_switch))
+            errors += [f"'{format_title(step)}': {error}" for error in step_errors]
     if drills[0]["steps"] and drills[0]["steps"][0].get("target") == "last":
         errors.append("the target of the first drill cannot be 'last'")
     if errors:
@@ -100,7 +100,7 @@ def _check_step(settings: Settings, step: Step, *, is_first: bool, has_power_swi
     except BudgetError as error:
         yield from error.errors
     if fault == "heal":
-        yield from ["there is no fault before it that it could heal"] if is_first else []
+        yield from ["'heal' must follow a step that starts a fault"] if is_first else []
         return
     if fault not in KINDS:
         yield f"unknown fault {suggest_word(fault, ('heal', *KINDS))}"
@@ -112,7 +112,7 @@ def _check_step(settings: Settings, step: Step, *, is_first: bool, has_power_swi
         *(_POWER_OPTIONS if fault.startswith("power_") else ()),
         *(["peers"] if step.get("from") else []),
     }
-    missing = set(KINDS[fault].needs) - {*options, *filled_in}
+    missing = set(KINDS[fault].required_options) - {*options, *filled_in}
     yield from (f"{fault} needs the option {name}. Give it in drill_series, under options" for name in sorted(missing))
     if fault.startswith("power_") and not has_power_switch:
         yield "set drill_power_off_command and drill_power_on_command, or use the fault 'isolate'"

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import Optional
 
-from ..events.clock import Clock
+from ..analysis.clock import Clock
 from ..probe.spec import ProbeOptions
 from ..profile import ModuleCall
 from ..report.arguments import FaultTime
@@ -39,13 +39,13 @@ class ActiveFault:
 
     id: str
     planned: PlannedStep
-    #: when the dead man's switch heals it, on the wall clock of the controller
+    #: when the auto-heal timer heals it, on the wall clock of the controller
     deadline_ns: int
 
 
 @dataclass
 class Measurement:
-    """The step that is being held."""
+    """The step that is running."""
 
     #: of its probes and its fault; a repetition has another one
     id: str
@@ -79,7 +79,7 @@ class Machine:
     """Everything that is kept between two tasks."""
 
     settings: Settings
-    #: the drills that are left; the first is being held
+    #: the drills that are left; the first is running
     queue: list[Drill]
     progress: Optional[Progress] = None
     phase: Phase = Phase.CHECK
@@ -89,7 +89,7 @@ class Machine:
     assessment: Assessment = field(default_factory=Assessment)
     clocks: dict[str, Clock] = field(default_factory=lambda: {CONTROLLER: Clock(offset_ns=0, uncertainty_ns=0)})
     about: dict[str, str] = field(default_factory=dict)
-    #: the cluster when it was last whole, and when the present drill began
+    #: the cluster when it last had no fault, and when the present drill began
     cluster: Cluster = field(default_factory=lambda: Cluster({}, [], None))
     cluster_before: Optional[Cluster] = None
     client: str = ""
@@ -115,9 +115,9 @@ class Machine:
 
     @property
     def current(self) -> Measurement:
-        """The step that is being held."""
+        """The step that is running."""
         if self.measurement is None:
-            raise RuntimeError(f"no step is being held in the phase {self.phase.value}")
+            raise RuntimeError(f"no step is running in the phase {self.phase.value}")
         return self.measurement
 
     @property
@@ -138,5 +138,5 @@ class Machine:
         return os.path.join(base, self.progress["id"]) if self.progress else base
 
     def fail(self, message: str) -> None:
-        """Let the series end. Later errors are added, because a fault that does not heal has to be told."""
+        """Let the series end. Later errors are added, because a fault that does not heal must be reported."""
         self.error = f"{self.error} {message.rstrip('.')}.".strip()

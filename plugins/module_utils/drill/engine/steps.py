@@ -8,15 +8,15 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Optional, Union
 
+from ..analysis.measures import BLIND_MS, EVERY_PROBE, Budgets
 from ..fault.types import FaultOptions
 from ..probe.spec import ProbeOptions
 from ..profile import NO_OUTAGE, Bound, Effect, Profile
-from ..verdict.budget import BLIND_MS, EVERY_PROBE, Budgets
 from .series import RETURNS, format_title
 from .types import DrillError, NodeFacts, Settings, Step
 
 #: faults that take the system's unit unless they name another one
-_OF_A_UNIT = ("service_stop", "service_start", "process_kill", "freeze", "clock_prepare")
+_UNIT_FAULTS = ("service_stop", "service_start", "process_kill", "freeze", "clock_prepare")
 _EFFECTS = {
     "service_stop": Effect.STOP,
     "reboot": Effect.REBOOT,
@@ -25,13 +25,13 @@ _EFFECTS = {
     **dict.fromkeys(("power_off", "isolate", "cut", "nic_down", "unplug"), Effect.SILENCE),
     "disk_full": Effect.FULL_DISK,
 }
-#: for a system that does not tell these effects apart
+#: for a system that has no separate bounds for these effects
 _SIMILAR_EFFECTS = {Effect.REBOOT: Effect.STOP, Effect.FULL_DISK: Effect.SILENCE, Effect.HANG: Effect.SILENCE}
-#: After these faults, a node has gone on alone.
+#: After these faults, a node has kept running without its peers.
 _SPLITS = ("isolate", "cut", "freeze", "nic_down", "unplug")
 #: These run on ``drill_power_host``.
-_BY_HOOK = ("power_off", "power_on", "unplug")
-#: Seconds until the dead man's switch heals, beside twice the expected outage; and what a later step needs to begin.
+_HOOK_FAULTS = ("power_off", "power_on", "unplug")
+#: Seconds until the auto-heal timer heals, beside twice the expected outage; and what a later step needs to begin.
 _SPARE_S, _NEXT_STEP_S = 40, 20
 #: The same with budgets of the user, if this step heals and if a later one does.
 _DEFAULT_S, _UNTIL_RETURN_S = 60, 600
@@ -69,13 +69,13 @@ class PlannedStep:
     cause: str
     #: seconds to go on measuring while no attempt is lost
     watch_s: float
-    #: seconds until the dead man's switch heals
+    #: seconds until the auto-heal timer heals
     max_seconds: float
     #: a unit that the fault kills and that the cluster does not watch, so that the drill has to start it again; or ''
     restarts_unit: str = ""
     #: see ``Profile``; it runs when all faults are healed
     cleanup_command: str = ""
-    #: milliseconds that a failover may take by the timers, if the dead man's switch heals the fault sooner; or 0
+    #: milliseconds that a failover may take by the timers, if the auto-heal timer heals the fault sooner; or 0
     missed_failover_ms: float = 0
     #: whether the node that has the VIP vanishes, so that a client of that VIP has to notice something
     loses_vip_holder: bool = False
@@ -92,14 +92,14 @@ def plan_steps(
     """Return the steps of one drill. Raises DrillError if a target or a unit is not known."""
     planned: list[PlannedStep] = []
     for step, following in zip(steps, [*steps[1:], None]):
-        before = planned[-1] if planned else None
-        target = _choose_target(settings, cluster, step, before.target if before else last_target)
-        options = _fill_options(settings, cluster, step, target, before)
+        previous = planned[-1] if planned else None
+        target = _choose_target(settings, cluster, step, previous.target if previous else last_target)
+        options = _fill_options(settings, cluster, step, target, previous)
         own_units = [get_unit(settings, cluster, target), *(cluster.profile.other_units if cluster.profile else ())]
-        effect = _classify(step, options, own_units, before)
+        effect = _classify_effect(step, options, own_units, previous)
         bound = _find_bound(cluster.profile, target, effect)
         bound = bound and replace(bound, outage_ms=bound.outage_ms * settings.budget_factor)
-        is_unwatched = effect is Effect.SERVICE and not _watches_services(cluster.profile)
+        is_unwatched = effect is Effect.SERVICE and not _is_service_monitored(cluster.profile)
         budgets, is_derived = _merge_budgets(settings, cluster, step, probes, bound)
         is_healed = following is None or step.get("heal", following["fault"] not in RETURNS)
         watch_s = _compute_watch_s(cluster.profile, effect, bound)
@@ -112,16 +112,16 @@ def plan_steps(
             options.update(_build_start_options(cluster.profile, options.get("unit", "")))
         cleanup = _build_cleanup_command(cluster.profile, effect)
         max_seconds = step.get("max_seconds") or settings.max_downtime or round(seconds)
-        lasts = step["fault"] not in (*RETURNS, "process_kill", "reboot")
+        is_lasting = step["fault"] not in (*RETURNS, "process_kill", "reboot")
         failover_ms = bound.delay_ms + bound.outage_ms if bound else 0
-        missed_ms = failover_ms if lasts and 1000 * max_seconds < failover_ms else 0
+        missed_ms = failover_ms if is_lasting and 1000 * max_seconds < failover_ms else 0
         cause = f"the fault ends by itself after {max_seconds:g} s, which may be before a failover" if missed_ms else ""
         planned.append(
             PlannedStep(
                 step=step,
                 title=format_title(step),
                 target=target,
-                host=settings.power_host if step["fault"] in _BY_HOOK else target,
+                host=settings.power_host if step["fault"] in _HOOK_FAULTS else target,
                 options=options,
                 is_healed=is_healed,
                 budgets=budgets,
@@ -132,7 +132,7 @@ def plan_steps(
                 missed_failover_ms=missed_ms,
                 loses_vip_holder=step["fault"] in ("power_off", "isolate") and _has_vip(cluster.profile, target),
                 restarts_unit=options.get("unit", "") if is_unwatched and step["fault"] == "process_kill" else "",
-                cleanup_command=before.cleanup_command if before and step["fault"] in RETURNS else cleanup,
+                cleanup_command=previous.cleanup_command if previous and step["fault"] in RETURNS else cleanup,
             )
         )
     return planned
@@ -176,11 +176,11 @@ def _choose_target(settings: Settings, cluster: Cluster, step: Step, last_target
 
 
 def _fill_options(
-    settings: Settings, cluster: Cluster, step: Step, target: str, before: Optional[PlannedStep]
+    settings: Settings, cluster: Cluster, step: Step, target: str, previous: Optional[PlannedStep]
 ) -> FaultOptions:
     options, fault, commands = step.get("options", {}).copy(), step["fault"], settings.get_commands(target)
-    if fault in _OF_A_UNIT and "pattern" not in options and "unit" not in options:
-        stopped = before.options.get("unit") if before and fault in RETURNS else ""
+    if fault in _UNIT_FAULTS and "pattern" not in options and "unit" not in options:
+        stopped = previous.options.get("unit") if previous and fault in RETURNS else ""
         options["unit"] = stopped or get_unit(settings, cluster, target)
         if not options["unit"]:
             raise DrillError(f"'{format_title(step)}': the unit on {target} is not known. Set drill_service.")
@@ -192,7 +192,7 @@ def _fill_options(
         # Not in hook_environment: its values are secrets, and Ansible would mask the name in every result.
         options["off_command"] = ["env", f"NODE={target}", *options["off_command"]]
         options["on_command"] = ["env", f"NODE={target}", *options["on_command"]]
-    if fault in _BY_HOOK:
+    if fault in _HOOK_FAULTS:
         options["hook_environment"] = dict(settings.power_environment)
     if peers := step.get("from") or ["others"] * (fault == "isolate"):
         # A VIP moves, and a bridge of Docker has the same address on every node.
@@ -203,12 +203,12 @@ def _fill_options(
     return options
 
 
-def _classify(
-    step: Step, options: FaultOptions, own_units: Sequence[str], before: Optional[PlannedStep]
+def _classify_effect(
+    step: Step, options: FaultOptions, own_units: Sequence[str], previous: Optional[PlannedStep]
 ) -> Optional[Effect]:
     if step["fault"] in RETURNS:
-        return Effect.REJOIN if before and before.fault in _SPLITS else Effect.RETURN
-    is_own_unit = _is_among(options.get("unit", ""), own_units)
+        return Effect.REJOIN if previous and previous.fault in _SPLITS else Effect.RETURN
+    is_own_unit = _is_unit_among(options.get("unit", ""), own_units)
     if step["fault"] in ("service_stop", "process_kill", "freeze") and not is_own_unit:
         return Effect.SERVICE
     return Effect.SILENCE if options.get("method") == "forced" else _EFFECTS.get(step["fault"])
@@ -223,9 +223,9 @@ def _build_cleanup_command(profile: Optional[Profile], effect: Optional[Effect])
 
 
 def _build_start_options(profile: Profile, unit: str) -> FaultOptions:
-    """A unit of the cluster may be started only where its address is."""
+    """Return the options that let a unit of the cluster start only on the node that has its address."""
     for name, address in profile.managed_units.items():
-        if _is_among(unit, [name]):
+        if _is_unit_among(unit, [name]):
             return {"managed": True, "vip": address} if address else {"managed": True}
     return {}
 
@@ -234,14 +234,15 @@ def _has_vip(profile: Optional[Profile], node: str) -> bool:
     return profile is not None and bool(profile.vips) and profile.holder == node
 
 
-def _is_among(unit: str, units: Sequence[str]) -> bool:
+def _is_unit_among(unit: str, units: Sequence[str]) -> bool:
     return unit.removesuffix(".service") in {other.removesuffix(".service") for other in units}
 
 
-def _watches_services(profile: Optional[Profile]) -> bool:
-    """Unknown counts as yes: to start a service that a cluster has moved would make it run twice.
+def _is_service_monitored(profile: Optional[Profile]) -> bool:
+    """Return whether the cluster may monitor and move services.
 
-    A profile describes one address. Where there are more, the service may belong to another one.
+    Unknown counts as yes: to start a service that the cluster has moved would make it run twice. A profile describes
+    one address. If there are more, the service may belong to another one.
     """
     return profile is None or len(set(profile.vips)) > 1 or Effect.SERVICE in profile.bounds.get(profile.holder, {})
 
@@ -256,9 +257,12 @@ def _find_bound(profile: Optional[Profile], target: str, effect: Optional[Effect
 
 
 def _compute_watch_s(profile: Optional[Profile], effect: Optional[Effect], bound: Optional[Bound]) -> float:
-    """The loss of a standby node can hurt only when the others notice it. That takes as long as for the holder."""
-    of_holder = _find_bound(profile, profile.holder, effect) if profile else None
-    seconds = max(entry.delay_ms + entry.outage_ms for entry in (of_holder, bound, NO_OUTAGE) if entry) / 1000
+    """Return how long to keep measuring while no attempt is lost.
+
+    The loss of a standby node has an effect only when the others notice it. That takes as long as for the holder.
+    """
+    holder_bound = _find_bound(profile, profile.holder, effect) if profile else None
+    seconds = max(entry.delay_ms + entry.outage_ms for entry in (holder_bound, bound, NO_OUTAGE) if entry) / 1000
     return max(seconds, _FAILBACK_S) if effect is Effect.REJOIN else seconds
 
 
@@ -266,15 +270,17 @@ def _merge_budgets(
     settings: Settings, cluster: Cluster, step: Step, probes: Sequence[ProbeOptions], bound: Optional[Bound]
 ) -> tuple[Budgets, bool]:
     """Return the budget of each probe, and whether ``bound`` is in one of them."""
-    given = {**settings.budgets, **step.get("budgets", {})}
+    configured = {**settings.budgets, **step.get("budgets", {})}
     limits = cluster.profile.limits if cluster.profile and not settings.probes else {}
     budgets: dict[str, Union[float, Mapping[str, float]]] = {}
     is_derived = False
     for probe in probes:
-        own = next((given[key] for key in (probe["name"], probe["kind"], EVERY_PROBE) if key in given), None)
-        if own is None:
+        budget = next(
+            (configured[key] for key in (probe["name"], probe["kind"], EVERY_PROBE) if key in configured), None
+        )
+        if budget is None:
             is_derived |= bound is not None
-            own = {"outage_ms": bound.outage_ms, "blind_ms": BLIND_MS * settings.budget_factor} if bound else {}
-        own = own if isinstance(own, Mapping) else {"outage_ms": own}
-        budgets[probe["name"]] = {**limits.get(probe["name"], {}), **own}
+            budget = {"outage_ms": bound.outage_ms, "blind_ms": BLIND_MS * settings.budget_factor} if bound else {}
+        budget = budget if isinstance(budget, Mapping) else {"outage_ms": budget}
+        budgets[probe["name"]] = {**limits.get(probe["name"], {}), **budget}
     return budgets, is_derived

@@ -8,13 +8,13 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Optional, TypedDict
 
-from ..events.clock import Clock
+from ..analysis.clock import Clock
+from ..analysis.measures import Budgets
 from ..fault.types import FaultArguments, FaultOptions, FaultReply
 from ..probe.actions import ProbeArguments, ProbeReply
 from ..probe.spec import ProbeOptions
 from ..profile import ModuleCall, Profile
 from ..report.arguments import ReportArguments, ReportReply
-from ..verdict.budget import Budgets
 
 CONTROLLER = "localhost"
 
@@ -179,7 +179,7 @@ class Request:
     fault: Optional[FaultArguments] = None
     report: Optional[ReportArguments] = None
     #: seconds in which all of it is tried again, because the host may be starting
-    patience_s: float = 0
+    retry_s: float = 0
 
 
 @dataclass

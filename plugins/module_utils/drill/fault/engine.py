@@ -1,8 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Starts a fault, heals it, tells of it: the only place where planning meets the machine.
+"""Starts, heals and lists faults.
 
-The order is what makes it safe: refuse, look, plan, note down how to heal, arm the switch, and only then break.
+The order makes it safe: validate, read facts, plan, store the steps that heal, arm the auto-heal timer. Only then
+does the fault start.
 """
 
 from __future__ import annotations
@@ -14,37 +15,35 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
 
-from . import look, record, switch
-from .carry_out import carry_out, passes
+from . import heal_timer, record
+from .executor import execute_step, is_check_passing
+from .facts import gather_facts
 from .kinds import KINDS
-from .model import FaultError, Kind, Plan, Refusal, Step, run
-from .payload import build_payload
-from .place import Place
+from .model import FaultError, Kind, Plan, Step, ValidationError, build_run_step
 from .record import IN_FORCE, Record
-from .safety import refusals
+from .safety import validate_arguments
+from .state_directory import StateDirectory
 from .types import Arguments, FaultStatus
-
-__all__ = ["Prepared", "heal", "inject", "prepare", "report", "start"]
 
 RECOVERY_SECONDS = 300.0
 DELAY_MS = 1000
-"""How long the answer gets to reach the controller before a fault that would stop it."""
+"""Time for the reply to reach the controller, before a fault starts that would block it."""
 
 
 @dataclass(frozen=True)
-class Prepared:
-    """A fault that may be started: nothing has been touched yet."""
+class PreparedFault:
+    """A validated and planned fault that has not been started."""
 
     kind: Kind
     plan: Plan
-    asked: Arguments
+    arguments: Arguments
     delay_ms: int
 
     @property
     def recovery(self) -> list[Step]:
-        """What follows the healing if the caller is gone. If it fails, the fault is over all the same."""
-        command = self.asked.get("recovery_command")
-        return [run(["sh"], stdin=command, ok=(), seconds=RECOVERY_SECONDS)] if command else []
+        """The steps that follow the healing if the caller is gone. Their failure is ignored."""
+        command = self.arguments.get("recovery_command")
+        return [build_run_step(["sh"], stdin=command, ok=(), seconds=RECOVERY_SECONDS)] if command else []
 
     @property
     def needs_healing(self) -> bool:
@@ -52,41 +51,44 @@ class Prepared:
         return bool(self.plan.heal or self.recovery)
 
 
-def prepare(asked: Arguments, place: Place) -> Prepared:
-    """Check the arguments and plan the fault. Changes nothing. Raises Refusal, or FaultError if a check fails."""
-    kind = KINDS[asked["kind"]]
-    reasons = refusals(kind, asked)
+def prepare_fault(arguments: Arguments, state_dir: StateDirectory) -> PreparedFault:
+    """Validate the arguments and plan the fault, without a change. Raises ValidationError, FaultError."""
+    kind = KINDS[arguments["kind"]]
+    reasons = validate_arguments(kind, arguments)
     if reasons:
-        raise Refusal(*reasons)
-    known = record.load(place, asked["id"])
-    if known and known["state"] in IN_FORCE:
-        raise Refusal(
-            f"Fault {asked['id']} is in force already ({known['target']}: {known['words']}). "
+        raise ValidationError(*reasons)
+    existing = record.load(state_dir, arguments["id"])
+    if existing and existing["state"] in IN_FORCE:
+        raise ValidationError(
+            f"Fault {arguments['id']} is in force already ({existing['target']}: {existing['words']}). "
             "Heal it first, or choose another id."
         )
-    plan = kind.plan(asked, look.answers(kind.asks(asked), place, asked["id"]))
-    delay = asked.get("delay_ms")
+    plan = kind.plan(arguments, gather_facts(kind.list_queries(arguments), state_dir, arguments["id"]))
+    delay = arguments.get("delay_ms")
     if delay is None:
-        delay = DELAY_MS if plan.needs_delay else 0
-    elif plan.needs_delay and delay <= 0:
-        raise Refusal(f"delay_ms must not be 0: {plan.needs_delay}.")
-    return Prepared(kind, plan, asked, int(delay))
+        delay = DELAY_MS if plan.delay_reason else 0
+    elif plan.delay_reason and delay <= 0:
+        raise ValidationError(f"delay_ms must not be 0: {plan.delay_reason}.")
+    return PreparedFault(kind, plan, arguments, int(delay))
 
 
-def start(prepared: Prepared, place: Place) -> Record:
-    """Note down, arm, break; returns the record. Raises FaultError after healing what was done so far."""
-    asked, plan = prepared.asked, prepared.plan
-    record.prune(place)
-    fault_id, seconds = str(asked["id"]), float(asked["max_seconds"])
-    noted: Record = {
+def start_fault(prepared: PreparedFault, state_dir: StateDirectory, payload: bytes) -> Record:
+    """Store the record, arm the auto-heal timer, and start the fault. Return the record.
+
+    ``payload`` is the packed program that the timer runs. Raises FaultError, after healing what was done so far.
+    """
+    arguments, plan = prepared.arguments, prepared.plan
+    record.prune(state_dir)
+    fault_id, seconds = str(arguments["id"]), float(arguments["max_seconds"])
+    entry: Record = {
         "id": fault_id,
         "kind": prepared.kind.name,
-        "target": asked["target"],
-        "words": plan.words,
-        "unit": asked.get("unit") or "",
-        "is_kept": asked.get("keep_record", True),
+        "target": arguments["target"],
+        "words": plan.description,
+        "unit": arguments.get("unit") or "",
+        "is_kept": arguments.get("keep_record", True),
         "state": "armed",
-        "instant": plan.instant,
+        "instant": plan.is_instant,
         "max_seconds": seconds,
         "armed_ns": time.time_ns(),
         "deadline_ns": time.monotonic_ns() + round((seconds + prepared.delay_ms / 1000) * 10**9),
@@ -97,172 +99,178 @@ def start(prepared: Prepared, place: Place) -> Record:
         "ends": [(kind, dict(arguments)) for kind, arguments in plan.ends],
         "switch": {},
     }
-    with record.locked(place, fault_id):
-        known = record.load(place, fault_id)
-        if known and known["state"] in IN_FORCE:
-            raise Refusal(f"Fault {fault_id} has been started by somebody else just now.")
-        with open(place.program(fault_id), "wb") as program:
-            program.write(build_payload())
-        record.save(place, noted)
+    with record.lock(state_dir, fault_id):
+        existing = record.load(state_dir, fault_id)
+        if existing and existing["state"] in IN_FORCE:
+            raise ValidationError(f"Fault {fault_id} was just started by another process. Choose another id.")
+        with open(state_dir.get_program_path(fault_id), "wb") as program:
+            program.write(payload)
+        record.save(state_dir, entry)
     if prepared.needs_healing:
         try:
-            noted["switch"] = switch.arm(place, fault_id, seconds + prepared.delay_ms / 1000)
+            entry["switch"] = heal_timer.arm(state_dir, fault_id, seconds + prepared.delay_ms / 1000)
         except BaseException:
-            noted["state"] = "healed"
-            _finish(place, noted, by="never started", errors=[])
+            entry["state"] = "healed"
+            _close_fault(state_dir, entry, by="never started", errors=[])
             raise
-        with record.locked(place, fault_id):
-            record.save(place, noted)
+        with record.lock(state_dir, fault_id):
+            record.save(state_dir, entry)
     if prepared.delay_ms:
-        return _inject_later(place, noted, prepared.delay_ms)
-    return inject(place, fault_id)
+        return _inject_later(state_dir, entry, prepared.delay_ms)
+    return inject_fault(state_dir, fault_id)
 
 
-def _inject_later(place: Place, noted: Record, delay_ms: int) -> Record:
-    """Leave the start to the packed program, and answer with the instant that was set for it."""
-    facts, at_ns = place.facts(noted["id"]), time.monotonic_ns() + delay_ms * 10**6
-    program = [facts["python"], "-I", facts["program"], "inject", place.directory, noted["id"], str(at_ns)]
-    if place.manager == "systemd":
-        # A child of ours would end with the connection's session where logind kills what users leave behind.
-        unit = f"--unit=steadfast-fault-{noted['id']}-start"
-        carry_out({"do": "run", "argv": ["systemd-run", "--collect", "--quiet", unit, *program], "seconds": 20})
+def _inject_later(state_dir: StateDirectory, entry: Record, delay_ms: int) -> Record:
+    """Let the packed program start the fault after a delay. Return the record with the planned time."""
+    facts, at_ns = state_dir.get_facts(entry["id"]), time.monotonic_ns() + delay_ms * 10**6
+    program = [facts["python"], "-I", facts["program"], "inject", state_dir.path, entry["id"], str(at_ns)]
+    if state_dir.manager == "systemd":
+        # logind may kill a child process when the SSH session ends.
+        unit = f"--unit=steadfast-fault-{entry['id']}-start"
+        execute_step({"do": "run", "argv": ["systemd-run", "--collect", "--quiet", unit, *program], "seconds": 20})
     else:
-        note = os.path.join(place.directory, f"{noted['id']}.inject")
-        carry_out({"do": "spawn", "argv": program, "note": note})
+        note = os.path.join(state_dir.path, f"{entry['id']}.inject")
+        execute_step({"do": "spawn", "argv": program, "note": note})
     wall_ns = time.time_ns() + at_ns - time.monotonic_ns()
     planned = {"wall_ns": wall_ns, "monotonic_ns": at_ns}
-    return {**noted, "t0": planned, "done": planned, "uncertainty_ns": 10 * 10**6, "delayed": True}
+    return {**entry, "t0": planned, "done": planned, "uncertainty_ns": 10 * 10**6, "delayed": True}
 
 
-def inject(place: Place, fault_id: str) -> Record:
-    """Perform the start of a noted fault, with the clocks read directly before and after."""
-    noted = record.load(place, fault_id)
-    if noted is None or noted["state"] != "armed":
+def inject_fault(state_dir: StateDirectory, fault_id: str) -> Record:
+    """Run the start steps of a stored fault, and read the clocks directly before and after. Raises FaultError."""
+    entry = record.load(state_dir, fault_id)
+    if entry is None or entry["state"] != "armed":
         raise FaultError(f"fault {fault_id} is not armed (any more), so it is not started")
-    told: Optional[int] = None
+    hook_time_ns: Optional[int] = None
     failure: Optional[BaseException] = None
-    before = _now()
+    before = _read_clocks()
     try:
-        for step in noted["start"]:
-            told = carry_out(step) or told
+        for step in entry["start"]:
+            hook_time_ns = execute_step(step) or hook_time_ns
     except (FaultError, KeyboardInterrupt) as error:
         failure = error
-    after = _now()
-    t0, uncertainty_ns = _instant(noted, before, after, told)
-    with record.locked(place, fault_id):
-        # Without its record, the switch has healed it meanwhile.
-        latest = record.load(place, fault_id) or {**noted, "state": "healed"}
+    after = _read_clocks()
+    t0, uncertainty_ns = _estimate_start_time(entry, before, after, hook_time_ns)
+    with record.lock(state_dir, fault_id):
+        # If the record is gone, the timer has healed the fault in the meantime.
+        latest = record.load(state_dir, fault_id) or {**entry, "state": "healed"}
         latest.update({"t0": t0, "done": after, "uncertainty_ns": uncertainty_ns})
-        overtaken = latest["state"] not in IN_FORCE
-        if not overtaken:
-            latest["state"] = "started" if noted["heal"] or noted["recovery"] else "over"
-        record.save(place, latest)
+        is_already_healed = latest["state"] not in IN_FORCE
+        if not is_already_healed:
+            latest["state"] = "started" if entry["heal"] or entry["recovery"] else "over"
+        record.save(state_dir, latest)
     if latest["state"] == "over":
-        _remove_files(place, latest)
-    if failure or overtaken:
-        # What the switch healed while it was still being broken is healed again: what is whole stays whole.
-        errors = _healed_by(noted)
+        _remove_files(state_dir, latest)
+    if failure or is_already_healed:
+        # The timer may have fired while the start steps ran. Heal again; that is harmless.
+        errors = _run_heal_steps(entry)
         latest["state"] = "healed"
-        _finish(place, latest, by="failure", errors=errors)
+        _close_fault(state_dir, latest, by="failure", errors=errors)
         if failure is None:
-            failure = FaultError(f"the fault took longer to start than its max_seconds of {noted['max_seconds']:g}")
+            failure = FaultError(f"the fault took longer to start than its max_seconds of {entry['max_seconds']:g}")
         raise FaultError(f"{failure}; healed{' with errors: ' + '; '.join(errors) if errors else ''}") from failure
-    _end_others(place, latest)
+    _close_undone_faults(state_dir, latest)
     return latest
 
 
-def _instant(
-    noted: Record, before: Mapping[str, int], after: Mapping[str, int], told: Optional[int]
+def _estimate_start_time(
+    entry: Record, before: Mapping[str, int], after: Mapping[str, int], hook_time_ns: Optional[int]
 ) -> tuple[dict[str, int], int]:
-    """When the fault began, and how much later that may have been (either way for a hook that does not tell)."""
+    """Return when the fault began, and by how many ns it may have been later.
+
+    For a hook that prints no time, return the middle of its run. The error can then be in both directions.
+    """
     span = after["monotonic_ns"] - before["monotonic_ns"]
-    if told is not None:
-        return {"wall_ns": told, "monotonic_ns": before["monotonic_ns"] + told - before["wall_ns"]}, 0
-    if any(step["do"] == "hook" for step in noted["start"]):
+    if hook_time_ns is not None:
+        return {"wall_ns": hook_time_ns, "monotonic_ns": before["monotonic_ns"] + hook_time_ns - before["wall_ns"]}, 0
+    if any(step["do"] == "hook" for step in entry["start"]):
         return {name: value + span // 2 for name, value in before.items()}, span // 2
-    return dict(before), span if noted["instant"] else 0
+    return dict(before), span if entry["instant"] else 0
 
 
-def _now() -> dict[str, int]:
+def _read_clocks() -> dict[str, int]:
     return {"wall_ns": time.time_ns(), "monotonic_ns": time.monotonic_ns()}
 
 
-def _end_others(place: Place, noted: Record) -> None:
-    """Take note that this fault undid earlier ones: their switches must not fire into what comes next."""
-    for kind, arguments in noted["ends"]:
-        for other in record.load_all(place):
+def _close_undone_faults(state_dir: StateDirectory, entry: Record) -> None:
+    """Mark the earlier faults that this one undoes as healed, so that their timers do not disturb the next drill."""
+    for kind, arguments in entry["ends"]:
+        for other in record.load_all(state_dir):
             # A record of an older version has no unit.
             values = {"unit": other.get("unit"), "target": other["target"]}
-            same = all(values.get(name) == value for name, value in arguments.items())
-            if other["kind"] == kind and other["state"] in IN_FORCE and same:
-                with record.locked(place, other["id"]):
+            is_match = all(values.get(name) == value for name, value in arguments.items())
+            if other["kind"] == kind and other["state"] in IN_FORCE and is_match:
+                with record.lock(state_dir, other["id"]):
                     other["state"] = "healed"
-                    _finish(place, other, by=noted["id"], errors=[])
+                    _close_fault(state_dir, other, by=entry["id"], errors=[])
 
 
-def heal(place: Place, fault_id: str, by: str, *, recovers: bool = False) -> tuple[bool, Optional[Record]]:
-    """Heal a fault, whoever asks, as often as anybody asks; returns whether there was anything to heal.
+def heal_fault(
+    state_dir: StateDirectory, fault_id: str, by: str, *, recovers: bool = False
+) -> tuple[bool, Optional[Record]]:
+    """Heal a fault. Return whether it was in force, and its record. It is safe to repeat this.
 
-    With ``recovers``, its recovery command follows.
-    Raises FaultError when a step failed; the others were performed all the same, and the switch stays armed.
+    With ``recovers``, run its recovery command afterwards. Raises FaultError if a step fails. The other steps still
+    run, and the auto-heal timer stays armed.
     """
-    if not os.path.isdir(place.directory) or record.load(place, fault_id) is None:
+    if not os.path.isdir(state_dir.path) or record.load(state_dir, fault_id) is None:
         return False, None
-    with record.locked(place, fault_id):
-        noted = record.load(place, fault_id)
-        if noted is None:
-            record.remove(place, fault_id)  # the lock file
-        if noted is None or noted["state"] not in IN_FORCE:
-            return False, noted
-        before = _now()
-        errors = _healed_by(noted)
-        noted["healing"] = {"from": before, "to": _now(), "by": by, "errors": errors}
+    with record.lock(state_dir, fault_id):
+        entry = record.load(state_dir, fault_id)
+        if entry is None:
+            record.remove(state_dir, fault_id)  # the lock file
+        if entry is None or entry["state"] not in IN_FORCE:
+            return False, entry
+        before = _read_clocks()
+        errors = _run_heal_steps(entry)
+        entry["healing"] = {"from": before, "to": _read_clocks(), "by": by, "errors": errors}
         if errors:
-            record.save(place, noted)
+            record.save(state_dir, entry)
             raise FaultError(f"fault {fault_id} is not healed: {'; '.join(errors)}")
         # A record of an older version has no recovery.
-        for step in noted.get("recovery", ()) if recovers else ():
+        for step in entry.get("recovery", ()) if recovers else ():
             with contextlib.suppress(FaultError):
-                carry_out(step)
-        noted["state"] = "healed"
-        _finish(place, noted, by=by, errors=[])
-        return True, noted
+                execute_step(step)
+        entry["state"] = "healed"
+        _close_fault(state_dir, entry, by=by, errors=[])
+        return True, entry
 
 
-def _healed_by(noted: Record) -> list[str]:
+def _run_heal_steps(entry: Record) -> list[str]:
+    """Run all steps that heal a fault, and return their errors."""
     errors = []
-    steps: Sequence[Step] = noted["heal"]
+    steps: Sequence[Step] = entry["heal"]
     for step in steps:
         try:
-            carry_out(step)
+            execute_step(step)
         except FaultError as error:
             errors.append(str(error))
     return errors
 
 
-def _finish(place: Place, noted: Record, *, by: str, errors: list[str]) -> None:
-    """Store the end of a fault, without what only its healing needed, and take the switch back."""
-    noted.setdefault("healing", {"from": _now(), "to": _now(), "by": by, "errors": errors})
-    # Hooks may carry secrets; nobody needs them any more.
-    noted["start"], noted["heal"], noted["recovery"] = [], [], []
-    record.save(place, noted)
-    switch.disarm(noted["switch"])
-    _remove_files(place, noted)
+def _close_fault(state_dir: StateDirectory, entry: Record, *, by: str, errors: list[str]) -> None:
+    """Store the end of a fault, remove its steps from the record, and disarm its auto-heal timer."""
+    entry.setdefault("healing", {"from": _read_clocks(), "to": _read_clocks(), "by": by, "errors": errors})
+    # Hooks may contain secrets, and the steps are no longer needed.
+    entry["start"], entry["heal"], entry["recovery"] = [], [], []
+    record.save(state_dir, entry)
+    heal_timer.disarm(entry["switch"])
+    _remove_files(state_dir, entry)
 
 
-def _remove_files(place: Place, entry: Record) -> None:
+def _remove_files(state_dir: StateDirectory, entry: Record) -> None:
     with contextlib.suppress(FileNotFoundError):
-        os.unlink(place.program(entry["id"]))
+        os.unlink(state_dir.get_program_path(entry["id"]))
     if not entry["is_kept"]:
-        record.remove(place, entry["id"])
+        record.remove(state_dir, entry["id"])
 
 
-def report(place: Place, fault_id: Optional[str] = None) -> list[FaultStatus]:
-    """Return every fault that this machine knows of, or one of them."""
-    return [_describe(entry) for entry in record.load_all(place) if fault_id in (None, "", entry["id"])]
+def list_faults(state_dir: StateDirectory, fault_id: Optional[str] = None) -> list[FaultStatus]:
+    """Return the status of all faults of this machine, or of one."""
+    return [_build_status(entry) for entry in record.load_all(state_dir) if fault_id in (None, "", entry["id"])]
 
 
-def _describe(entry: Record) -> FaultStatus:
+def _build_status(entry: Record) -> FaultStatus:
     is_active = entry["state"] in IN_FORCE
     seconds_left = max(0.0, (entry["deadline_ns"] - time.monotonic_ns()) / 10**9)
     return {
@@ -271,8 +279,8 @@ def _describe(entry: Record) -> FaultStatus:
         "target": entry["target"],
         "words": entry["words"],
         "state": entry["state"],
-        "in_force": is_active and all(map(passes, entry["check"])),
-        "armed": is_active and switch.is_armed(entry["switch"]),
+        "in_force": is_active and all(map(is_check_passing, entry["check"])),
+        "armed": is_active and heal_timer.is_armed(entry["switch"]),
         "seconds_left": round(seconds_left, 3) if is_active else None,
         "t0": entry.get("t0"),
         "healing": entry.get("healing"),

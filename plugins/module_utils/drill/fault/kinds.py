@@ -7,21 +7,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from .clock import CLOCK, CLOCK_PREPARE
-from .cpu import CPU
-from .cut import CUT
-from .disk import DISK_FULL
-from .freeze import FREEZE
-from .icmp import ICMP_DROP
-from .isolate import ISOLATE
-from .kill import PROCESS_KILL
-from .loss import LOSS
+from .interfaces import ISOLATE, NIC_DOWN
 from .model import Kind
-from .nic import NIC_DOWN
-from .power import POWER_OFF, POWER_ON, UNPLUG
-from .reboot import REBOOT
+from .packets import CUT, ICMP_DROP, LOSS
+from .power import POWER_OFF, POWER_ON, REBOOT, UNPLUG
+from .processes import FREEZE, PROCESS_KILL
+from .resources import CPU, DISK_FULL
 from .service import SERVICE_START, SERVICE_STOP
-
-__all__ = ["KINDS"]
 
 KINDS: Mapping[str, Kind] = {
     kind.name: kind

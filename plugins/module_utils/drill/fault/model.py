@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The words that planners and the engine share: steps as plain data, plans, refusals.
+"""Steps, plans and errors of faults.
 
-A step must survive its maker: it is written to a file before the fault starts, and read by the program that heals when
-everybody else is gone. So a step is a dictionary of JSON values, made by one of the functions here.
+The steps are written to a file before a fault starts, and the auto-heal timer reads them later. So a step is a
+dictionary of JSON values. The ``build_*`` functions make them, and ``executor`` runs them.
 """
 
 from __future__ import annotations
@@ -14,11 +14,9 @@ from typing import Callable, TypedDict
 
 from .types import Arguments, Facts, Process
 
-__all__ = ["Arguments", "Facts", "FaultError", "Kind", "Plan", "Refusal", "Step"]
-
 
 class Step(TypedDict, total=False):
-    """``do`` names the step. The function of that name in this file sets the other keys."""
+    """One action or check. ``do`` is its type, which decides the other keys. ``note`` is the path of a pid file."""
 
     do: str
     argv: list[str]
@@ -40,14 +38,14 @@ class Step(TypedDict, total=False):
     note: str
 
 
-Question = tuple[str, ...]
-"""Name of a question that ``look`` can answer, and what it is about."""
+FactQuery = tuple[str, ...]
+"""The name of a reader in ``facts``, followed by its arguments."""
 
 STEP_SECONDS = 60.0
 
 
-class Refusal(ValueError):
-    """The fault must not be started; every reason is a sentence in ``reasons``."""
+class ValidationError(ValueError):
+    """The fault must not be started. ``reasons`` has one message for each cause."""
 
     def __init__(self, *reasons: str) -> None:
         super().__init__(" ".join(reasons))
@@ -55,29 +53,30 @@ class Refusal(ValueError):
 
 
 class FaultError(RuntimeError):
-    """A step failed; the message names the step and what the machine said."""
+    """A step has failed. The message names the step and its error."""
 
 
 @dataclass(frozen=True)
 class Plan:
     """What a fault does, as data.
 
-    words: one sentence without subject, as reports show it: "cuts both ways from 192.0.2.2".
-    heal: idempotent, in order; empty when there is nothing to heal.
-    check: each succeeds while the fault is in force; empty when that cannot be told.
-    instant: the fault is in force from one instant between the two readings of the clock around ``start``.
-    needs_delay: the answer could not reach the controller unless the fault starts after it was sent.
-    ends: kinds and arguments of earlier faults on this machine that this one undoes, for example a stop by a start.
+    description: for reports, without a subject: "cuts both ways, 192.0.2.2".
+    heal: idempotent steps, in order. Empty if there is nothing to heal.
+    check: steps that succeed while the fault is in force. Empty if that cannot be checked.
+    diff_text: rules or files to show in diff mode.
+    is_instant: whether the fault takes effect at one instant while ``start`` runs.
+    delay_reason: why the fault must start only after the reply to the controller, or ''.
+    ends: kinds and arguments of earlier faults on this machine that this one undoes, as a start undoes a stop.
     """
 
-    words: str
+    description: str
     start: tuple[Step, ...]
     heal: tuple[Step, ...] = ()
     check: tuple[Step, ...] = ()
     notes: tuple[str, ...] = ()
-    shown: str = ""
-    instant: bool = True
-    needs_delay: str = ""
+    diff_text: str = ""
+    is_instant: bool = True
+    delay_reason: str = ""
     ends: tuple[tuple[str, Mapping[str, str]], ...] = ()
 
 
@@ -85,85 +84,87 @@ class Plan:
 class Kind:
     """One kind of fault.
 
-    options: names of the arguments it uses, beside those that every kind has.
-    needs: those of them without which it makes no sense.
-    asks: what has to be known before it can be planned, by the name under which the planner finds the answer.
-    takes_node: whether the cluster has to count its node as lost while it lasts.
+    options: the arguments that it uses, besides the common ones.
+    required_options: those that must be set.
+    list_queries: returns the facts that ``plan`` needs, as name -> query.
+    disables_node: whether the node counts as lost for the quorum during the fault.
     """
 
     name: str
     options: tuple[str, ...]
     plan: Callable[[Arguments, Facts], Plan]
-    asks: Callable[[Arguments], Mapping[str, Question]] = field(default=lambda arguments: {})
-    needs: tuple[str, ...] = ()
-    takes_node: bool = True
+    list_queries: Callable[[Arguments], Mapping[str, FactQuery]] = field(default=lambda arguments: {})
+    required_options: tuple[str, ...] = ()
+    disables_node: bool = True
 
 
-def run(argv: Sequence[str], *, stdin: str = "", ok: Sequence[int] = (0,), seconds: float = STEP_SECONDS) -> Step:
-    """Run a program; one of the exit codes ``ok`` is success, an empty list takes any."""
+def build_run_step(
+    argv: Sequence[str], *, stdin: str = "", ok: Sequence[int] = (0,), seconds: float = STEP_SECONDS
+) -> Step:
+    """Return a step that runs a program. ``ok`` lists the accepted exit codes; if it is empty, all are accepted."""
     return {"do": "run", "argv": list(argv), "stdin": stdin, "ok": list(ok), "seconds": seconds}
 
 
-def hook(argv: Sequence[str], environment: Mapping[str, str], seconds: float) -> Step:
-    """Run an operator's hook, which may print the instant of the fault as JSON ``{"t0": …}``."""
+def build_hook_step(argv: Sequence[str], environment: Mapping[str, str], seconds: float) -> Step:
+    """Return a step that runs a hook of the operator. The hook may print the time of the fault: ``{"t0": …}``."""
     return {"do": "hook", "argv": list(argv), "environment": dict(environment), "seconds": seconds}
 
 
-def send_signal(processes: Sequence[Process], name: str, *, may_be_gone: bool = False) -> Step:
-    """Signal processes, each given by ``pid`` and ``started``, so that no later one of the same pid is hit."""
+def build_signal_step(processes: Sequence[Process], name: str, *, may_be_gone: bool = False) -> Step:
+    """Return a step that sends a signal to processes. Their start times protect against reused pids."""
     return {"do": "signal", "processes": list(processes), "name": name, "may_be_gone": may_be_gone}
 
 
-def in_state(processes: Sequence[Process], states: str) -> Step:
-    """Succeed when every process is in one of the states of proc(5), for example ``T``, or ``-`` for gone."""
+def build_state_check(processes: Sequence[Process], states: str) -> Step:
+    """Return a step that fails if a living process is not in one of these states of proc(5), such as ``T``."""
     return {"do": "in_state", "processes": list(processes), "states": states}
 
 
-def write(path: str, text: str, *, may_be_gone: bool = False) -> Step:
-    """Write into a file of the kernel, in place, or make a small file; ``may_be_gone``: its folder need not exist."""
+def build_write_step(path: str, text: str, *, may_be_gone: bool = False) -> Step:
+    """Return a step that writes a kernel file or creates a small file. ``may_be_gone`` ignores a missing path."""
     return {"do": "write", "path": path, "text": text, "may_be_gone": may_be_gone}
 
 
-def reads(path: str, text: str) -> Step:
-    """Succeed when the file has this text, apart from white space around it."""
+def build_content_check(path: str, text: str) -> Step:
+    """Return a step that fails unless the file has this text. White space around it is ignored."""
     return {"do": "reads", "path": path, "text": text}
 
 
-def remove(path: str) -> Step:
-    """Remove a file that may be gone already."""
+def build_remove_step(path: str) -> Step:
+    """Return a step that removes a file, if it exists."""
     return {"do": "remove", "path": path}
 
 
-def fill(path: str, size: int, reserve: int) -> Step:
-    """Make a file of at most ``size`` bytes that leaves ``reserve`` bytes free on its filesystem."""
+def build_fill_step(path: str, size: int, reserve: int) -> Step:
+    """Return a step that creates a file of at most ``size`` bytes, and leaves ``reserve`` bytes free."""
     return {"do": "fill", "path": path, "size": size, "reserve": reserve}
 
 
-def shift_clock(milliseconds: int) -> Step:
-    """Set the machine's clock so much ahead, or back."""
+def build_clock_shift_step(milliseconds: int) -> Step:
+    """Return a step that sets the clock of the machine ahead, or back for a negative value."""
     return {"do": "shift_clock", "milliseconds": milliseconds}
 
 
-def restore_clock(wall_ns: int, boot_ns: int) -> Step:
-    """Set the machine's clock to what it would be now, had nobody touched it since these two readings."""
+def build_clock_restore_step(wall_ns: int, boot_ns: int) -> Step:
+    """Return a step that sets the true time, computed from two clock readings from before the fault."""
     return {"do": "restore_clock", "wall_ns": wall_ns, "boot_ns": boot_ns}
 
 
-def spawn(argv: Sequence[str], note: str) -> Step:
-    """Start a process group of its own that outlives us, noted in a file."""
-    return {"do": "spawn", "argv": list(argv), "note": note}
+def build_spawn_step(argv: Sequence[str], pid_file: str) -> Step:
+    """Return a step that starts a detached process group, and writes its pid file."""
+    return {"do": "spawn", "argv": list(argv), "note": pid_file}
 
 
-def end(note: str) -> Step:
-    """Kill the process group of that note, if it is still the same."""
-    return {"do": "end", "note": note}
+def build_kill_step(pid_file: str) -> Step:
+    """Return a step that kills the process group in a pid file, if it still runs."""
+    return {"do": "end", "note": pid_file}
 
 
-def alive(note: str) -> Step:
-    """Succeed while the process group of that note lives."""
-    return {"do": "alive", "note": note}
+def build_alive_check(pid_file: str) -> Step:
+    """Return a step that fails unless the process group in a pid file runs."""
+    return {"do": "alive", "note": pid_file}
 
 
-def unit_name(text: str) -> str:
-    """The unit as systemd writes it: a bare name is a service."""
+def normalize_unit_name(text: str) -> str:
+    """Return the full name of a systemd unit: a name without a suffix gets ``.service``."""
     return text if "." in text else f"{text}.service"

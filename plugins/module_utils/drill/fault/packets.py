@@ -1,11 +1,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""nftables rules that lose packets, in tables of the fault's own.
+"""Faults that drop packets: cut, icmp_drop and loss. Each fault has its own nftables tables.
 
-Incoming packets are dropped in ``prerouting`` of an inet table, before connection tracking. Outgoing ones are dropped
-at the device (netdev ``egress``, Linux 5.16): a socket's sender is not told, as it is not when a switch loses a frame;
-a drop in ``output`` would return EPERM to the sender, which no lost packet ever does. Older kernels get that all the
-same, with a note. Address resolution (ARP, and neighbour discovery unless peers say otherwise) is left alone.
+Incoming packets are dropped in ``prerouting``, before connection tracking. Outgoing packets are dropped at the
+device (netdev ``egress``, Linux 5.16), so the sender gets no error, as with a real loss. On older kernels the sender
+gets EPERM, and the plan has a note about that. ARP is not dropped. Neighbour discovery is dropped only if it matches
+the peers.
 """
 
 from __future__ import annotations
@@ -15,27 +15,29 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from .model import Facts, Plan, Question, Refusal, run
+from .model import FactQuery, Kind, Plan, ValidationError, build_run_step
+from .types import Arguments, Facts
 
-__all__ = ["ASKS", "PROTOCOLS", "Match", "checked_peers", "lossy", "table_of"]
-
-BEFORE_EVERYTHING = -310  # before raw (-300), where connection tracking begins
-ASKS: Mapping[str, Question] = {
+HOOK_PRIORITY = -310  # before raw (-300), where connection tracking begins
+QUERIES: Mapping[str, FactQuery] = {
     "devices": ("devices",),
     "egress": ("egress",),
     "nft": ("program", "nft"),
     "connection": ("connection",),
 }
 PROTOCOLS: Mapping[str, int] = {"tcp": 6, "udp": 17, "icmp": 1, "ipv6-icmp": 58, "vrrp": 112, "sctp": 132, "esp": 50}
-WITH_PORTS = ("tcp", "udp", "sctp")
+PROTOCOLS_WITH_PORTS = ("tcp", "udp", "sctp")
 EGRESS_NOTE = (
     "This kernel cannot drop at the device, so outgoing packets are dropped where programs on the node notice (EPERM)."
 )
 
+DIRECTION_LABELS = {"both": "both ways", "in": "what comes in", "out": "what goes out"}
+OPTIONS = ("peers", "direction", "interfaces", "protocol", "ports")
+
 
 @dataclass(frozen=True)
 class Match:
-    """Which packets. Empty means any; ``icmp`` echo only for IPv6, whose neighbour discovery is ICMP too."""
+    """Selects packets. An empty field matches all. For IPv6, ``icmp`` matches only echo."""
 
     peers: tuple[str, ...] = ()
     interfaces: tuple[str, ...] = ()
@@ -44,86 +46,92 @@ class Match:
     percent: int = 100
 
 
-def table_of(fault_id: str) -> str:
-    """Name of the tables of a fault."""
+def get_table_name(fault_id: str) -> str:
+    """Return the name of the nftables tables of a fault."""
     return f"steadfast_fault_{fault_id}"
 
 
-def checked_peers(peers: Sequence[Any]) -> tuple[str, ...]:
-    """Addresses and networks in their normal form; raises Refusal naming the wrong ones."""
-    good, wrong = [], []
+def parse_peers(peers: Sequence[Any]) -> tuple[str, ...]:
+    """Return addresses and networks in their normal form. Raises ValidationError, which names the invalid ones."""
+    valid, invalid = [], []
     for peer in peers:
         try:
             network = ipaddress.ip_network(str(peer), strict=False)
         except ValueError:
-            wrong.append(repr(peer))
+            invalid.append(repr(peer))
             continue
-        good.append(str(network.network_address) if network.num_addresses == 1 else str(network))
-    if wrong:
-        raise Refusal(f"peers must be IP addresses or networks, which {', '.join(wrong)} is not.")
-    return tuple(dict.fromkeys(good))
+        valid.append(str(network.network_address) if network.num_addresses == 1 else str(network))
+    if invalid:
+        raise ValidationError(f"peers must be IP addresses or networks. Invalid: {', '.join(invalid)}.")
+    return tuple(dict.fromkeys(valid))
 
 
-def _quoted(names: Sequence[str]) -> str:
+def _format_quoted_set(names: Sequence[str]) -> str:
     return "{ " + ", ".join(f'"{name}"' for name in names) + " }"
 
 
-def _plain(values: Sequence[Any]) -> str:
+def _format_set(values: Sequence[Any]) -> str:
     return "{ " + ", ".join(str(value) for value in values) + " }"
 
 
-def _rules(match: Match, side: str) -> list[str]:
-    """Rules for one direction; ``side`` is the peer's end, saddr for what comes in, daddr for what goes out."""
-    four = [peer for peer in match.peers if ":" not in peer]
-    six = [peer for peer in match.peers if ":" in peer]
-    hosts = [f"ip {side} {_plain(four)} "] if four else []
-    hosts += [f"ip6 {side} {_plain(six)} "] if six else []
+def _build_drop_rules(match: Match, side: str) -> list[str]:
+    """Return the nftables rules for one direction. ``side`` is saddr for incoming packets, daddr for outgoing."""
+    ipv4_peers = [peer for peer in match.peers if ":" not in peer]
+    ipv6_peers = [peer for peer in match.peers if ":" in peer]
+    hosts = [f"ip {side} {_format_set(ipv4_peers)} "] if ipv4_peers else []
+    hosts += [f"ip6 {side} {_format_set(ipv6_peers)} "] if ipv6_peers else []
     protocols = [""]
     if match.protocol == "icmp":
         # Neighbour discovery is ICMPv6 as well: dropping it would take more than pings.
         protocols = ["meta l4proto icmp ", "icmpv6 type { echo-request, echo-reply } "]
     elif match.protocol:
         protocols = [f"meta l4proto {PROTOCOLS.get(match.protocol, match.protocol)} "]
-    ends = [""]
+    port_matches = [""]
     if match.ports:
-        ports = _plain(match.ports)
-        # A packet that has the port at both ends must throw the dice once.
-        ends = [f"th dport {ports} ", f"th dport != {ports} th sport {ports} "]
+        ports = _format_set(match.ports)
+        # A packet with the port at both ends must match only one rule, or it would be dropped too often.
+        port_matches = [f"th dport {ports} ", f"th dport != {ports} th sport {ports} "]
     # nft refuses a comparison that is always true.
-    dice = f"numgen random mod 100 < {match.percent} " if match.percent < 100 else ""
+    chance = f"numgen random mod 100 < {match.percent} " if match.percent < 100 else ""
     return [
-        f"{host}{protocol}{end}{dice}counter drop"
+        f"{host}{protocol}{port_match}{chance}counter drop"
         for host in (hosts or [""])
         for protocol in protocols
-        for end in ends
-        # An IPv4 address never meets an ICMPv6 type, nor the other way round.
+        for port_match in port_matches
+        # Leave out rules that mix IPv4 and IPv6.
         if not (host.startswith("ip ") and protocol.startswith("icmpv6"))
         and not (host.startswith("ip6") and protocol == "meta l4proto icmp ")
     ]
 
 
-def _chain(name: str, hook: str, condition: str, rules: Sequence[str]) -> list[str]:
+def _build_chain(name: str, hook: str, condition: str, rules: Sequence[str]) -> list[str]:
     body = [f"    {condition}{rule}" for rule in rules]
     return [f"  chain {name} {{", f"    type filter hook {hook}; policy accept;", *body, "  }"]
 
 
-def ruleset(table: str, match: Match, direction: str, devices: Sequence[str], egress: bool) -> str:
-    """The script that makes these tables in one transaction, or none of them if one is there already.
+def build_ruleset(table: str, match: Match, direction: str, devices: Sequence[str], egress: bool) -> str:
+    """Return an nft script that creates the tables in one transaction. It fails if one of them exists.
 
-    Removing what may be there first would triple the time that the kernel takes, and so the uncertainty of the instant.
+    To delete old tables first would take three times as long, and make the time of the fault less certain.
     """
-    chosen = list(match.interfaces) or [name for name in devices if name != "lo"]
+    interfaces = list(match.interfaces) or [name for name in devices if name != "lo"]
     inet: list[str] = []
     netdev: list[str] = []
     if direction in ("both", "in"):
-        where = f"iifname {_quoted(match.interfaces)} " if match.interfaces else 'iifname != "lo" '
-        inet += _chain("incoming", f"prerouting priority {BEFORE_EVERYTHING}", where, _rules(match, "saddr"))
+        condition = f"iifname {_format_quoted_set(match.interfaces)} " if match.interfaces else 'iifname != "lo" '
+        inet += _build_chain(
+            "incoming", f"prerouting priority {HOOK_PRIORITY}", condition, _build_drop_rules(match, "saddr")
+        )
     if direction in ("both", "out") and egress:
-        devices_now = "{ " + ", ".join(chosen) + " }"
-        netdev += _chain("outgoing", f"egress devices = {devices_now} priority 0", "", _rules(match, "daddr"))
+        device_set = "{ " + ", ".join(interfaces) + " }"
+        netdev += _build_chain(
+            "outgoing", f"egress devices = {device_set} priority 0", "", _build_drop_rules(match, "daddr")
+        )
     elif direction in ("both", "out"):
-        where = f"oifname {_quoted(match.interfaces)} " if match.interfaces else 'oifname != "lo" '
-        inet += _chain("outgoing", f"postrouting priority {BEFORE_EVERYTHING}", where, _rules(match, "daddr"))
+        condition = f"oifname {_format_quoted_set(match.interfaces)} " if match.interfaces else 'oifname != "lo" '
+        inet += _build_chain(
+            "outgoing", f"postrouting priority {HOOK_PRIORITY}", condition, _build_drop_rules(match, "daddr")
+        )
     lines = []
     for family, chains in (("inet", inet), ("netdev", netdev)):
         if chains:
@@ -131,35 +139,38 @@ def ruleset(table: str, match: Match, direction: str, devices: Sequence[str], eg
     return "\n".join(lines) + "\n"
 
 
-def removal(table: str, families: Sequence[str]) -> str:
-    """The script that removes the tables, there or not."""
+def build_removal_script(table: str, families: Sequence[str]) -> str:
+    """Return an nft script that deletes the tables. It also succeeds if they do not exist."""
     return "".join(f"add table {family} {table}\ndelete table {family} {table}\n" for family in families)
 
 
-def lossy(fault_id: str, words: str, match: Match, direction: str, facts: Facts) -> Plan:
-    """The plan that loses these packets. Raises Refusal without nft, or for an interface that is not there."""
+def plan_packet_drop(fault_id: str, description: str, match: Match, direction: str, facts: Facts) -> Plan:
+    """Return a plan that drops the matching packets. Raises ValidationError if nft or an interface is missing."""
     if not facts["nft"]:
-        raise Refusal("There is no nft on this node: install the package nftables.")
+        raise ValidationError("There is no nft on this node: install the package nftables.")
     absent = sorted(set(match.interfaces) - set(facts["devices"]))
     if absent:
-        raise Refusal(f"No interface {', '.join(absent)} on this node; there are: {', '.join(facts['devices'])}.")
-    table, egress = table_of(fault_id), bool(facts["egress"])
-    script = ruleset(table, match, direction, facts["devices"], egress)
+        raise ValidationError(
+            f"No interface {', '.join(absent)} on this node; there are: {', '.join(facts['devices'])}."
+        )
+    table, egress = get_table_name(fault_id), bool(facts["egress"])
+    script = build_ruleset(table, match, direction, facts["devices"], egress)
     families = [family for family in ("inet", "netdev") if f"create table {family} {table}\n" in script]
     client = facts["connection"].get("client", "")
-    severed = bool(client) and match.percent == 100 and not match.protocol and _covers(match.peers, client)
+    cuts_ssh = bool(client) and match.percent == 100 and not match.protocol and _is_among_peers(match.peers, client)
     return Plan(
-        words=words,
-        start=(run(["nft", "-f", "-"], stdin=script, seconds=20),),
-        heal=(run(["nft", "-f", "-"], stdin=removal(table, families), seconds=20),),
-        check=tuple(run(["nft", "list", "table", family, table], seconds=20) for family in families),
+        description=description,
+        start=(build_run_step(["nft", "-f", "-"], stdin=script, seconds=20),),
+        heal=(build_run_step(["nft", "-f", "-"], stdin=build_removal_script(table, families), seconds=20),),
+        check=tuple(build_run_step(["nft", "list", "table", family, table], seconds=20) for family in families),
         notes=() if egress or direction == "in" else (EGRESS_NOTE,),
-        shown=script,
-        needs_delay=f"Ansible is connected from {client}, which is cut off" if severed else "",
+        diff_text=script,
+        delay_reason=f"Ansible is connected from {client}, which is cut off" if cuts_ssh else "",
     )
 
 
-def _covers(peers: Sequence[str], address: str) -> bool:
+def _is_among_peers(peers: Sequence[str], address: str) -> bool:
+    """Return whether an address is in one of the networks ``peers``. An empty list matches all addresses."""
     if not peers:
         return True
     try:
@@ -167,3 +178,76 @@ def _covers(peers: Sequence[str], address: str) -> bool:
     except ValueError:
         return False
     return any(host in ipaddress.ip_network(peer) for peer in peers)
+
+
+def _list_queries(arguments: Arguments) -> Mapping[str, FactQuery]:
+    return QUERIES
+
+
+def build_match(arguments: Arguments, percent: int = 100) -> Match:
+    """Return which packets the arguments select. Raises ValidationError for an invalid protocol or port."""
+    protocol = str(arguments.get("protocol") or "").lower()
+    ports: Sequence[int] = arguments.get("ports") or ()
+    if protocol and protocol not in PROTOCOLS and not (protocol.isdigit() and int(protocol) < 256):
+        raise ValidationError(f"protocol {protocol!r} is neither a number nor one of {', '.join(sorted(PROTOCOLS))}.")
+    if ports and protocol not in PROTOCOLS_WITH_PORTS:
+        raise ValidationError(f"The option ports needs one of the protocols {', '.join(PROTOCOLS_WITH_PORTS)}.")
+    if any(not 0 < port < 65536 for port in ports):
+        raise ValidationError("ports must be between 1 and 65535.")
+    return Match(
+        peers=parse_peers(arguments.get("peers") or ()),
+        interfaces=tuple(arguments.get("interfaces") or ()),
+        protocol=protocol,
+        ports=tuple(ports),
+        percent=percent,
+    )
+
+
+def describe_match(match: Match) -> str:
+    """Return the protocol, ports and interfaces of a match as text with a leading space, or ''."""
+    description = f" by {match.protocol}" if match.protocol else ""
+    description += f" port {', '.join(map(str, match.ports))}" if match.ports else ""
+    return description + (f" on {', '.join(match.interfaces)}" if match.interfaces else "")
+
+
+def plan_cut(arguments: Arguments, facts: Facts) -> Plan:
+    """Drop everything from and to the peers, or one direction of it."""
+    match, direction = build_match(arguments), arguments.get("direction") or "both"
+    if not match.peers:
+        raise ValidationError("A cut needs peers: the addresses to be cut off from.")
+    description = f"cuts {DIRECTION_LABELS[direction]}, {', '.join(match.peers)}{describe_match(match)}"
+    return plan_packet_drop(arguments["id"], description, match, direction, facts)
+
+
+CUT = Kind("cut", OPTIONS, plan_cut, _list_queries, required_options=("peers",))
+
+
+def plan_icmp_drop(arguments: Arguments, facts: Facts) -> Plan:
+    """Drop ICMP from and to the peers, or all hosts. Of ICMPv6, drop only echo.
+
+    This is the classic test of a heartbeat pair: the holder loses its ping node, and the address moves.
+    """
+    peers = parse_peers(arguments.get("peers") or ())
+    direction = arguments.get("direction") or "both"
+    match = Match(peers=peers, interfaces=tuple(arguments.get("interfaces") or ()), protocol="icmp")
+    peer_list = f", {', '.join(peers)}" if peers else ""
+    return plan_packet_drop(
+        arguments["id"], f"drops ICMP, {DIRECTION_LABELS[direction]}{peer_list}", match, direction, facts
+    )
+
+
+ICMP_DROP = Kind("icmp_drop", ("peers", "direction", "interfaces"), plan_icmp_drop, _list_queries)
+
+
+def plan_packet_loss(arguments: Arguments, facts: Facts) -> Plan:
+    """Drop ``percent`` of the packets at random. With the direction both, a round trip runs that risk twice."""
+    percent = int(arguments["percent"])
+    if not 1 <= percent <= 100:
+        raise ValidationError(f"percent must be between 1 and 100, not {percent}.")
+    match, direction = build_match(arguments, percent), arguments.get("direction") or "both"
+    peer_list = f", {', '.join(match.peers)}" if match.peers else ""
+    description = f"loses {percent} % of packets, {DIRECTION_LABELS[direction]}{peer_list}{describe_match(match)}"
+    return plan_packet_drop(arguments["id"], description, match, direction, facts)
+
+
+LOSS = Kind("loss", (*OPTIONS, "percent"), plan_packet_loss, _list_queries, required_options=("percent",))

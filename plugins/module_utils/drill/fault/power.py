@@ -1,46 +1,46 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Take a node's power or one of its cables, and give it back, by commands that run where the power hook lives.
+"""Faults that switch a node or its network port off and on, or reboot the node.
 
-The hook is a fence agent, a hypervisor's command, or the lab's driver. Its host keeps the dead man's switch, since the
-node itself is off. A hook may print a JSON object with ``t0``, the instant from which the fault is in force, either
-``{"wall_ns": …}`` or a number of seconds or nanoseconds since 1970; without it, t0 lies somewhere in the hook's run.
+A hook does the switching: a fence agent, a command of a hypervisor, or the driver of the lab. The auto-heal timer
+runs on the host of the hook, because the node is off. A hook may print a JSON object with ``t0``, the time of the
+fault. That is ``{"wall_ns": …}``, or seconds or nanoseconds since 1970. Without it, the middle of the hook's run is
+used.
 """
 
 from __future__ import annotations
 
 from dataclasses import replace
 
-from .model import Arguments, Facts, Kind, Plan, hook
-
-__all__ = ["POWER_OFF", "POWER_ON", "UNPLUG"]
+from .model import Kind, Plan, build_hook_step, build_run_step
+from .types import Arguments, Facts
 
 HOOK_SECONDS = 120.0
 
 
-def plan_off(arguments: Arguments, facts: Facts) -> Plan:
+def plan_power_off(arguments: Arguments, facts: Facts) -> Plan:
     """Power off; heal by powering on."""
     environment = arguments.get("hook_environment") or {}
     return Plan(
-        words=f"takes the power of {arguments['target']}",
-        start=(hook(arguments["off_command"], environment, HOOK_SECONDS),),
-        heal=(hook(arguments["on_command"], environment, HOOK_SECONDS),),
-        instant=False,
+        description=f"takes the power of {arguments['target']}",
+        start=(build_hook_step(arguments["off_command"], environment, HOOK_SECONDS),),
+        heal=(build_hook_step(arguments["on_command"], environment, HOOK_SECONDS),),
+        is_instant=False,
     )
 
 
 def plan_unplug(arguments: Arguments, facts: Facts) -> Plan:
     """Switch a port of the network switch off, so that the node loses its carrier; heal by switching it on."""
-    return replace(plan_off(arguments, facts), words=f"pulls a cable of {arguments['target']}")
+    return replace(plan_power_off(arguments, facts), description=f"pulls a cable of {arguments['target']}")
 
 
-def plan_on(arguments: Arguments, facts: Facts) -> Plan:
-    """Power on: the return of a node as a drill of its own."""
+def plan_power_on(arguments: Arguments, facts: Facts) -> Plan:
+    """Switch the node on, so that a drill can measure its return."""
     environment = arguments.get("hook_environment") or {}
     return Plan(
-        words=f"gives {arguments['target']} its power back",
-        start=(hook(arguments["on_command"], environment, HOOK_SECONDS),),
-        instant=False,
+        description=f"gives {arguments['target']} its power back",
+        start=(build_hook_step(arguments["on_command"], environment, HOOK_SECONDS),),
+        is_instant=False,
         ends=(("power_off", {"target": arguments["target"]}),),
     )
 
@@ -48,8 +48,26 @@ def plan_on(arguments: Arguments, facts: Facts) -> Plan:
 POWER_OFF = Kind(
     "power_off",
     ("off_command", "on_command", "hook_environment"),
-    plan_off,
-    needs=("off_command", "on_command"),
+    plan_power_off,
+    required_options=("off_command", "on_command"),
 )
-UNPLUG = Kind("unplug", POWER_OFF.options, plan_unplug, needs=POWER_OFF.needs)
-POWER_ON = Kind("power_on", ("on_command", "hook_environment"), plan_on, needs=("on_command",), takes_node=False)
+UNPLUG = Kind("unplug", POWER_OFF.options, plan_unplug, required_options=POWER_OFF.required_options)
+POWER_ON = Kind(
+    "power_on", ("on_command", "hook_environment"), plan_power_on, required_options=("on_command",), disables_node=False
+)
+
+
+def plan_reboot(arguments: Arguments, facts: Facts) -> Plan:
+    """Reboot the node. There is nothing to heal. sysrq is not used: in a container it would reboot the host."""
+    is_forced = arguments.get("method") == "forced"
+    # Twice --force: no service is stopped, nothing is unmounted, as after a kernel's panic.
+    argv = ["systemctl", "reboot", "--force", "--force"] if is_forced else ["systemctl", "reboot"]
+    return Plan(
+        description="reboots the node at once, stopping nothing" if is_forced else "reboots the node cleanly",
+        start=(build_run_step(argv),),
+        is_instant=False,
+        delay_reason="the node goes down before it can answer",
+    )
+
+
+REBOOT = Kind("reboot", ("method",), plan_reboot)

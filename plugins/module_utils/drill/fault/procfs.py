@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Processes as proc(5) shows them, each known by its pid and the time it started, so that no later one is mistaken."""
+"""Reads processes from /proc. A process is identified by its pid and its start time, because pids are reused."""
 
 from __future__ import annotations
 
@@ -10,12 +10,10 @@ from typing import Optional
 
 from .types import Process
 
-__all__ = ["ancestors", "command_of", "every", "identity", "state_of", "variable_of"]
-
 START_TIME_FIELD = 19  # field 22 of /proc/PID/stat, counted from the state, which follows the name in brackets
 
 
-def _fields(pid: int) -> list[str]:
+def _read_stat_fields(pid: int) -> list[str]:
     try:
         with open(f"/proc/{pid}/stat", encoding="utf-8", errors="replace") as stream:
             # The name may hold spaces and brackets; the last bracket ends it.
@@ -24,24 +22,24 @@ def _fields(pid: int) -> list[str]:
         return []
 
 
-def identity(pid: int) -> Optional[Process]:
-    """``{"pid", "started", "command"}`` of a live process, or None."""
-    fields = _fields(pid)
+def read_process(pid: int) -> Optional[Process]:
+    """Return pid, start time and command line of a running process, or None."""
+    fields = _read_stat_fields(pid)
     if len(fields) <= START_TIME_FIELD or fields[0] in "ZX":
         return None
-    return {"pid": pid, "started": int(fields[START_TIME_FIELD]), "command": command_of(pid)}
+    return {"pid": pid, "started": int(fields[START_TIME_FIELD]), "command": read_command_line(pid)}
 
 
-def state_of(pid: int, started: int) -> str:
-    """The one-letter state of a process, ``-`` when it is gone, or a zombie, or its pid is another's now."""
-    fields = _fields(pid)
+def read_state(pid: int, started: int) -> str:
+    """Return the state letter of a process. Return ``-`` if it has ended, is a zombie, or its pid was reused."""
+    fields = _read_stat_fields(pid)
     if len(fields) <= START_TIME_FIELD or int(fields[START_TIME_FIELD]) != started or fields[0] in "ZX":
         return "-"
     return fields[0]
 
 
-def command_of(pid: int) -> str:
-    """The command line with spaces between its words; empty for a thread of the kernel."""
+def read_command_line(pid: int) -> str:
+    """Return the command line with spaces between its words; empty for a thread of the kernel."""
     try:
         with open(f"/proc/{pid}/cmdline", "rb") as stream:
             return stream.read().replace(b"\0", b" ").decode("utf-8", "replace").strip()
@@ -49,23 +47,23 @@ def command_of(pid: int) -> str:
         return ""
 
 
-def every() -> Iterator[int]:
-    """All pids."""
+def list_pids() -> Iterator[int]:
+    """Return the ids of all processes."""
     return (int(name) for name in os.listdir("/proc") if name.isdigit())
 
 
-def ancestors(pid: int) -> list[int]:
-    """This process, its parent, and so on up to 1."""
-    found = [pid]
-    while pid > 1 and len(found) < 64:
-        fields = _fields(pid)
+def list_ancestors(pid: int) -> list[int]:
+    """Return the pid, that of its parent, and so on up to 1."""
+    pids = [pid]
+    while pid > 1 and len(pids) < 64:
+        fields = _read_stat_fields(pid)
         pid = int(fields[1]) if len(fields) > 1 else 0
-        found.append(pid)
-    return found
+        pids.append(pid)
+    return pids
 
 
-def variable_of(pid: int, name: str) -> str:
-    """A variable of a process's first environment; empty when it is not there or may not be read."""
+def read_variable(pid: int, name: str) -> str:
+    """Return an environment variable that a process was started with, or '' if it is not set or not readable."""
     try:
         with open(f"/proc/{pid}/environ", "rb") as stream:
             for pair in stream.read().split(b"\0"):

@@ -1,8 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The packed program that outlives everybody else.
+"""The entry point of the packed program, which runs without the controller.
 
-``heal`` now, ``hold`` and heal when the time is up, ``inject`` at an instant, ``busy`` for a while.
+``heal`` heals now, ``hold`` waits and then heals, ``inject`` starts a fault at a set time, and ``busy`` loads the
+processors.
 """
 
 from __future__ import annotations
@@ -13,41 +14,39 @@ import sys
 import time
 from collections.abc import Sequence
 
-from . import engine, switch
+from . import engine, heal_timer
 from .model import FaultError
-from .place import Place, manager_here
-
-__all__ = ["main"]
+from .state_directory import StateDirectory, detect_manager
 
 TRIES = 60
 RETRY_SECONDS = 5.0
 
 
 def main(argv: Sequence[str]) -> int:
-    """Run one verb; 0, or 1 when healing failed to the end."""
-    verb, rest = argv[0], argv[1:]
-    if verb == "heal":
-        return _heal(rest[0], rest[1])
-    if verb == "hold":
-        return _hold(rest[0], rest[1], float(rest[2]), int(rest[3]))
-    if verb == "inject":
-        return _inject(rest[0], rest[1], int(rest[2]))
-    if verb == "busy":
-        return _busy(int(rest[0]), float(rest[1]))
+    """Run one command. Return 0, 1 if it has failed, or 2 if it is unknown."""
+    command, arguments = argv[0], argv[1:]
+    if command == "heal":
+        return _heal_with_retries(arguments[0], arguments[1])
+    if command == "hold":
+        return _wait_and_heal(arguments[0], arguments[1], float(arguments[2]), int(arguments[3]))
+    if command == "inject":
+        return _inject_at(arguments[0], arguments[1], int(arguments[2]))
+    if command == "busy":
+        return _load_processors(int(arguments[0]), float(arguments[1]))
     sys.stderr.write(
         "usage: heal DIRECTORY ID | hold DIRECTORY ID SECONDS FD | inject DIRECTORY ID AT | busy N SECONDS\n"
     )
     return 2
 
 
-def _heal(directory: str, fault_id: str) -> int:
-    """Heal, and do not give up: there is nobody else."""
-    place = Place(directory, manager_here())
+def _heal_with_retries(directory: str, fault_id: str) -> int:
+    """Heal a fault, and return the exit code. Try many times, because the controller may be gone."""
+    state_dir = StateDirectory(directory, detect_manager())
     for attempt in range(TRIES):
         if attempt:
             time.sleep(RETRY_SECONDS)
         try:
-            engine.heal(place, fault_id, by="switch", recovers=True)
+            engine.heal_fault(state_dir, fault_id, by="switch", recovers=True)
         except (FaultError, OSError) as error:
             sys.stderr.write(f"{error}\n")
         else:
@@ -55,21 +54,22 @@ def _heal(directory: str, fault_id: str) -> int:
     return 1
 
 
-def _hold(directory: str, fault_id: str, seconds: float, descriptor: int) -> int:
-    # A terminal or a session that ends must not take the switch along.
+def _wait_and_heal(directory: str, fault_id: str, seconds: float, descriptor: int) -> int:
+    """Confirm the start on ``descriptor``, wait, and heal the fault. Return the exit code."""
+    # The timer must survive the end of a terminal or session.
     signal.signal(signal.SIGHUP, signal.SIG_IGN)
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     deadline = time.monotonic() + seconds
-    os.write(descriptor, switch.ARMED)
+    os.write(descriptor, heal_timer.ARMED)
     os.close(descriptor)
     _sleep_until(deadline)
-    return _heal(directory, fault_id)
+    return _heal_with_retries(directory, fault_id)
 
 
-def _inject(directory: str, fault_id: str, at_ns: int) -> int:
+def _inject_at(directory: str, fault_id: str, at_ns: int) -> int:
     _sleep_until(at_ns / 10**9)
     try:
-        engine.inject(Place(directory, manager_here()), fault_id)
+        engine.inject_fault(StateDirectory(directory, detect_manager()), fault_id)
     except FaultError as error:
         sys.stderr.write(f"{error}\n")
         return 1
@@ -78,14 +78,14 @@ def _inject(directory: str, fault_id: str, at_ns: int) -> int:
 
 def _sleep_until(deadline: float) -> None:
     while True:
-        left = deadline - time.monotonic()
-        if left <= 0:
+        remaining = deadline - time.monotonic()
+        if remaining <= 0:
             return
-        time.sleep(left)
+        time.sleep(remaining)
 
 
-def _busy(workers: int, seconds: float) -> int:
-    """Keep ``workers`` processes busy; each is ended by the kernel's alarm, whatever becomes of the others."""
+def _load_processors(workers: int, seconds: float) -> int:
+    """Keep ``workers`` processes busy. Each has its own SIGALRM, which ends it after ``seconds``."""
     for _worker in range(workers - 1):
         if os.fork() == 0:
             break

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is known of a fault, in one file per fault, so that anybody can heal it: its maker, an operator, the switch."""
+"""Stores each fault in a file, so that the drill, an operator or the auto-heal timer can heal it."""
 
 from __future__ import annotations
 
@@ -11,12 +11,10 @@ import os
 from collections.abc import Iterator
 from typing import Optional, TypedDict
 
+from .heal_timer import HealTimer
 from .model import Step
-from .place import Place
-from .switch import Switch
+from .state_directory import StateDirectory
 from .types import Healing, Instant
-
-__all__ = ["IN_FORCE", "Record", "load", "load_all", "locked", "prune", "remove", "save"]
 
 
 class Record(TypedDict, total=False):
@@ -41,7 +39,7 @@ class Record(TypedDict, total=False):
     recovery: list[Step]
     check: list[Step]
     ends: list[tuple[str, dict[str, str]]]
-    switch: Switch
+    switch: HealTimer
     t0: Instant
     done: Instant
     uncertainty_ns: int
@@ -50,23 +48,24 @@ class Record(TypedDict, total=False):
 
 
 IN_FORCE = ("armed", "started")
-"""``armed``: the switch is set and the fault about to start, or starting. ``started``: in force. The others are
+"""``armed``: the timer is set and the fault about to start, or starting. ``started``: in force. The others are
 ``healed``, and ``over`` for a fault that has nothing to heal."""
 SUFFIX = ".json"
 KEPT = 50
 
 
-def _path(place: Place, fault_id: str) -> str:
-    return os.path.join(place.directory, f"{fault_id}{SUFFIX}")
+def _get_record_path(state_dir: StateDirectory, fault_id: str) -> str:
+    return os.path.join(state_dir.path, f"{fault_id}{SUFFIX}")
 
 
 @contextlib.contextmanager
-def locked(place: Place, fault_id: str) -> Iterator[None]:
-    """Hold the fault's lock: one heals at a time. Never held while a fault is being started, lest the switch waits."""
-    place.make()
-    descriptor = os.open(
-        os.path.join(place.directory, f"{fault_id}.lock"), os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600
-    )
+def lock(state_dir: StateDirectory, fault_id: str) -> Iterator[None]:
+    """Hold the lock of a fault, so that only one process heals it.
+
+    Do not hold it while the start steps run: that would block the auto-heal timer.
+    """
+    state_dir.create()
+    descriptor = os.open(os.path.join(state_dir.path, f"{fault_id}.lock"), os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
     try:
         fcntl.flock(descriptor, fcntl.LOCK_EX)
         yield
@@ -74,46 +73,46 @@ def locked(place: Place, fault_id: str) -> Iterator[None]:
         os.close(descriptor)
 
 
-def load(place: Place, fault_id: str) -> Optional[Record]:
-    """The record, or None."""
+def load(state_dir: StateDirectory, fault_id: str) -> Optional[Record]:
+    """Return the record of a fault, or None if it is missing or damaged."""
     try:
-        with open(_path(place, fault_id), encoding="utf-8") as stream:
-            found: Record = json.load(stream)
-            return found
+        with open(_get_record_path(state_dir, fault_id), encoding="utf-8") as stream:
+            record: Record = json.load(stream)
+            return record
     except (FileNotFoundError, ValueError):
         return None
 
 
-def load_all(place: Place) -> list[Record]:
-    """Every record, oldest first."""
+def load_all(state_dir: StateDirectory) -> list[Record]:
+    """Return all fault records, the oldest first."""
     try:
-        names = sorted(os.listdir(place.directory))
+        names = sorted(os.listdir(state_dir.path))
     except FileNotFoundError:
         return []
-    records = [load(place, name[: -len(SUFFIX)]) for name in names if name.endswith(SUFFIX)]
+    records = [load(state_dir, name[: -len(SUFFIX)]) for name in names if name.endswith(SUFFIX)]
     return sorted((record for record in records if record), key=lambda record: int(record["armed_ns"]))
 
 
-def save(place: Place, record: Record) -> None:
-    """Replace the file in one step: a reader, or a power loss, never sees half of it."""
-    path = _path(place, record["id"])
+def save(state_dir: StateDirectory, record: Record) -> None:
+    """Write the record of a fault atomically."""
+    path = _get_record_path(state_dir, record["id"])
     descriptor = os.open(f"{path}.new", os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
     with open(descriptor, "w", encoding="utf-8") as stream:
         json.dump(record, stream)
     os.replace(f"{path}.new", path)
 
 
-def prune(place: Place) -> None:
-    """Forget the oldest of many faults that are over."""
-    finished = [record for record in load_all(place) if record["state"] not in IN_FORCE]
+def prune(state_dir: StateDirectory) -> None:
+    """Remove the records of finished faults, except for the newest ones."""
+    finished = [record for record in load_all(state_dir) if record["state"] not in IN_FORCE]
     for record in finished[:-KEPT]:
-        remove(place, record["id"])
+        remove(state_dir, record["id"])
 
 
-def remove(place: Place, fault_id: str) -> None:
+def remove(state_dir: StateDirectory, fault_id: str) -> None:
     """Remove all files of a fault, and the directory if that is empty then."""
     for suffix in (SUFFIX, ".lock", ".pyz", ".inject"):
         with contextlib.suppress(FileNotFoundError):
-            os.unlink(os.path.join(place.directory, f"{fault_id}{suffix}"))
+            os.unlink(os.path.join(state_dir.path, f"{fault_id}{suffix}"))
     with contextlib.suppress(OSError):
-        os.rmdir(place.directory)
+        os.rmdir(state_dir.path)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The plain data of faults: what is asked for, what is known of the machine, and what is returned."""
+"""The plain data of faults: arguments, facts about the machine, and results."""
 
 from __future__ import annotations
 
@@ -58,11 +58,11 @@ class FaultArguments(_CommonArguments, total=False):
 
 
 class Arguments(_CommonArguments, FaultOptions, total=False):
-    """The same in one level, as planners read it."""
+    """The common arguments and the options in one dictionary, as the planners read them."""
 
 
 class Process(TypedDict):
-    """``started`` tells it from a later process with the same id."""
+    """A process. Its start time ``started`` distinguishes it from a later one with the same pid."""
 
     pid: int
     started: int
@@ -111,7 +111,7 @@ class ClockFacts(TypedDict):
     boot_ns: int
 
 
-class PlaceFacts(TypedDict):
+class StateDirectoryFacts(TypedDict):
     """Where a fault keeps its record, and how its packed program is started."""
 
     directory: str
@@ -121,11 +121,11 @@ class PlaceFacts(TypedDict):
 
 
 class Facts(TypedDict, total=False):
-    """The answers to the questions of a planner."""
+    """The results of the queries of a planner."""
 
     unit: UnitFacts
     environment: dict[str, str]
-    found: list[Process]
+    matches: list[Process]
     devices: list[str]
     interface: InterfaceFacts
     #: each interface that is up and has an address, except lo
@@ -139,7 +139,7 @@ class Facts(TypedDict, total=False):
     clock: ClockFacts
     running: list[str]
     library: str
-    place: PlaceFacts
+    state_dir: StateDirectoryFacts
 
 
 #: One instant: ``wall_ns`` since 1970, and ``monotonic_ns``.

@@ -13,9 +13,9 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Optional, TypedDict
 
-from .follow import Follower, Patience
-from .icmp import open_socket
-from .rundir import RunDirectory, RunError
+from .datagram import open_icmp_socket
+from .follow import Follower, Timeouts
+from .run_directory import RunDirectory, RunError
 from .spec import ProbeOptions, ProbeSpec, RunSpec, parse_run
 
 #: seconds until a probe without a single good answer is given up
@@ -63,16 +63,19 @@ def start_probes(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
         if run.read_state()["state"] == "failed":
             run.remove()
         raise
-    follower = Follower(run.samples_path())
-    patience = Patience(arguments["timeout"], first_answer_s=_FIRST_ANSWER_S)
-    problems = follower.wait(round(arguments["steady_ms"] * 1000), patience, run.is_alive) or follower.find_busy()
+    follower = Follower(run.get_samples_path())
+    timeouts = Timeouts(arguments["timeout"], first_answer_s=_FIRST_ANSWER_S)
+    problems = (
+        follower.wait_until_steady(round(arguments["steady_ms"] * 1000), timeouts, run.is_alive)
+        or follower.find_overloaded_probes()
+    )
     if problems:
         remove_probes(run, arguments)
     return {"changed": not problems, "problems": problems}
 
 
 def try_probes(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
-    """Find out whether this host can be the client. Nothing stays."""
+    """Run the probes for a moment and remove them, to find out whether this host can be the client."""
     problems = start_probes(run, arguments)["problems"]
     remove_probes(run, arguments)
     return {"changed": False, "problems": problems}
@@ -80,13 +83,15 @@ def try_probes(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
 
 def collect_samples(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
     """Wait until the probes are steady, stop them, read their writes back, and remove the run. Raises RunError."""
-    if not os.path.exists(run.samples_path()):
+    if not os.path.exists(run.get_samples_path()):
         raise RunError(f"the probes {run.run_id} have ended and removed themselves, or this host was restarted")
-    patience = Patience(arguments["timeout"], first_loss_s=arguments["watch_seconds"])
-    problems = Follower(run.samples_path()).wait(round(arguments["steady_ms"] * 1000), patience, run.is_alive)
+    timeouts = Timeouts(arguments["timeout"], first_loss_s=arguments["watch_seconds"])
+    problems = Follower(run.get_samples_path()).wait_until_steady(
+        round(arguments["steady_ms"] * 1000), timeouts, run.is_alive
+    )
     run.stop()
     run.read_back(_REMOVE_S if problems else _READ_S)
-    samples = gzip.compress(Path(run.samples_path()).read_bytes(), 6, mtime=0)
+    samples = gzip.compress(Path(run.get_samples_path()).read_bytes(), 6, mtime=0)
     run.remove()
     return {"changed": True, "problems": problems, "samples": base64.b64encode(samples).decode()}
 
@@ -94,7 +99,7 @@ def collect_samples(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
 def remove_probes(run: RunDirectory, _arguments: Optional[ProbeArguments] = None) -> ProbeReply:
     """Stop the probes, and remove their writes and their files."""
     run.stop()
-    if os.path.exists(run.samples_path()):
+    if os.path.exists(run.get_samples_path()):
         run.read_back(_REMOVE_S)
     return {"changed": run.remove()}
 
@@ -108,6 +113,7 @@ ACTIONS: Mapping[str, Callable[[RunDirectory, ProbeArguments], ProbeReply]] = {
 
 
 def _adapt_to_client(spec: RunSpec, directory: str, files: Mapping[str, str]) -> RunSpec:
+    """Return the run with full paths for its files, and without pings if this user may not send them."""
     probes = []
     for probe in spec.probes:
         options = probe.options.copy()
@@ -119,11 +125,11 @@ def _adapt_to_client(spec: RunSpec, directory: str, files: Mapping[str, str]) ->
 
 
 def _replace_ping(probe: ProbeSpec) -> ProbeSpec:
-    """A user without root may not be allowed to ping. A reset shows as well that a node has the address."""
+    """Replace an ICMP probe by a TCP probe if this user may not ping. A reset also shows that the address is up."""
     if probe.kind != "icmp":
         return probe
     try:
-        open_socket(socket.AF_INET).close()
+        open_icmp_socket(socket.AF_INET).close()
     except PermissionError:
         return replace(probe, kind="tcp", port=_CLOSED_PORT, options={"accept_refused": True})
     return probe

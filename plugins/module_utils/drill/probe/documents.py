@@ -1,12 +1,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Numbered documents, written to an Elasticsearch cluster as an application would: what fails is tried again elsewhere.
+"""Writes numbered documents to Elasticsearch. Like an application, it repeats a failed write on another node.
 
-An attempt writes one document to each shard, and is good when all are acknowledged before the probe's timeout. So an
-outage lasts as long as any shard takes no writes. Writing a number twice is harmless, since it is also the document's
-id. Requests block, so threads do the writing; a node that does not answer in half of the probe's timeout,
-``PATIENCE_SECONDS`` at most, is given up and another one asked. It gets writes again when it has a master, or when all
-nodes have failed. Client libraries check their nodes in the same way.
+An attempt writes one document to each shard. It is good if all are acknowledged before the timeout of the probe. So
+an outage lasts as long as any shard takes no writes. A repeated write is harmless, because the number is the
+document's id.
+
+Requests block, so threads do the writing. A node has failed if it does not answer within half of the probe's
+timeout, or within ``REQUEST_TIMEOUT_SECONDS``. It gets writes again when it has a master, or when all nodes have
+failed. Client libraries check their nodes in the same way.
 """
 
 from __future__ import annotations
@@ -23,22 +25,21 @@ from collections import Counter
 from typing import Any, NamedTuple, Optional
 
 from ..model import Detail, Outcome
-from .crew import Crew
 from .http import create_tls_context
-from .prober import Answer
+from .prober import AttemptResult, ReadError, ReadRequest, WriteProber
 from .spec import Address, ProbeSpec, list_addresses, read_password
-from .writes import ReadError, ReadRequest, WriteProber
+from .thread_pool import ThreadPool
 
 PAUSE_SECONDS = 0.05
-PATIENCE_SECONDS = 2.0
+REQUEST_TIMEOUT_SECONDS = 2.0
 RECHECK_SECONDS = 0.2
-READ_PATIENCE_SECONDS = 10.0
-"""For one answer before and after the writing, after which another node is asked."""
+READ_TIMEOUT_SECONDS = 10.0
+"""For requests that create, read or delete the index. After this time, the next node is tried."""
 HAS_MASTER = "/_cluster/health?master_timeout=1s&filter_path=status"
-"""A node that is cut off lets an index that is to be made wait, and may find documents: those of before."""
+"""Checked first: a node without a master blocks the creation of an index, and may return outdated documents."""
 WORKERS = 16
-"""More would only compete with the cluster for the processor; what is due while all are busy waits for its turn."""
-PAGE = 5000
+"""More would only compete with the cluster for the processor. While all are busy, new attempts are queued."""
+PAGE_SIZE = 5000
 #: so many routing values are tried to reach each shard
 _ROUTINGS_PER_SHARD = 50
 
@@ -66,13 +67,18 @@ def list_servers(spec: ProbeSpec) -> list[Server]:
     return [Server(address, tls, authorization) for address in list_addresses(spec)]
 
 
-def _index(spec: ProbeSpec, run_id: str) -> str:
-    """The index of this probe in this run: drills of a day do not find each other's documents."""
+def _format_index_name(spec: ProbeSpec, run_id: str) -> str:
+    """Return the name of the index of a probe. Each run has its own, so that drills do not mix their documents."""
     return f"steadfast-drill-{run_id}-{spec.name}".lower()
 
 
-def ask(server: Server, method: str, path: str, body: Any = None, timeout: float = PATIENCE_SECONDS) -> Any:
-    """The answer of one node as data. Raises OSError when there is none, ValueError with its words for an error."""
+def send_request(
+    server: Server, method: str, path: str, body: Any = None, timeout: float = REQUEST_TIMEOUT_SECONDS
+) -> Any:
+    """Send a request to one node, and return the parsed JSON.
+
+    Raises OSError without a response, and ValueError for an HTTP error status.
+    """
     connection = (
         http.client.HTTPSConnection(*server.address, timeout=timeout, context=server.tls)
         if server.tls
@@ -82,65 +88,65 @@ def ask(server: Server, method: str, path: str, body: Any = None, timeout: float
     try:
         text = None if body is None else json.dumps(body)
         connection.request(method, path, text, {**headers, "Content-Type": "application/json"} if text else headers)
-        answer = connection.getresponse()
-        data = answer.read().decode("utf-8", "replace")
+        response = connection.getresponse()
+        data = response.read().decode("utf-8", "replace")
     except http.client.HTTPException as error:
         raise OSError(f"{type(error).__name__}: {error}") from None
     finally:
         connection.close()
-    if answer.status >= 400:
-        raise ValueError(f"{answer.status} {data[:160]}")
+    if response.status >= 400:
+        raise ValueError(f"{response.status} {data[:160]}")
     return json.loads(data or "null")
 
 
 class DocumentProber(WriteProber):
-    """Hands each document to a thread and reports what it brings back."""
+    """Writes the documents of each attempt in a worker thread."""
 
     def open(self) -> None:
         """Make the index, so that the first document does not wait for it. Raises OSError."""
         self._servers = list_servers(self.spec)
-        self._turn = itertools.count()
-        self._patience = min(PATIENCE_SECONDS, self.spec.timeout_us / 2_000_000)
+        self._request_counter = itertools.count()
+        self._timeout_s = min(REQUEST_TIMEOUT_SECONDS, self.spec.timeout_us / 2_000_000)
         self._failed: set[Server] = set()
         self._closed = threading.Event()
-        self._index = _index(self.spec, self.run_id)
-        self._routings = self._make_index()
+        self._index = _format_index_name(self.spec, self.run_id)
+        self._routings = self._create_index()
         self._waiting: set[int] = set()
         """Attempts that may still be good; only the runner's own thread changes it."""
-        self._why: dict[int, str] = {}
-        self._crew: Crew[int, _Result] = Crew(self.hub, self._write, self._end)
-        self._crew.start(WORKERS)
+        self._last_errors: dict[int, str] = {}
+        self._pool: ThreadPool[int, _Result] = ThreadPool(self.runner, self._write_documents, self._on_result)
+        self._pool.start(WORKERS)
         for server in self._servers:
-            threading.Thread(target=self._recheck, args=(server,), daemon=True).start()
+            threading.Thread(target=self._recheck_server, args=(server,), daemon=True).start()
 
     def send(self, seq: int) -> None:
-        """Hand the document to whoever is free next."""
+        """Queue the write of an attempt."""
         self._waiting.add(seq)
-        self._crew.put(seq)
+        self._pool.submit(seq)
 
-    def abandon(self, seq: int) -> Optional[Answer]:
-        """Give the document up; its thread notices before it would try again."""
+    def abandon(self, seq: int) -> Optional[AttemptResult]:
+        """Give the write up, and return a timeout with its last error."""
         self._waiting.discard(seq)
-        why = self._why.pop(seq, "no writer was free")
-        return Answer(Outcome.TIMEOUT, {"why": why}, self.hub.age_us(seq))
+        reason = self._last_errors.pop(seq, "no writer was free")
+        return AttemptResult(Outcome.TIMEOUT, {"why": reason}, self.runner.get_age_us(seq))
 
     def close(self) -> None:
-        """Let the threads go."""
+        """End the threads."""
         self._waiting.clear()
         self._closed.set()
-        self._crew.close()
+        self._pool.close()
 
-    def _make_index(self) -> list[int]:
-        """Return a routing value for each shard."""
+    def _create_index(self) -> list[int]:
+        """Create the index, and return a routing value for each shard. Raises OSError."""
         shards, replicas = self.spec.options.get("shards", 1), self.spec.options.get("replicas", 1)
         settings = {"number_of_shards": shards, "number_of_replicas": replicas}
         body = {"settings": settings, "mappings": {"properties": {"number": {"type": "long"}}}}
         problem = ""
         for server in self._servers:
             try:
-                ask(server, "GET", HAS_MASTER)
+                send_request(server, "GET", HAS_MASTER)
                 try:
-                    ask(server, "PUT", f"/{self._index}", body, READ_PATIENCE_SECONDS)
+                    send_request(server, "PUT", f"/{self._index}", body, READ_TIMEOUT_SECONDS)
                 except ValueError as error:
                     if "resource_already_exists" not in str(error):
                         raise
@@ -148,39 +154,42 @@ class DocumentProber(WriteProber):
             except (OSError, ValueError) as error:
                 problem = str(error)
         _remove_index(self._servers, self._index)
-        raise OSError(f"no node made the index {self._index}: {problem}")
+        raise OSError(f"no node could create the index {self._index}: {problem}")
 
-    def _recheck(self, server: Server) -> None:
+    def _recheck_server(self, server: Server) -> None:
+        """Check a failed node at intervals, and use it again when it has a master. Runs in its own thread."""
         while not self._closed.wait(RECHECK_SECONDS):
             if server in self._failed:
                 with contextlib.suppress(OSError, ValueError):
-                    ask(server, "GET", HAS_MASTER)
+                    send_request(server, "GET", HAS_MASTER)
                     self._failed.discard(server)
 
-    def _end(self, result: _Result) -> None:
+    def _on_result(self, result: _Result) -> None:
         self._waiting.discard(result.seq)
-        self._why.pop(result.seq, None)
-        self.hub.done(result.seq, result.outcome, result.detail)
+        self._last_errors.pop(result.seq, None)
+        self.runner.report_outcome(result.seq, result.outcome, result.detail)
 
-    def _next_server(self) -> Server:
-        """Nodes in turn; one that has failed only when all have."""
-        good = [server for server in self._servers if server not in self._failed] or self._servers
-        return good[next(self._turn) % len(good)]
+    def _choose_server(self) -> Server:
+        """Return the next node, round robin. Skip failed nodes, unless all have failed."""
+        usable = [server for server in self._servers if server not in self._failed] or self._servers
+        return usable[next(self._request_counter) % len(usable)]
 
-    def _write(self, seq: int) -> Optional[_Result]:
-        """Write until it is acknowledged, each time by another node. None when it was given up before or meanwhile."""
-        why = "unanswered"
+    def _write_documents(self, seq: int) -> Optional[_Result]:
+        """Write until a node acknowledges it, and change the node after an error. Return None if it is abandoned."""
+        reason = "unanswered"
         while seq in self._waiting:
-            self._why[seq] = why
-            server = self._next_server()
+            self._last_errors[seq] = reason
+            server = self._choose_server()
             try:
                 for number, routing in enumerate(self._routings, seq * len(self._routings)):
-                    query = f"routing={routing}&timeout={round(self._patience * 1000)}ms"
-                    ask(server, "PUT", f"/{self._index}/_doc/{number}?{query}", {"number": number}, self._patience)
+                    query = f"routing={routing}&timeout={round(self._timeout_s * 1000)}ms"
+                    send_request(
+                        server, "PUT", f"/{self._index}/_doc/{number}?{query}", {"number": number}, self._timeout_s
+                    )
                 return _Result(seq, Outcome.OK, {"by": server.address.host})
             except (OSError, ValueError) as error:
                 self._failed.add(server)
-                why = f"{server.address.host}: {error}"[:200]
+                reason = f"{server.address.host}: {error}"[:200]
             time.sleep(PAUSE_SECONDS)
         return None
 
@@ -188,24 +197,24 @@ class DocumentProber(WriteProber):
 def _find_routings(server: Server, index: str, shards: int) -> list[int]:
     routings: dict[int, int] = {}
     for routing in range(_ROUTINGS_PER_SHARD * shards):
-        answer = ask(server, "GET", f"/{index}/_search_shards?routing={routing}")
-        if not answer["shards"][0]:
-            raise ValueError("its shards are on no node. See GET _cluster/allocation/explain")
-        routings.setdefault(answer["shards"][0][0]["shard"], routing)
+        response = send_request(server, "GET", f"/{index}/_search_shards?routing={routing}")
+        if not response["shards"][0]:
+            raise ValueError("the shards of the index are not allocated. See GET _cluster/allocation/explain")
+        routings.setdefault(response["shards"][0][0]["shard"], routing)
         if len(routings) == shards:
             return list(routings.values())
-    raise ValueError(f"it has {len(routings)} shards, not {shards}")
+    raise ValueError(f"the index has {len(routings)} shards, not {shards}")
 
 
 def read_documents(request: ReadRequest) -> list[int]:
     """Return the attempts of which all documents are there, and remove the index. Raises ReadError."""
     shards = request.spec.options.get("shards", 1)
-    deadline = time.monotonic() + request.patience_s
-    nodes, index = list_servers(request.spec), _index(request.spec, request.run_id)
+    deadline = time.monotonic() + request.timeout_s
+    nodes, index = list_servers(request.spec), _format_index_name(request.spec, request.run_id)
     for server in itertools.cycle(nodes):
         try:
-            ask(server, "GET", HAS_MASTER)
-            counts = Counter(number // shards for number in _read_from(server, index))
+            send_request(server, "GET", HAS_MASTER)
+            counts = Counter(number // shards for number in _read_document_ids(server, index))
         except (OSError, ValueError) as error:
             if time.monotonic() > deadline:
                 advice = "" if _remove_index(nodes, index) else f". Delete the index {index} when the cluster is back"
@@ -214,32 +223,32 @@ def read_documents(request: ReadRequest) -> list[int]:
             continue
         _remove_index([server, *nodes], index)
         return [seq for seq, count in counts.items() if count == shards]
-    raise ReadError("there is no node to ask")
+    raise ReadError("cannot read the documents back: no Elasticsearch node is configured")
 
 
 def _remove_index(servers: list[Server], index: str) -> bool:
-    """Return whether a node has deleted it. That also works for an index that cannot be read."""
+    """Delete the index through any node, and return whether that worked. The index need not be readable."""
     for server in servers:
         with contextlib.suppress(OSError, ValueError):
-            ask(server, "GET", HAS_MASTER)
-            ask(server, "DELETE", f"/{index}", timeout=READ_PATIENCE_SECONDS)
+            send_request(server, "GET", HAS_MASTER)
+            send_request(server, "DELETE", f"/{index}", timeout=READ_TIMEOUT_SECONDS)
             return True
     return False
 
 
-def _read_from(server: Server, index: str) -> list[int]:
-    ask(server, "POST", f"/{index}/_refresh", timeout=READ_PATIENCE_SECONDS)
-    found: list[int] = []
+def _read_document_ids(server: Server, index: str) -> list[int]:
+    send_request(server, "POST", f"/{index}/_refresh", timeout=READ_TIMEOUT_SECONDS)
+    numbers: list[int] = []
     after: list[Any] = []
     while True:
-        query: dict[str, Any] = {"size": PAGE, "sort": [{"number": "asc"}], "_source": False}
+        query: dict[str, Any] = {"size": PAGE_SIZE, "sort": [{"number": "asc"}], "_source": False}
         if after:
             query["search_after"] = after
-        answer = ask(
-            server, "POST", f"/{index}/_search?allow_partial_search_results=false", query, READ_PATIENCE_SECONDS
+        response = send_request(
+            server, "POST", f"/{index}/_search?allow_partial_search_results=false", query, READ_TIMEOUT_SECONDS
         )
-        hits = answer["hits"]["hits"]
-        found += [int(hit["_id"]) for hit in hits]
-        if len(hits) < PAGE:
-            return found
+        hits = response["hits"]["hits"]
+        numbers += [int(hit["_id"]) for hit in hits]
+        if len(hits) < PAGE_SIZE:
+            return numbers
         after = hits[-1]["sort"]

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Watches a run while it goes on. A drill waits for what the client sees, not for a time."""
+"""Reads the samples of a run while it goes on, so that a drill can wait until the client is served steadily."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ _CAUSES = {
 
 @dataclass
 class Streak:
-    """The newest row of good answers of one probe. Times are microseconds on the axis of the run; -1 is never."""
+    """The latest good answers of one probe. Times are microseconds on the axis of the run; -1 means never."""
 
     probe: ProbeOptions
     good_us: int = -1
@@ -57,7 +57,7 @@ class Streak:
         return self.attempts < self.newest + 1 - self.attempts - len(self.open)
 
     def add(self, sample: Sample) -> None:
-        """Take note of an attempt that has ended."""
+        """Record an attempt that has ended."""
         self.first_us = sample.sent_us - sample.late_us - sample.seq * self.interval_us
         self.open.update(range(self.newest + 1, sample.seq))
         self.open.discard(sample.seq)
@@ -88,24 +88,24 @@ class Streak:
         causes += [detail["why"]] if "why" in detail else []
         message = _CAUSES[self.last_lost.outcome].format(format_target(self.probe))
         message += f" ({', '.join(causes)})" if causes else ""
-        return f"again and again {message}" if self.good_us > self.lost_us else message
+        return f"intermittently: {message}" if self.good_us > self.lost_us else message
 
     def _forget_old_attempts(self) -> None:
-        """After its timeout, an attempt without a result was never made."""
+        """Drop the open attempts that are older than the timeout. The client has skipped them."""
         timeout_us = self.probe["timeout_ms"] * 1000 + self.interval_us
         oldest = (max(self.good_us, self.lost_us) - timeout_us - self.first_us) / self.interval_us
         self.open = {seq for seq in self.open if seq > oldest}
 
 
 @dataclass(frozen=True)
-class Patience:
+class Timeouts:
     """How long to wait, in seconds."""
 
     #: for a steady service
     timeout_s: float
     #: for the first good answer of each probe; None is as long as ``timeout_s``
     first_answer_s: Optional[float] = None
-    #: for the first lost attempt. A fault may hurt late, for example when a node is fenced.
+    #: for the first lost attempt. A fault may take effect late, for example when a node is fenced.
     first_loss_s: float = 0
 
 
@@ -137,7 +137,7 @@ class Follower:
         """Return the probes that have not been answered for ``steady_us`` without a loss."""
         return [streak for streak in self.streaks if streak.compute_length_us(since_us) < steady_us]
 
-    def wait(self, steady_us: int, patience: Patience, is_alive: Callable[[], bool]) -> dict[str, str]:
+    def wait_until_steady(self, steady_us: int, timeouts: Timeouts, is_alive: Callable[[], bool]) -> dict[str, str]:
         """Wait until each probe is steady, counted from now. Return name -> cause for those that are not."""
         self.update()
         started = time.monotonic()
@@ -145,17 +145,17 @@ class Follower:
         while True:
             waited_s, unsteady = time.monotonic() - started, self.list_unsteady(steady_us, since_us)
             has_lost = any(streak.last_lost for streak in self.streaks)
-            if not unsteady and (has_lost or waited_s >= patience.first_loss_s):
+            if not unsteady and (has_lost or waited_s >= timeouts.first_loss_s):
                 return {}
-            if patience.first_answer_s is not None and waited_s > patience.first_answer_s:
-                hopeless = [streak for streak in unsteady if streak.good_us < since_us and streak.last_lost]
-                if hopeless:
-                    return {streak.probe["name"]: streak.describe_problem() for streak in hopeless}
-            if waited_s > max(patience.timeout_s, patience.first_loss_s) or not is_alive():
+            if timeouts.first_answer_s is not None and waited_s > timeouts.first_answer_s:
+                never_answered = [streak for streak in unsteady if streak.good_us < since_us and streak.last_lost]
+                if never_answered:
+                    return {streak.probe["name"]: streak.describe_problem() for streak in never_answered}
+            if waited_s > max(timeouts.timeout_s, timeouts.first_loss_s) or not is_alive():
                 return {streak.probe["name"]: streak.describe_problem() for streak in unsteady}
             time.sleep(POLL_SECONDS)
             self.update()
 
-    def find_busy(self) -> dict[str, str]:
+    def find_overloaded_probes(self) -> dict[str, str]:
         """Return name -> cause for the probes of which the client leaves out most attempts."""
         return {streak.probe["name"]: streak.describe_problem() for streak in self.streaks if streak.is_too_busy}

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""HTTP and HTTPS GET: does a client get the right page, in its session, and from whom?"""
+"""The probe for HTTP and HTTPS. It checks status and body of a GET, and finds out which node has answered."""
 
 from __future__ import annotations
 
@@ -13,12 +13,10 @@ from typing import Optional
 from urllib.parse import urlsplit
 
 from ..model import Detail, Outcome
-from .connecting import Connection, open_connection
-from .http_wire import ConnectionEnded, HttpError, Response, ResponseReader, request_bytes
-from .prober import Answer, Endpoint, Prober, outcome_of, resolve
+from .http_wire import ConnectionEnded, HttpError, Response, ResponseReader, build_get_request
+from .prober import AttemptResult, Endpoint, Prober, classify_errno, resolve_target
 from .spec import ProbeOptions
-
-__all__ = ["HttpCheck", "HttpProber", "create_tls_context"]
+from .tcp import Connection, open_connection
 
 READ_BYTES = 65536
 
@@ -40,13 +38,15 @@ def create_tls_context(options: ProbeOptions, checks_name: bool = True) -> Optio
 
 
 class HttpCheck:
-    """What a good answer looks like, and the session that the answers build up. No I/O."""
+    """Builds requests, checks responses, and keeps the cookies. No I/O."""
 
     def __init__(self, options: ProbeOptions, target: str, port: Optional[int]) -> None:
         tls = bool(options.get("tls"))
         self.port = port or (443 if tls else 80)
-        shown = f"[{target}]" if ":" in target else target
-        self.host = options.get("host") or (shown if self.port == (443 if tls else 80) else f"{shown}:{self.port}")
+        url_host = f"[{target}]" if ":" in target else target
+        self.host = options.get("host") or (
+            url_host if self.port == (443 if tls else 80) else f"{url_host}:{self.port}"
+        )
         self.server_name = urlsplit(f"//{self.host}").hostname or target
         self.path = options.get("path") or "/"
         self.statuses = frozenset(int(item) for item in options.get("expect_status") or ())
@@ -60,33 +60,33 @@ class HttpCheck:
             if equals:
                 self.cookies[name] = value
 
-    def request(self, keep: bool = False) -> bytes:
-        """The bytes to send."""
+    def build_request(self, keep_alive: bool = False) -> bytes:
+        """Return the GET request, with the present cookies."""
         headers = {"User-Agent": "steadfast-drill", "Accept": "*/*"}
         if self.cookies:
             headers["Cookie"] = "; ".join(f"{name}={value}" for name, value in self.cookies.items())
-        return request_bytes(self.host, self.path, headers, keep)
+        return build_get_request(self.host, self.path, headers, keep_alive)
 
-    def judge(self, response: Response) -> tuple[Outcome, Detail]:
-        """Whether the answer is the expected one; the detail says who gave it and what is wrong."""
+    def check_response(self, response: Response) -> tuple[Outcome, Detail]:
+        """Return whether the response is the expected one. The detail has the responder, and what is wrong."""
         detail: Detail = {}
         text = response.body.decode("utf-8", "replace")
         if self.identify is not None:
             head = "\n".join(f"{name}: {value}" for name, value in response.headers)
-            found = self.identify.search(f"{head}\n\n{text}")
-            if found:
-                detail["who"] = (found.group(1) if found.groups() else found.group(0))[:64]
+            match = self.identify.search(f"{head}\n\n{text}")
+            if match:
+                detail["who"] = (match.group(1) if match.groups() else match.group(0))[:64]
         if self.keep_session:
-            self._remember(response)
-        good = response.status in self.statuses if self.statuses else 200 <= response.status < 400
-        if not good:
+            self._store_cookies(response)
+        is_expected = response.status in self.statuses if self.statuses else 200 <= response.status < 400
+        if not is_expected:
             return Outcome.WRONG, {**detail, "status": response.status}
         if self.body is not None and not self.body.search(text):
             return Outcome.WRONG, {**detail, "status": response.status, "why": f"body lacks {self.body.pattern!r}"}
         return Outcome.OK, detail
 
-    def _remember(self, response: Response) -> None:
-        for line in response.all("set-cookie"):
+    def _store_cookies(self, response: Response) -> None:
+        for line in response.get_headers("set-cookie"):
             name, equals, value = line.split(";")[0].strip().partition("=")
             if equals:
                 self.cookies[name] = value
@@ -99,61 +99,61 @@ class _Exchange:
         self.prober = prober
         self.seq = seq
         self.connection = connection
-        self.out = prober.check.request()
+        self.unsent = prober.check.build_request()
         self.reader = ResponseReader()
         self.handshake: Optional[Callable[[], None]] = None
 
     def start(self) -> None:
-        """Shake hands if TLS is wanted, then ask."""
+        """Start the TLS handshake if needed, and then the request."""
         context = self.prober.context
         if context is not None:
-            # The TLS socket takes the descriptor over; the plain one must not be watched on.
-            self.connection.hub.unwatch(self.connection.sock)
+            # The TLS socket takes the descriptor over; the plain one must no longer be watched.
+            self.connection.runner.unwatch(self.connection.sock)
             try:
                 wrapped = context.wrap_socket(
                     self.connection.sock, server_hostname=self.prober.check.server_name, do_handshake_on_connect=False
                 )
             except OSError as error:
-                self.prober.end(self.seq, outcome_of(error.errno))
+                self.prober.end_attempt(self.seq, classify_errno(error.errno))
                 return
             self.connection.sock = wrapped
             self.handshake = wrapped.do_handshake
-        self.step(0)
+        self.on_ready(0)
 
-    def step(self, _mask: int) -> None:
-        """Go on as far as the socket lets us."""
+    def on_ready(self, _mask: int) -> None:
+        """Continue the exchange until the socket would block. End the attempt on an error."""
         try:
-            self._advance(self.connection.sock)
+            self._send_and_receive(self.connection.sock)
         except (ssl.SSLWantReadError, BlockingIOError):
-            self._wait(selectors.EVENT_READ)
+            self._wait_for_socket(selectors.EVENT_READ)
         except ssl.SSLWantWriteError:
-            self._wait(selectors.EVENT_WRITE)
+            self._wait_for_socket(selectors.EVENT_WRITE)
         except (ConnectionEnded, ssl.SSLEOFError) as error:
-            self.prober.end(self.seq, Outcome.RESET, {"why": str(error)[:120]})
+            self.prober.end_attempt(self.seq, Outcome.RESET, {"why": str(error)[:120]})
         except (HttpError, ssl.SSLError) as error:
-            self.prober.end(self.seq, Outcome.WRONG, {"why": str(error)[:120]})
+            self.prober.end_attempt(self.seq, Outcome.WRONG, {"why": str(error)[:120]})
         except OSError as error:
-            self.prober.end(self.seq, outcome_of(error.errno))
+            self.prober.end_attempt(self.seq, classify_errno(error.errno))
 
-    def _advance(self, sock: socket.socket) -> None:
+    def _send_and_receive(self, sock: socket.socket) -> None:
         if self.handshake is not None:
             self.handshake()
             self.handshake = None
-        while self.out:
+        while self.unsent:
             try:
-                self.out = self.out[sock.send(self.out) :]
+                self.unsent = self.unsent[sock.send(self.unsent) :]
             except BlockingIOError:
-                self._wait(selectors.EVENT_WRITE)
+                self._wait_for_socket(selectors.EVENT_WRITE)
                 return
         while True:
             chunk = sock.recv(READ_BYTES)
             response = self.reader.feed(chunk) if chunk else self.reader.finish()
             if response is not None:
-                self.prober.end(self.seq, *self.prober.check.judge(response))
+                self.prober.end_attempt(self.seq, *self.prober.check.check_response(response))
                 return
 
-    def _wait(self, events: int) -> None:
-        self.connection.hub.watch(self.connection.sock, events, self.step)
+    def _wait_for_socket(self, events: int) -> None:
+        self.connection.runner.watch(self.connection.sock, events, self.on_ready)
 
 
 class HttpProber(Prober):
@@ -166,40 +166,40 @@ class HttpProber(Prober):
     """
 
     def open(self) -> None:
-        """Resolve the target and get the shared parts ready."""
+        """Resolve the target, validate the request, and create the TLS context."""
         self.check = HttpCheck(self.spec.options, self.spec.target, self.spec.port)
-        self.check.request()
+        self.check.build_request()
         self.context = create_tls_context(self.spec.options)
-        family, address = resolve(self.spec, socket.SOCK_STREAM)
+        family, address = resolve_target(self.spec, socket.SOCK_STREAM)
         self.endpoint = Endpoint(family, (address[0], self.check.port, *address[2:]))
         self.connections: dict[int, Connection] = {}
 
     def send(self, seq: int) -> None:
         """Start an attempt."""
 
-        def failed(outcome: Outcome, why: str) -> None:
-            self.end(seq, outcome, {"why": why} if outcome is Outcome.LOCAL else None)
+        def on_failure(outcome: Outcome, reason: str) -> None:
+            self.end_attempt(seq, outcome, {"why": reason} if outcome is Outcome.LOCAL else None)
 
-        def connected(connection: Connection) -> None:
+        def on_connect(connection: Connection) -> None:
             _Exchange(self, seq, connection).start()
 
-        connection = open_connection(self.spec, self.endpoint, self.hub, connected, failed)
+        connection = open_connection(self.spec, self.endpoint, self.runner, on_connect, on_failure)
         if connection is not None:
             self.connections[seq] = connection
 
-    def end(self, seq: int, outcome: Outcome, detail: Optional[Detail] = None) -> None:
-        """An exchange is over."""
+    def end_attempt(self, seq: int, outcome: Outcome, detail: Optional[Detail] = None) -> None:
+        """Close the connection of an attempt, and report its outcome."""
         self.abandon(seq)
-        self.hub.done(seq, outcome, detail or None)
+        self.runner.report_outcome(seq, outcome, detail or None)
 
-    def abandon(self, seq: int) -> Optional[Answer]:
-        """Drop what the attempt holds."""
+    def abandon(self, seq: int) -> Optional[AttemptResult]:
+        """Close the connection of an attempt."""
         connection = self.connections.pop(seq, None)
         if connection is not None:
             connection.close()
         return None
 
     def close(self) -> None:
-        """Drop everything."""
+        """Close all connections."""
         for seq in list(self.connections):
             self.abandon(seq)

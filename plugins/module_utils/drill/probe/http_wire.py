@@ -8,18 +8,16 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Optional
 
-__all__ = ["ConnectionEnded", "HttpError", "Response", "ResponseReader", "request_bytes"]
-
 HEAD_LIMIT = 64 * 1024
 BODY_LIMIT = 1024 * 1024
 
 
 class HttpError(ValueError):
-    """The server said something that is not HTTP, or too much of it."""
+    """The data is not valid HTTP, or is too long."""
 
 
 class ConnectionEnded(HttpError):
-    """The server has closed the connection before its answer was complete. That is no answer, not a wrong one."""
+    """The server closed the connection before the response was complete. This counts as a reset."""
 
 
 @dataclass(frozen=True)
@@ -30,19 +28,14 @@ class Response:
     headers: tuple[tuple[str, str], ...]
     body: bytes
 
-    def all(self, name: str) -> list[str]:
-        """Every value of a header."""
+    def get_headers(self, name: str) -> list[str]:
+        """Return all values of a header."""
         return [value for key, value in self.headers if key == name]
 
-    @property
-    def keeps_connection(self) -> bool:
-        """Whether another request may follow on the same connection."""
-        return not any("close" in value.lower() for value in self.all("connection"))
 
-
-def request_bytes(host: str, path: str, headers: Mapping[str, str], keep: bool = False) -> bytes:
-    """A GET request. Raises HttpError for a header that would break out of its line."""
-    lines = [f"GET {path} HTTP/1.1", f"Host: {host}", f"Connection: {'keep-alive' if keep else 'close'}"]
+def build_get_request(host: str, path: str, headers: Mapping[str, str], keep_alive: bool = False) -> bytes:
+    """Return a GET request. Raises HttpError for a header that contains a line break."""
+    lines = [f"GET {path} HTTP/1.1", f"Host: {host}", f"Connection: {'keep-alive' if keep_alive else 'close'}"]
     lines += [f"{name}: {value}" for name, value in headers.items()]
     if any("\r" in line or "\n" in line for line in lines):
         raise HttpError("line break in the request's path, host or headers")
@@ -50,47 +43,46 @@ def request_bytes(host: str, path: str, headers: Mapping[str, str], keep: bool =
 
 
 class ResponseReader:
-    """Feed it bytes as they come; it answers with the response once that is complete."""
+    """Parses one HTTP response incrementally."""
 
     def __init__(self) -> None:
         self._data = bytearray()
         self._status = 0
         self._headers: tuple[tuple[str, str], ...] = ()
         self._body_at: Optional[int] = None
-        self._end = 0
 
     def feed(self, chunk: bytes) -> Optional[Response]:
-        """Add bytes; the response if it is complete now. Raises HttpError."""
+        """Add bytes. Return the response if it is complete now. Raises HttpError."""
         self._data.extend(chunk)
         if self._body_at is None:
             self._body_at = self._read_head()
             if self._body_at is None:
                 return None
-        body = self._body(self._body_at, at_end=False)
+        body = self._read_body(self._body_at, at_end=False)
         return None if body is None else Response(self._status, self._headers, body)
 
-    def rest(self) -> bytes:
-        """What came after the response that ``feed`` gave: the begin of the next one."""
-        return bytes(self._data[self._end :])
-
     def finish(self) -> Response:
-        """The connection has ended: the response if that completes it. Raises ConnectionEnded, HttpError."""
+        """Return the response after the connection has closed. Raises ConnectionEnded if it is incomplete, or
+        HttpError.
+        """
         if self._body_at is None:
             raise ConnectionEnded(
-                "closed before the answer's head was complete" if self._data else "closed without an answer"
+                "connection closed in the middle of the HTTP headers"
+                if self._data
+                else "connection closed without an answer"
             )
-        body = self._body(self._body_at, at_end=True)
+        body = self._read_body(self._body_at, at_end=True)
         if body is None:
-            raise ConnectionEnded("closed in the middle of the body")
+            raise ConnectionEnded("connection closed in the middle of the body")
         return Response(self._status, self._headers, body)
 
     def _read_head(self) -> Optional[int]:
-        """Where the body begins, once the head is complete."""
+        """Parse status line and headers. Return the offset of the body, or None if more bytes are needed."""
         while True:
             end = self._data.find(b"\r\n\r\n")
             if end < 0:
                 if len(self._data) > HEAD_LIMIT:
-                    raise HttpError("head longer than 64 KiB")
+                    raise HttpError("HTTP headers longer than 64 KiB")
                 return None
             lines = self._data[:end].decode("latin-1").split("\r\n")
             words = lines[0].split(" ", 2)
@@ -104,48 +96,44 @@ class ResponseReader:
             # 1xx: an interim answer; the real one follows.
             del self._data[: end + 4]
 
-    def _header(self, name: str) -> str:
+    def _get_header(self, name: str) -> str:
         return next((value for key, value in self._headers if key == name), "")
 
-    def _body(self, body_at: int, at_end: bool) -> Optional[bytes]:
+    def _read_body(self, body_at: int, at_end: bool) -> Optional[bytes]:
         rest = bytes(self._data[body_at:])
         if len(rest) > BODY_LIMIT:
-            raise HttpError("body longer than 1 MiB")
+            raise HttpError("HTTP body longer than 1 MiB")
         if self._status in (204, 304):
-            self._end = body_at
             return b""
-        if "chunked" in self._header("transfer-encoding").lower():
-            found = _dechunk(rest)
-            self._end = body_at + (found[1] if found else 0)
-            return found[0] if found else None
-        length = self._header("content-length")
+        if "chunked" in self._get_header("transfer-encoding").lower():
+            return _decode_chunks(rest)
+        length = self._get_header("content-length")
         if length:
             if not length.isdigit():
                 raise HttpError(f"bad Content-Length {length[:20]!r}")
-            self._end = body_at + int(length)
             return rest[: int(length)] if len(rest) >= int(length) else None
         return rest if at_end else None
 
 
-def _dechunk(data: bytes) -> Optional[tuple[bytes, int]]:
-    """(body, bytes it took with its chunking), or None while there is more to come."""
+def _decode_chunks(data: bytes) -> Optional[bytes]:
+    """Return the decoded body of a chunked response, or None if it is incomplete."""
     body = bytearray()
-    at = 0
+    offset = 0
     while True:
-        end = data.find(b"\r\n", at)
+        end = data.find(b"\r\n", offset)
         if end < 0:
             return None
         try:
-            size = int(data[at:end].split(b";")[0], 16)
+            size = int(data[offset:end].split(b";")[0], 16)
         except ValueError:
-            raise HttpError(f"bad chunk size {data[at:end][:20]!r}") from None
+            raise HttpError(f"bad chunk size {data[offset:end][:20]!r}") from None
         if size == 0:
             # Trailers end with an empty line.
             if data.startswith(b"\r\n", end + 2):
-                return bytes(body), end + 4
+                return bytes(body)
             last = data.find(b"\r\n\r\n", end)
-            return (bytes(body), last + 4) if last >= 0 else None
+            return bytes(body) if last >= 0 else None
         if len(data) < end + 2 + size + 2:
             return None
         body += data[end + 2 : end + 2 + size]
-        at = end + 2 + size + 2
+        offset = end + 2 + size + 2

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which class probes which kind. A new kind is one file, one row here and one in ``spec.KINDS``."""
+"""The class for each kind of probe. A new kind needs a row here, and one in ``spec.KINDS``."""
 
 from __future__ import annotations
 
@@ -8,21 +8,16 @@ from collections.abc import Mapping
 from typing import Optional
 
 from .command import CommandProber, read_numbers
+from .datagram import IcmpProber, UdpProber
 from .documents import DocumentProber, read_documents
-from .health import HealthProber
+from .fan_out import HealthProber, MasterProber
 from .http import HttpProber
-from .icmp import IcmpProber
-from .masters import MasterProber
 from .neighbour import NeighbourProber
-from .prober import Prober
+from .prober import Prober, Reader
 from .redis_keys import RedisProber, read_keys
 from .session import SessionProber, read_session
 from .spec import ProbeSpec
 from .tcp import TcpProber
-from .udp import UdpProber
-from .writes import Reader
-
-__all__ = ["PROBERS", "READERS", "reader_of"]
 
 PROBERS: Mapping[str, type[Prober]] = {
     "icmp": IcmpProber,
@@ -47,8 +42,8 @@ READERS: Mapping[str, Reader] = {
 """Kinds whose attempts are writes, with the function that reads them back."""
 
 
-def reader_of(spec: ProbeSpec) -> Optional[Reader]:
-    """How to read this probe's writes back, or None for a probe that does not write."""
+def get_reader(spec: ProbeSpec) -> Optional[Reader]:
+    """Return the function that reads the writes of a probe back, or None if the probe does not write."""
     if spec.kind == "command" and not spec.options.get("read_command"):
         return None
     if spec.kind == "session" and not spec.options.get("read_path"):

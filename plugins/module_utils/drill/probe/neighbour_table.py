@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the client host itself believes: its neighbour table, read over rtnetlink(7)."""
+"""Reads the neighbour table of the client host, through rtnetlink(7)."""
 
 from __future__ import annotations
 
@@ -8,47 +8,47 @@ import socket
 import struct
 from typing import Optional
 
-from .neighbour_wire import mac_text
-
-__all__ = ["NeighbourTable", "parse_neighbours"]
+from .neighbour_wire import format_mac
 
 RTM_NEWNEIGH, RTM_GETNEIGH = 28, 30
 NLM_F_REQUEST, NLM_F_DUMP = 0x1, 0x300
 NLMSG_ERROR, NLMSG_DONE = 2, 3
 NDA_DST, NDA_LLADDR = 1, 2
-# linux/neighbour.h; an entry that is being resolved or has failed says nothing of a holder.
+# linux/neighbour.h; an entry that is being resolved or has failed has no valid MAC address.
 NUD_INCOMPLETE, NUD_FAILED = 0x01, 0x20
 READ_BYTES = 1 << 17
 
 
 def parse_neighbours(data: bytes, address: bytes, interface: int) -> tuple[Optional[str], bool]:
-    """(MAC address of the entry, if one is there and known, and whether the dump has ended)."""
-    found: Optional[str] = None
-    at = 0
-    while at + 16 <= len(data):
-        length, kind = struct.unpack_from("=IH", data, at)
+    """Parse a part of a netlink dump. Return the MAC address for ``address`` or None, and whether the dump has
+    ended.
+    """
+    mac: Optional[str] = None
+    offset = 0
+    while offset + 16 <= len(data):
+        length, kind = struct.unpack_from("=IH", data, offset)
         if length < 16 or kind in (NLMSG_DONE, NLMSG_ERROR):
-            return found, True
+            return mac, True
         if kind == RTM_NEWNEIGH and length >= 28:
-            _family, index, state = struct.unpack_from("=BxxxiH", data, at + 16)
-            attributes = _attributes(data[at + 28 : at + length])
-            known = not state & (NUD_INCOMPLETE | NUD_FAILED)
-            if index == interface and known and attributes.get(NDA_DST) == address and NDA_LLADDR in attributes:
-                found = mac_text(attributes[NDA_LLADDR])
-        at += (length + 3) & ~3
-    return found, False
+            _family, index, state = struct.unpack_from("=BxxxiH", data, offset + 16)
+            attributes = _parse_attributes(data[offset + 28 : offset + length])
+            is_resolved = not state & (NUD_INCOMPLETE | NUD_FAILED)
+            if index == interface and is_resolved and attributes.get(NDA_DST) == address and NDA_LLADDR in attributes:
+                mac = format_mac(attributes[NDA_LLADDR])
+        offset += (length + 3) & ~3
+    return mac, False
 
 
-def _attributes(data: bytes) -> dict[int, bytes]:
-    found: dict[int, bytes] = {}
-    at = 0
-    while at + 4 <= len(data):
-        length, kind = struct.unpack_from("=HH", data, at)
+def _parse_attributes(data: bytes) -> dict[int, bytes]:
+    attributes: dict[int, bytes] = {}
+    offset = 0
+    while offset + 4 <= len(data):
+        length, kind = struct.unpack_from("=HH", data, offset)
         if length < 4:
             break
-        found[kind] = data[at + 4 : at + length]
-        at += (length + 3) & ~3
-    return found
+        attributes[kind] = data[offset + 4 : offset + length]
+        offset += (length + 3) & ~3
+    return attributes
 
 
 class NeighbourTable:
@@ -63,18 +63,18 @@ class NeighbourTable:
         self._sock = socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, socket.NETLINK_ROUTE)
         self._sock.setblocking(False)
 
-    def lookup(self) -> Optional[str]:
-        """The MAC address of the entry, or None where there is none that is resolved."""
-        found: Optional[str] = None
+    def read_mac(self) -> Optional[str]:
+        """Return the MAC address of the entry, or None where there is none that is resolved."""
+        mac: Optional[str] = None
         try:
             self._sock.send(self._request)
             while True:
-                part, ended = parse_neighbours(self._sock.recv(READ_BYTES), self._address, self._interface)
-                found = part or found
-                if ended:
-                    return found
+                part, has_ended = parse_neighbours(self._sock.recv(READ_BYTES), self._address, self._interface)
+                mac = part or mac
+                if has_ended:
+                    return mac
         except OSError:
-            return found
+            return mac
 
     def close(self) -> None:
         """Release the socket."""

@@ -1,10 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What every kind of probe implements, and what it may ask of the runner.
+"""The interfaces between the runner and the kinds of probes.
 
-A prober starts an attempt and returns at once; the answer is reported later through the
-hub. It never sleeps, never waits, and keeps no clock: pace, timeouts and the times of a
-sample are the runner's.
+A prober starts an attempt and returns at once. It reports the outcome to the runner later. It never blocks and has
+no clock: the runner handles intervals, timeouts and the times of samples.
 """
 
 from __future__ import annotations
@@ -12,13 +11,12 @@ from __future__ import annotations
 import errno
 import socket
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
 from typing import Any, NamedTuple, Optional, Union
 
 from ..model import Detail, Outcome
 from .spec import ProbeSpec
-
-__all__ = ["Answer", "Endpoint", "Hub", "Prober", "Watched", "outcome_of", "resolve"]
 
 _OUTCOMES: Mapping[int, Outcome] = {
     errno.ECONNREFUSED: Outcome.REFUSED,
@@ -34,48 +32,44 @@ _OUTCOMES: Mapping[int, Outcome] = {
 }
 
 
-Watched = Union[socket.socket, int]
+Selectable = Union[socket.socket, int]
 """What can be waited for: a socket, or a file descriptor."""
 
 
-class Answer(NamedTuple):
-    """How an attempt ended, for a prober that tells it late."""
+class AttemptResult(NamedTuple):
+    """How an attempt has ended."""
 
     outcome: Outcome
     detail: Optional[Detail]
     latency_us: int
 
 
-class Hub(ABC):
+class RunnerInterface(ABC):
     """The runner, as one prober sees it."""
 
     @abstractmethod
-    def watch(self, sock: Watched, events: int, ready: Callable[[int], None]) -> None:
-        """Call ``ready(mask)`` when the socket is ready; a second call changes both."""
+    def watch(self, sock: Selectable, events: int, on_ready: Callable[[int], None]) -> None:
+        """Call ``on_ready(mask)`` when the socket is ready. A second call replaces events and callback."""
 
     @abstractmethod
-    def unwatch(self, sock: Watched) -> None:
+    def unwatch(self, sock: Selectable) -> None:
         """Stop watching; harmless for a socket that is not watched."""
 
     @abstractmethod
-    def done(self, seq: int, outcome: Outcome, detail: Optional[Detail] = None) -> None:
+    def report_outcome(self, seq: int, outcome: Outcome, detail: Optional[Detail] = None) -> None:
         """Report the end of an attempt; ignored when the attempt has already timed out."""
 
     @abstractmethod
-    def waits(self, seq: int) -> bool:
-        """Whether attempt ``seq`` is still waiting for its end."""
-
-    @abstractmethod
-    def age_us(self, seq: int) -> int:
-        """How long ago attempt ``seq`` was sent; 0 for one that has ended."""
+    def get_age_us(self, seq: int) -> int:
+        """Return how long ago attempt ``seq`` was sent; 0 for one that has ended."""
 
 
 class Prober(ABC):
     """One probe of one kind; ``open`` once, ``send`` at every slot."""
 
-    def __init__(self, spec: ProbeSpec, hub: Hub) -> None:
+    def __init__(self, spec: ProbeSpec, runner: RunnerInterface) -> None:
         self.spec = spec
-        self.hub = hub
+        self.runner = runner
 
     @abstractmethod
     def open(self) -> None:
@@ -86,20 +80,20 @@ class Prober(ABC):
         """Start attempt ``seq`` without blocking."""
 
     @abstractmethod
-    def abandon(self, seq: int) -> Optional[Answer]:
-        """Release what attempt ``seq`` holds: its time is over.
+    def abandon(self, seq: int) -> Optional[AttemptResult]:
+        """Release the resources of an attempt that has timed out.
 
-        Returns what the sample should say instead of "timeout": a probe that collects several
-        answers to one question only knows at the end what they come to.
+        Return the result to record, or None for a plain timeout. A probe that collects several replies knows its
+        result only now.
         """
 
     @abstractmethod
     def close(self) -> None:
-        """Release everything."""
+        """Release all sockets, threads and processes."""
 
 
-def outcome_of(number: Optional[int]) -> Outcome:
-    """The outcome a system error stands for; what only the client host can cause is LOCAL."""
+def classify_errno(number: Optional[int]) -> Outcome:
+    """Return the outcome for an errno. An error that only the client host can cause is LOCAL."""
     return _OUTCOMES.get(number or 0, Outcome.LOCAL)
 
 
@@ -110,10 +104,10 @@ class Endpoint(NamedTuple):
     address: tuple[Any, ...]
 
 
-def resolve(spec: ProbeSpec, kind: socket.SocketKind) -> Endpoint:
-    """The target's first address; done once per run, so that names cost no probe its time.
+def resolve_target(spec: ProbeSpec, kind: socket.SocketKind) -> Endpoint:
+    """Return the first address of the target. Raises OSError if its name does not resolve.
 
-    Raises OSError for a name that does not resolve.
+    This is called once per run, so that name resolution does not delay the attempts.
     """
     family = {"ipv4": socket.AF_INET, "ipv6": socket.AF_INET6}.get(spec.family, socket.AF_UNSPEC)
     try:
@@ -121,3 +115,33 @@ def resolve(spec: ProbeSpec, kind: socket.SocketKind) -> Endpoint:
     except socket.gaierror as error:
         raise OSError(f"{spec.name}: the name {spec.target} does not resolve ({error.strerror})") from None
     return Endpoint(addresses[0][0], addresses[0][4])
+
+
+@dataclass(frozen=True)
+class ReadRequest:
+    """The writes that a reader looks for."""
+
+    spec: ProbeSpec
+    run_id: str
+    #: all numbers are below this one
+    attempts: int = 0
+    #: seconds to wait for a system that does not answer
+    timeout_s: float = 60
+
+
+Reader = Callable[[ReadRequest], Iterable[int]]
+
+
+class ReadError(RuntimeError):
+    """The writes could not be read back. The message says why."""
+
+
+class WriteProber(Prober):
+    """A prober whose ``send(seq)`` writes the number ``seq``. It reports OK only for an acknowledged write.
+
+    It also needs a reader in ``kinds``, which returns the stored numbers and removes them. ``analysis.writes``
+    compares both.
+    """
+
+    #: Keeps the writes of different runs apart. It is set before ``open``.
+    run_id: str = ""

@@ -61,13 +61,13 @@ class _Connection:
             words = [str(word).encode() for word in command]
             request += b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%s\r\n" % (len(word), word) for word in words)
         self._socket.sendall(request)
-        return [self._read() for _command in commands]
+        return [self._read_reply() for _command in commands]
 
-    def _read(self) -> Reply:
+    def _read_reply(self) -> Reply:
         line = self._stream.readline().decode(errors="replace")
         kind, text = line[:1], line[1:].rstrip("\r\n")
         if not line.endswith("\n") or kind not in "+-:$*":
-            raise OSError("the server has closed the connection" if not line else f"not Redis: {line[:40]!r}")
+            raise OSError("the server has closed the connection" if not line else f"not a Redis reply: {line[:40]!r}")
         if kind in "+-":
             return text if kind == "+" else ReplyError(text)
         if kind == ":":
@@ -76,7 +76,7 @@ class _Connection:
             return None
         if kind == "$":
             return self._stream.read(int(text) + 2)[:-2].decode(errors="replace")
-        return [self._read() for _entry in range(int(text))]
+        return [self._read_reply() for _entry in range(int(text))]
 
 
 class RedisClient:
@@ -85,7 +85,7 @@ class RedisClient:
     def __init__(self, spec: ProbeSpec, timeout_s: float) -> None:
         self._timeout_s = timeout_s
         self._is_cluster = spec.options.get("mode") != "standalone"
-        self._known = list_addresses(spec)
+        self._addresses = list_addresses(spec)
         self._ranges: list[tuple[int, int, Address]] = []
         self._refreshed_at = 0.0
         self._refreshing = threading.Lock()
@@ -97,9 +97,9 @@ class RedisClient:
     def find_owner(self, key: str) -> Address:
         """Return the master that has a key."""
         if not self._is_cluster:
-            return self._known[0]
+            return self._addresses[0]
         if not self._ranges:
-            self.refresh()
+            self.refresh_slot_map()
         slot = compute_slot(key)
         owner = next((address for first, last, address in self._ranges if first <= slot <= last), None)
         if owner is None:
@@ -118,33 +118,33 @@ class RedisClient:
         connections[address] = connection
         return replies
 
-    def call_owner(self, key: str, command: Command, *more: Command) -> list[Reply]:
+    def call_owner(self, key: str, command: Command, *further_commands: Command) -> list[Reply]:
         """Send commands to the owner of a key. Raises ReplyError if the first one is refused."""
         owner = None
         try:
             owner = self.find_owner(key)
-            replies = self.call(owner, command, *more)
+            replies = self.call(owner, command, *further_commands)
             if isinstance(replies[0], ReplyError) and replies[0].code in ("MOVED", "ASK"):
                 if replies[0].code == "MOVED":
-                    self.refresh()
+                    self.refresh_slot_map()
                 host, _colon, port = str(replies[0]).split()[2].rpartition(":")
                 owner = Address(host or owner.host, int(port))
-                replies = self.call(owner, ["ASKING"], command, *more)[1:]
+                replies = self.call(owner, ["ASKING"], command, *further_commands)[1:]
             if isinstance(replies[0], ReplyError):
                 raise replies[0]
         except OSError:
             if self._ranges:
-                self.refresh(owner)
+                self.refresh_slot_map(owner)
             raise
         return replies
 
-    def refresh(self, failed: Optional[Address] = None) -> None:
+    def refresh_slot_map(self, failed: Optional[Address] = None) -> None:
         """Read the map of slots again. Raises OSError only if there is no map yet."""
         if not self._is_cluster or not self._refreshing.acquire(blocking=not self._ranges):
             return
         try:
             if not self._ranges or time.monotonic() - self._refreshed_at > _REFRESH_S:
-                self._read_map(failed)
+                self._read_slot_map(failed)
                 self._refreshed_at = time.monotonic()
         finally:
             self._refreshing.release()
@@ -154,9 +154,9 @@ class RedisClient:
         for connection in vars(self._local).pop("connections", {}).values():
             connection.close()
 
-    def _read_map(self, failed: Optional[Address]) -> None:
+    def _read_slot_map(self, failed: Optional[Address]) -> None:
         problem: Optional[OSError] = None
-        for address in sort_for_refresh(self._known, failed):
+        for address in sort_for_refresh(self._addresses, failed):
             try:
                 (shards,) = self.call(address, ["CLUSTER", "SLOTS"])
             except OSError as error:
@@ -167,7 +167,7 @@ class RedisClient:
             elif isinstance(shards, list) and shards:
                 self._ranges = [(row[0], row[1], Address(row[2][0] or address.host, row[2][1])) for row in shards]
                 members = [Address(node[0] or address.host, node[1]) for row in shards for node in row[2:]]
-                self._known = list(dict.fromkeys([*self._known, *members]))
+                self._addresses = list(dict.fromkeys([*self._addresses, *members]))
                 return
         if problem and not self._ranges:
             raise problem

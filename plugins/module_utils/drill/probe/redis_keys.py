@@ -15,22 +15,21 @@ import time
 from typing import NamedTuple, Optional
 
 from ..model import Detail, Outcome
-from .crew import Crew
-from .prober import Answer
+from .prober import AttemptResult, ReadError, ReadRequest, WriteProber
 from .redis_client import Command, RedisClient, ReplyError, compute_slot
 from .spec import Address, ProbeSpec
-from .writes import ReadError, ReadRequest, WriteProber
+from .thread_pool import ThreadPool
 
 #: Keys expire after so many seconds, however the drill ends.
 _EXPIRY_S = 3600
 #: A server that is silent for so many seconds is given up, and the write is repeated.
-_PATIENCE_S = 0.3
-_READ_PATIENCE_S = 5.0
+_REQUEST_TIMEOUT_S = 0.3
+_READ_TIMEOUT_S = 5.0
 _FIRST_PAUSE_S, _LONGEST_PAUSE_S, _PAUSE_GROWTH = 0.02, 0.5, 1.5
 _DEFAULT_WORKERS, _DEFAULT_WAIT_MS = 64, 200
 _BATCH = 500
-#: errors that a repetition does not cure
-_REFUSALS = ("NOAUTH", "WRONGPASS", "NOPERM")
+#: errors that a repetition does not fix
+_PERMANENT_ERRORS = ("NOAUTH", "WRONGPASS", "NOPERM")
 
 
 class _Result(NamedTuple):
@@ -54,35 +53,35 @@ class RedisProber(WriteProber):
     """Threads do the writing, because the client blocks."""
 
     def open(self) -> None:
-        """Raises OSError if a file cannot be read."""
+        """Create the client, and start the worker threads. Raises OSError if a file cannot be read."""
         options = self.spec.options
         self._replicas, self._wait_ms = options.get("wait", 0), round(options.get("wait_ms", _DEFAULT_WAIT_MS))
-        self._client = RedisClient(self.spec, _PATIENCE_S + (self._wait_ms / 1000 if self._replicas else 0))
+        self._client = RedisClient(self.spec, _REQUEST_TIMEOUT_S + (self._wait_ms / 1000 if self._replicas else 0))
         #: the attempts that may still be good -> their last error
         self._waiting: dict[int, list[str]] = {}
-        self._crew: Crew[int, _Result] = Crew(self.hub, self._write, self._end)
-        self._crew.start(options.get("workers", _DEFAULT_WORKERS))
+        self._pool: ThreadPool[int, _Result] = ThreadPool(self.runner, self._write_key, self._on_result)
+        self._pool.start(options.get("workers", _DEFAULT_WORKERS))
         format_key(self.spec, self.run_id, 0)  # finds the tag before the first attempt
 
     def send(self, seq: int) -> None:
         """Hand the write to a thread."""
         self._waiting[seq] = ["no writer was free"]
-        self._crew.put(seq)
+        self._pool.submit(seq)
 
-    def abandon(self, seq: int) -> Optional[Answer]:
+    def abandon(self, seq: int) -> Optional[AttemptResult]:
         """Give the write up. Its thread notices that before it tries again."""
-        return Answer(Outcome.TIMEOUT, {"why": self._waiting.pop(seq, [""])[-1]}, self.hub.age_us(seq))
+        return AttemptResult(Outcome.TIMEOUT, {"why": self._waiting.pop(seq, [""])[-1]}, self.runner.get_age_us(seq))
 
     def close(self) -> None:
         """End the threads."""
         self._waiting.clear()
-        self._crew.close()
+        self._pool.close()
 
-    def _end(self, result: _Result) -> None:
+    def _on_result(self, result: _Result) -> None:
         self._waiting.pop(result.seq, None)
-        self.hub.done(result.seq, result.outcome, result.detail)
+        self.runner.report_outcome(result.seq, result.outcome, result.detail)
 
-    def _write(self, seq: int) -> Optional[_Result]:
+    def _write_key(self, seq: int) -> Optional[_Result]:
         key, pause_s = format_key(self.spec, self.run_id, seq), _FIRST_PAUSE_S
         wait: list[Command] = [["WAIT", self._replicas, self._wait_ms]] if self._replicas else []
         errors = self._waiting.get(seq, [])
@@ -91,13 +90,13 @@ class RedisProber(WriteProber):
             try:
                 copies = self._client.call_owner(key, ["SET", key, seq, "EX", _EXPIRY_S], *wait)[-1]
             except OSError as error:
-                if isinstance(error, ReplyError) and error.code in _REFUSALS:
+                if isinstance(error, ReplyError) and error.code in _PERMANENT_ERRORS:
                     return _Result(seq, Outcome.WRONG, {"why": str(error)[:200]})
                 errors.append(str(error)[:200])
             else:
                 is_protected = isinstance(copies, int) and copies >= self._replicas
                 return _Result(seq, Outcome.OK, {"protected": is_protected} if wait else None)
-            # Many writers that wait for long must not take the processor from those that measure.
+            # Back off, so that many retrying writers do not slow the other probes down.
             time.sleep(pause_s)
             pause_s = min(pause_s * _PAUSE_GROWTH, _LONGEST_PAUSE_S)
         return None
@@ -105,10 +104,10 @@ class RedisProber(WriteProber):
 
 def read_keys(request: ReadRequest) -> list[int]:
     """Return the numbers that the cluster has, and delete their keys. Raises ReadError."""
-    deadline = time.monotonic() + request.patience_s
+    deadline = time.monotonic() + request.timeout_s
     keys = {format_key(request.spec, request.run_id, number): number for number in range(request.attempts)}
     while True:
-        with contextlib.closing(RedisClient(request.spec, _READ_PATIENCE_S)) as client:
+        with contextlib.closing(RedisClient(request.spec, _READ_TIMEOUT_S)) as client:
             try:
                 present = _call_for_each(client, "EXISTS", list(keys))
             except OSError as error:

@@ -23,16 +23,6 @@ from typing import Any, BinaryIO, Optional, TypedDict
 from ..model import Outcome, Sample
 from .spec import ProbeOptions
 
-__all__ = [
-    "FORMAT",
-    "Recording",
-    "SampleWriter",
-    "from_ranges",
-    "read_recording",
-    "read_recording_file",
-    "to_ranges",
-]
-
 FORMAT = 1
 FLUSH_BYTES = 32 * 1024
 RESERVE_BYTES = 1024
@@ -73,14 +63,14 @@ class SampleWriter:
 
     def __init__(self, stream: BinaryIO, max_bytes: int) -> None:
         self._stream = stream
-        self._left = max_bytes - RESERVE_BYTES
+        self._bytes_left = max_bytes - RESERVE_BYTES
         self._buffer: list[bytes] = []
         self._buffered = 0
 
-    def sample(self, lane: int, sample: Sample) -> bool:
+    def write_sample(self, probe_index: int, sample: Sample) -> bool:
         """Write one sample; False when the file is full."""
         row: list[Any] = [
-            lane,
+            probe_index,
             sample.seq,
             sample.sent_us,
             sample.late_us,
@@ -89,31 +79,31 @@ class SampleWriter:
         ]
         if sample.detail:
             row.append(sample.detail)
-        return self._line(row)
+        return self._write_line(row)
 
-    def note(self, kind: str, **values: Any) -> bool:
+    def write_metadata(self, kind: str, **values: Any) -> bool:
         """Write a header or clock line; False when the file is full."""
-        return self._line({"t": kind, **values})
+        return self._write_line({"t": kind, **values})
 
-    def footer(self, **values: Any) -> None:
+    def write_footer(self, **values: Any) -> None:
         """Write the last line, for which room has been kept."""
-        self._left += RESERVE_BYTES
-        self._line({"t": "footer", **values})
+        self._bytes_left += RESERVE_BYTES
+        self._write_line({"t": "footer", **values})
         self.flush()
 
     def flush(self) -> None:
-        """Hand everything to the kernel."""
+        """Write the buffered lines to the file."""
         if self._buffer:
             self._stream.write(b"".join(self._buffer))
             self._stream.flush()
             self._buffer.clear()
             self._buffered = 0
 
-    def _line(self, value: Any) -> bool:
+    def _write_line(self, value: Any) -> bool:
         line = json.dumps(value, separators=(",", ":"), ensure_ascii=False).encode("utf-8") + b"\n"
-        if len(line) > self._left:
+        if len(line) > self._bytes_left:
             return False
-        self._left -= len(line)
+        self._bytes_left -= len(line)
         self._buffer.append(line)
         self._buffered += len(line)
         if self._buffered >= FLUSH_BYTES:
@@ -137,8 +127,8 @@ class Recording:
         """The probes' specifications as written in the header."""
         return list(self.header["probes"])
 
-    def wall_ns(self, at_us: int) -> int:
-        """Wall-clock time on the client host at ``at_us`` after the run's epoch."""
+    def to_wall_ns(self, at_us: int) -> int:
+        """Return the wall-clock time of the client host at ``at_us`` after the epoch of the run."""
         return int(self.header["wall_ns"]) + at_us * 1000
 
 
@@ -158,9 +148,9 @@ def read_recording(lines: Iterable[str]) -> Recording:
         if recording is None:
             recording = _begin_recording(value)
         elif isinstance(value, list):
-            lane, seq, sent_us, late_us, outcome, latency_us = value[:6]
+            probe_index, seq, sent_us, late_us, outcome, latency_us = value[:6]
             detail = value[6] if len(value) > 6 else None
-            recording.samples[lane].append(Sample(seq, sent_us, late_us, Outcome(outcome), latency_us, detail))
+            recording.samples[probe_index].append(Sample(seq, sent_us, late_us, Outcome(outcome), latency_us, detail))
         elif value.get("t") == "clock":
             recording.clocks.append(value)
         elif value.get("t") == "footer":
@@ -185,8 +175,8 @@ def _begin_recording(header: Any) -> Recording:
 def read_recording_file(path: str) -> Recording:
     """Read a samples file, plain or gzip-compressed. Raises OSError, ValueError."""
     with open(path, "rb") as probe:
-        packed = probe.read(2) == b"\x1f\x8b"
-    if packed:
+        is_compressed = probe.read(2) == b"\x1f\x8b"
+    if is_compressed:
         with gzip.open(path, "rt", encoding="utf-8") as stream:
             return read_recording(stream)
     with open(path, encoding="utf-8") as stream:
@@ -194,7 +184,7 @@ def read_recording_file(path: str) -> Recording:
 
 
 def to_ranges(numbers: Iterable[int]) -> list[list[int]]:
-    """Numbers as [first, last] pairs, which is how they travel; repetitions begin a new pair."""
+    """Compress numbers into [first, last] pairs. A repeated number starts a new pair."""
     ranges: list[list[int]] = []
     for number in sorted(numbers):
         if ranges and number == ranges[-1][1] + 1:
@@ -205,5 +195,5 @@ def to_ranges(numbers: Iterable[int]) -> list[list[int]]:
 
 
 def from_ranges(ranges: Iterable[Sequence[int]]) -> list[int]:
-    """The numbers again."""
+    """Expand [first, last] pairs into numbers."""
     return [number for first, last in ranges for number in range(first, last + 1)]

@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A user in one web session: does it survive, with everything that was put into it?
+"""A probe that acts like one user in a web session. It checks that the session and its content survive.
 
-Every attempt asks for ``path``, in which ``{number}`` stands for the number of the attempt, and sends the session
-cookie back. A server that starts another session has lost the first: the attempt counts as wrong. ``read_path``
-prints the numbers that the session knows in the end, separated by white space.
+Each attempt requests ``path`` with the session cookie. ``{number}`` in the path is the number of the attempt. If the
+server starts a new session, the attempt counts as wrong. At the end, the page ``read_path`` lists the numbers in the
+session, separated by white space.
 
-A user waits for an answer before the next click. So no two attempts are under way at once: one that is due while
-another waits counts as unanswered, too.
+A user waits for an answer before the next click. So an attempt that is due while another one is open counts as
+unanswered.
 """
 
 from __future__ import annotations
@@ -20,50 +20,50 @@ from collections.abc import Mapping
 from ..model import Detail, Outcome
 from .http import HttpCheck, HttpProber, create_tls_context
 from .http_wire import Response
+from .prober import ReadError, ReadRequest, WriteProber
 from .spec import ProbeSpec
-from .writes import ReadError, ReadRequest, WriteProber
-
-__all__ = ["SessionProber", "cookie_file", "read_session"]
 
 READ_SECONDS = 30
 
 
-def cookie_file(run_id: str, name: str) -> str:
-    """Where a probe keeps its cookies, for reading back: in the folder of its run."""
+def get_cookie_path(run_id: str, name: str) -> str:
+    """Return the file in the run directory that keeps the cookies of a probe for the read-back."""
     return f"/var/tmp/steadfast-drill-{os.geteuid()}/{run_id}/session-{name}.json"
 
 
 class SessionCheck(HttpCheck):
-    """An HttpCheck that knows its session again. A route behind a dot may change, the session may not."""
+    """Also checks that the session id stays the same. The route after its dot may change."""
 
     def __init__(self, spec: ProbeSpec, path: str) -> None:
         super().__init__({**spec.options, "session": True}, spec.target, spec.port)
         self.name = str(spec.options.get("session_cookie") or "JSESSIONID")
-        self.kept = path
+        self.cookie_path = path
         self.is_read_back = "read_path" in spec.options
-        self.known = ""
+        self.session_id = ""
 
-    def judge(self, response: Response) -> tuple[Outcome, Detail]:
-        """As HttpCheck does, and whether it is still the same session."""
+    def check_response(self, response: Response) -> tuple[Outcome, Detail]:
+        """Check the response like HttpCheck. It is also wrong if the session cookie is missing or has a new id."""
         before = dict(self.cookies)
-        outcome, detail = super().judge(response)
+        outcome, detail = super().check_response(response)
         session = self.cookies.get(self.name, "").split(".", 1)[0]
         if self.cookies != before and self.is_read_back:
-            self._keep()
+            self._save_cookies()
         if not session:
             return (
                 (Outcome.WRONG, {**detail, "why": f"no cookie {self.name}"})
                 if outcome is Outcome.OK
                 else (outcome, detail)
             )
-        known, self.known = self.known, session
-        if known and known != session:
+        previous, self.session_id = self.session_id, session
+        if previous and previous != session:
             return Outcome.WRONG, {**detail, "lost_session": True, "why": "the session is lost, another one began"}
         return outcome, detail
 
-    def _keep(self) -> None:
-        os.makedirs(os.path.dirname(self.kept), mode=0o700, exist_ok=True)
-        with open(os.open(self.kept, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w", encoding="utf-8") as file:
+    def _save_cookies(self) -> None:
+        os.makedirs(os.path.dirname(self.cookie_path), mode=0o700, exist_ok=True)
+        with open(
+            os.open(self.cookie_path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w", encoding="utf-8"
+        ) as file:
             json.dump(self.cookies, file)
 
 
@@ -74,13 +74,15 @@ class SessionProber(HttpProber, WriteProber):
         """Begin without a session."""
         super().open()
         self.template = str(self.spec.options["path"])
-        self.check = SessionCheck(self.spec, cookie_file(self.run_id, self.spec.name))
+        self.check = SessionCheck(self.spec, get_cookie_path(self.run_id, self.spec.name))
 
     def send(self, seq: int) -> None:
-        """Ask, unless the answer before is still due."""
+        """Send the request of an attempt, unless the previous one is still open."""
         if self.connections:
             (before,) = self.connections
-            self.hub.done(seq, Outcome.TIMEOUT, {"why": "still waiting for the answer before", "waits_for": before})
+            self.runner.report_outcome(
+                seq, Outcome.TIMEOUT, {"why": "still waiting for the previous answer", "waits_for": before}
+            )
             return
         self.check.path = self.template.replace("{number}", str(seq))
         super().send(seq)
@@ -90,10 +92,10 @@ def read_session(request: ReadRequest) -> list[int]:
     """Ask for ``read_path`` in the session of the probe and return its numbers. Raises ReadError."""
     spec, run_id = request.spec, request.run_id
     try:
-        with open(cookie_file(run_id, spec.name), encoding="utf-8") as file:
+        with open(get_cookie_path(run_id, spec.name), encoding="utf-8") as file:
             cookies: Mapping[str, str] = json.load(file)
     except (OSError, ValueError) as error:
-        raise ReadError(f"the session is not known: {error}") from None
+        raise ReadError(f"cannot read the saved session cookie: {error}") from None
     check = HttpCheck(spec.options, spec.target, spec.port)
     context = create_tls_context(spec.options)
     connection = (
@@ -102,17 +104,17 @@ def read_session(request: ReadRequest) -> list[int]:
         else http.client.HTTPConnection(spec.target, check.port, timeout=READ_SECONDS)
     )
     path = spec.options["read_path"]
-    sent = {"Host": check.host, "Cookie": "; ".join(f"{name}={value}" for name, value in cookies.items())}
+    headers = {"Host": check.host, "Cookie": "; ".join(f"{name}={value}" for name, value in cookies.items())}
     try:
-        connection.request("GET", path, headers=sent)
-        answer = connection.getresponse()
-        words = answer.read().decode("utf-8", "replace").split()
+        connection.request("GET", path, headers=headers)
+        response = connection.getresponse()
+        words = response.read().decode("utf-8", "replace").split()
     except (http.client.HTTPException, OSError) as error:
         raise ReadError(f"{path}: {error}") from None
     finally:
         connection.close()
-    if answer.status != http.client.OK:
-        raise ReadError(f"{path}: {answer.status} {answer.reason}")
+    if response.status != http.client.OK:
+        raise ReadError(f"{path}: {response.status} {response.reason}")
     if not all(word.isdigit() for word in words):
-        raise ReadError(f"{path} says something else than numbers: {' '.join(words)[:60]!r}")
+        raise ReadError(f"{path} must return only numbers, but returned {' '.join(words)[:60]!r}")
     return [int(word) for word in words]

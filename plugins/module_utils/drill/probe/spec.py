@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the operator wants probed: parsed and checked, with every mistake named at once."""
+"""Parses and validates the options of probes. All errors are reported together."""
 
 from __future__ import annotations
 
@@ -139,13 +139,13 @@ REDIS_OPTIONS: Mapping[str, type] = {
 }
 
 KINDS: Mapping[str, KindRules] = {
-    # Timeouts of what opens connections stay below the one second after which Linux repeats a SYN: an attempt
-    # that is answered only because it was repeated is a second too late for a client, too.
+    # Linux repeats a SYN after one second. Probes that open connections have a shorter timeout, so that a lost SYN
+    # counts as a lost attempt.
     "icmp": KindRules(5, 250, False, {}),
     "udp": KindRules(1, 250, True, {}),
     "tcp": KindRules(10, 500, True, {"expect_banner": str, "accept_refused": bool}),
     "http": KindRules(20, 800, False, HTTP_OPTIONS),
-    # The timeout is how long all who answer are listened to.
+    # Replies are collected until the timeout.
     "neighbour": KindRules(100, 50, False, {"interface": str}),
     # A user waits longer than a probe.
     "session": KindRules(100, 5000, False, SESSION_OPTIONS),
@@ -162,7 +162,7 @@ COMMON = frozenset({"name", "kind", "target", "port", "interval_ms", "timeout_ms
 
 
 class SpecError(ValueError):
-    """One or more mistakes in a probe specification; ``errors`` lists them all."""
+    """One or more errors in a probe specification; ``errors`` lists them all."""
 
     def __init__(self, errors: Sequence[str]) -> None:
         super().__init__("; ".join(errors))
@@ -183,7 +183,7 @@ class ProbeSpec:
     source: Optional[str] = None
     options: ProbeOptions = field(default_factory=ProbeOptions)
 
-    def public(self) -> ProbeOptions:
+    def as_public_dict(self) -> ProbeOptions:
         """Return the specification without its cookie, which may open a session."""
         options = self.as_dict()
         options.pop("cookie", None)
@@ -195,8 +195,8 @@ class ProbeSpec:
             "name": self.name,
             "kind": self.kind,
             "target": self.target,
-            "interval_ms": _plain_ms(self.interval_us),
-            "timeout_ms": _plain_ms(self.timeout_us),
+            "interval_ms": _to_milliseconds(self.interval_us),
+            "timeout_ms": _to_milliseconds(self.timeout_us),
             "family": self.family,
             **self.options,
         }
@@ -217,7 +217,7 @@ class RunSpec:
     max_bytes: int
 
     def as_dict(self) -> RunOptions:
-        """The specification as JSON-ready data; ``parse_run`` reads it back."""
+        """Return the specification as JSON-ready data; ``parse_run`` reads it back."""
         return {
             "run_id": self.run_id,
             "probes": [probe.as_dict() for probe in self.probes],
@@ -250,16 +250,16 @@ def read_password(options: ProbeOptions) -> str:
         return stream.readline().rstrip("\n")
 
 
-def _plain_ms(value_us: int) -> float:
+def _to_milliseconds(value_us: int) -> float:
     return value_us // 1000 if value_us % 1000 == 0 else value_us / 1000
 
 
-def _nearest(word: str, known: Sequence[str]) -> str:
-    close = difflib.get_close_matches(word, known, n=1)
-    return f" - did you mean {close[0]!r}?" if close else f" - known: {', '.join(sorted(known))}"
+def _suggest_name(word: str, known: Sequence[str]) -> str:
+    matches = difflib.get_close_matches(word, known, n=1)
+    return f" - did you mean {matches[0]!r}?" if matches else f" - known: {', '.join(sorted(known))}"
 
 
-def _milliseconds(raw: Any, label: str, low: float, high: float, errors: list[str]) -> int:
+def _parse_duration_us(raw: Any, label: str, low: float, high: float, errors: list[str]) -> int:
     try:
         value = float(raw)
     except (TypeError, ValueError):
@@ -271,7 +271,7 @@ def _milliseconds(raw: Any, label: str, low: float, high: float, errors: list[st
     return round(value * 1000)
 
 
-def _port(raw: Any, where: str, errors: list[str]) -> Optional[int]:
+def _parse_port(raw: Any, where: str, errors: list[str]) -> Optional[int]:
     if raw is None:
         return None
     try:
@@ -285,31 +285,31 @@ def _port(raw: Any, where: str, errors: list[str]) -> Optional[int]:
     return port
 
 
-def _options(raw: ProbeOptions, kind: str, where: str, errors: list[str]) -> ProbeOptions:
+def _parse_options(raw: ProbeOptions, kind: str, where: str, errors: list[str]) -> ProbeOptions:
     rules = KINDS[kind].options
-    found = ProbeOptions()
+    options = ProbeOptions()
     for key, value in raw.items():
         if key in COMMON or value is None:
             continue
         if key not in rules:
-            errors.append(f"{where}: unknown option {key!r} for {kind}{_nearest(key, [*rules, *COMMON])}")
+            errors.append(f"{where}: unknown option {key!r} for {kind}{_suggest_name(key, [*rules, *COMMON])}")
         elif not isinstance(value, (int, float) if rules[key] is float else rules[key]):
             errors.append(f"{where}: {key} must be a {rules[key].__name__}, not {value!r}")
         else:
-            found[key] = value  # type: ignore[literal-required]
+            options[key] = value  # type: ignore[literal-required]
     for key in ("identify", "expect_banner", "expect_body"):
         try:
-            re.compile(str(found.get(key, "")))
+            re.compile(str(options.get(key, "")))
         except re.error as error:
             errors.append(f"{where}: {key} is not a regular expression: {error}")
-    return found
+    return options
 
 
-def _redis_mistakes(options: ProbeOptions, where: str) -> list[str]:
-    found = []
+def _check_redis_options(options: ProbeOptions, where: str) -> list[str]:
+    errors = []
     if options.get("mode", "cluster") not in ("cluster", "standalone"):
-        found.append(f"{where}: mode must be cluster or standalone, not {options['mode']!r}")
-    return found + _check_ranges(options, where, {"slot": (0, 16383), "wait": (0, 100), "workers": (1, 256)})
+        errors.append(f"{where}: mode must be cluster or standalone, not {options['mode']!r}")
+    return errors + _check_ranges(options, where, {"slot": (0, 16383), "wait": (0, 100), "workers": (1, 256)})
 
 
 def _check_ranges(options: ProbeOptions, where: str, ranges: Mapping[str, tuple[int, int]]) -> list[str]:
@@ -320,7 +320,7 @@ def _check_ranges(options: ProbeOptions, where: str, ranges: Mapping[str, tuple[
     ]
 
 
-def _seed_mistakes(options: ProbeOptions, where: str) -> list[str]:
+def _check_seeds(options: ProbeOptions, where: str) -> list[str]:
     return [
         f"{where}: seeds must be a list of host:port, not {seed!r}"
         for seed in options.get("seeds", [])
@@ -329,7 +329,7 @@ def _seed_mistakes(options: ProbeOptions, where: str) -> list[str]:
 
 
 def parse_probe(raw: ProbeOptions, index: int = 0) -> ProbeSpec:
-    """Check one probe as the operator wrote it; raises SpecError naming every mistake."""
+    """Check one probe as the operator wrote it; raises SpecError naming every error."""
     errors: list[str] = []
     name = str(raw.get("name") or "")
     where = f"probes[{index}]" + (f" ({name})" if name else "")
@@ -337,12 +337,12 @@ def parse_probe(raw: ProbeOptions, index: int = 0) -> ProbeSpec:
         errors.append(f"{where}: name must be 1-64 letters, digits, '.', '_' or '-', not {name!r}")
     kind = str(raw.get("kind") or "")
     if kind not in KINDS:
-        raise SpecError([*errors, f"{where}: unknown kind {kind!r}{_nearest(kind, list(KINDS))}"])
+        raise SpecError([*errors, f"{where}: unknown kind {kind!r}{_suggest_name(kind, list(KINDS))}"])
     rules = KINDS[kind]
     target = str(raw.get("target") or ("" if kind != "command" else name))
     if not target:
         errors.append(f"{where}: target is missing: the address or name a client would use")
-    port = _port(raw.get("port"), where, errors)
+    port = _parse_port(raw.get("port"), where, errors)
     if rules.needs_port and port is None:
         errors.append(f"{where}: {kind} needs a port")
     family = str(raw.get("family") or "any")
@@ -350,33 +350,33 @@ def parse_probe(raw: ProbeOptions, index: int = 0) -> ProbeSpec:
         errors.append(f"{where}: family must be any, ipv4 or ipv6, not {family!r}")
     interval_raw = raw.get("interval_ms")
     timeout_raw = raw.get("timeout_ms")
-    interval_us = _milliseconds(
+    interval_us = _parse_duration_us(
         rules.interval_ms if interval_raw is None else interval_raw,
         f"{where}: interval_ms",
         MIN_INTERVAL_MS,
         MAX_INTERVAL_MS,
         errors,
     )
-    timeout_us = _milliseconds(
+    timeout_us = _parse_duration_us(
         rules.timeout_ms if timeout_raw is None else timeout_raw, f"{where}: timeout_ms", 1, MAX_TIMEOUT_MS, errors
     )
-    options = _options(raw, kind, where, errors)
+    options = _parse_options(raw, kind, where, errors)
     for key, words in (("command", options.get("command")), ("read_command", options.get("read_command"))):
         if words is not None and (not words or not all(isinstance(word, str) for word in words)):
             errors.append(f"{where}: {key} must be a list of words, the program first")
     if kind == "redis":
-        errors += _redis_mistakes(options, where)
+        errors += _check_redis_options(options, where)
     if kind.startswith("elasticsearch"):
         errors += _check_ranges(options, where, {"shards": (1, 100), "replicas": (0, 10)})
-    errors += _seed_mistakes(options, where)
+    errors += _check_seeds(options, where)
     if kind == "session" and options.get("read_path") and "{number}" not in str(options.get("path")):
-        errors.append(f"{where}: with read_path, path needs {{number}} where the number goes that is to be kept")
+        errors.append(f"{where}: with read_path, path needs {{number}} as the placeholder for the number to store")
     if kind == "session" and not options.get("path"):
         errors.append(f"{where}: path is missing: a page that begins a session and counts in it")
     if kind == "command" and "command" not in options:
         errors.append(f"{where}: command is missing: the program to run, with its arguments")
     if kind == "neighbour" and timeout_us > interval_us:
-        # Answers name no question: with two questions open, nobody could tell them apart.
+        # ARP replies have no request id, so only one attempt may be open at a time.
         errors.append(f"{where}: a neighbour probe's timeout_ms must not exceed its interval_ms")
     if errors:
         raise SpecError(errors)
@@ -385,18 +385,18 @@ def parse_probe(raw: ProbeOptions, index: int = 0) -> ProbeSpec:
 
 
 def parse_run(raw: RunOptions) -> RunSpec:
-    """Check a whole run; raises SpecError naming every mistake in every probe."""
+    """Check a whole run; raises SpecError naming every error in every probe."""
     errors: list[str] = []
     run_id = str(raw.get("run_id") or "")
     if not RUN_ID.match(run_id):
         errors.append(f"run_id must be 1-100 letters, digits, '.', '_' or '-', not {run_id!r}")
     probes: list[ProbeSpec] = []
-    listed = raw.get("probes") or []
-    if not listed:
+    raw_probes = raw.get("probes") or []
+    if not raw_probes:
         errors.append("probes is empty: nothing would be measured")
-    if len(listed) > MAX_PROBES:
-        errors.append(f"{len(listed)} probes; at most {MAX_PROBES} run side by side")
-    for index, item in enumerate(listed):
+    if len(raw_probes) > MAX_PROBES:
+        errors.append(f"there are {len(raw_probes)} probes; at most {MAX_PROBES} are allowed")
+    for index, item in enumerate(raw_probes):
         try:
             probes.append(parse_probe(item, index))
         except SpecError as error:

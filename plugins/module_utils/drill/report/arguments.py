@@ -9,12 +9,10 @@ import os
 from pathlib import Path
 from typing import TypedDict
 
-from ..events.clock import Clock, Offset
-from ..events.event import Event
-from ..events.interpret import interpret
-from ..events.journal import FORMATS
+from ..analysis.clock import Clock, Offset
+from ..analysis.events import FORMATS, Event, extract_events
+from ..analysis.measures import Budgets, parse_budgets
 from ..probe.samples import read_recording_file
-from ..verdict.budget import Budgets, parse_budgets
 from .build import Fault, RunInput, build_run
 from .types import Run
 
@@ -76,7 +74,7 @@ def read_run(arguments: ReportArguments) -> Run:
     events = [Event(fault.at_ns, fault.target, fault.kind, "", fault.text, fault.uncertainty_ns, source="drill")]
     for log in arguments.get("logs", []):
         lines = FORMATS[log["format"]](log["text"], log["node"])
-        events += interpret(lines, log["reader"], {log["node"]: _to_offset(log["clock"])})
+        events += extract_events(lines, log["reader"], {log["node"]: _to_offset(log["clock"])})
     return build_run(
         RunInput(
             run_id=arguments["run_id"],

@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From a recording to a run of the report, and from runs to the report.
+"""Builds a run of the report from recorded samples, and adds runs to the report.
 
-All times inside a run are microseconds relative to its fault (negative: before it), on the
-client's monotonic clock; ``fault.at_ns`` pins them to the controller's wall clock.
+All times in a run are microseconds from its fault (negative before it), on the monotonic clock of the client.
+``fault.at_ns`` is the time of the fault on the wall clock of the controller.
 """
 
 from __future__ import annotations
@@ -12,25 +12,21 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Optional
 
-from ..events.clock import SAME_CLOCK, Offset
-from ..events.event import Event
+from ..analysis.clock import SAME_CLOCK, Offset
+from ..analysis.events import Event
+from ..analysis.measures import HEALTH, Budget, collect_measures, collect_write_measures, get_budget
+from ..analysis.timeline import ProbeAnalysis, analyse_samples, compute_latency_bins, list_state_segments
+from ..analysis.verdict import Evidence, Result, Row, combine_results, judge_probe
+from ..analysis.writes import compare_writes
 from ..model import Sample
 from ..probe.samples import Recording
 from ..probe.spec import ProbeOptions
-from ..timeline.accounting import account
-from ..timeline.analysis import ProbeAnalysis, analyse
-from ..timeline.strip import latency_bins, state_segments
-from ..verdict.budget import Budget, budget_for
-from ..verdict.judge import Evidence, Result, Row, judge, overall
-from ..verdict.measures import HEALTH, measures_of, measures_of_writes
-from .scale import focus_window
+from .scale import compute_focus_window
 from .schema import SCHEMA, SCHEMA_VERSION
 from .types import EventResult, ProbeResult, Report, Run, Span
 
-__all__ = ["Fault", "RunInput", "add_run", "build_run", "new_report"]
-
 BINS = 300
-LISTED = 12
+MAX_LISTED_NUMBERS = 12
 #: A failover that loses no attempt still delays an answer for longer than this.
 _SHORTEST_FAILOVER_US = 500_000
 _WRONG_SERVER = (
@@ -53,7 +49,7 @@ class Fault:
 
 @dataclass(frozen=True)
 class RunInput:
-    """Everything that one drill brought together."""
+    """All data that one drill has collected."""
 
     run_id: str
     title: str
@@ -69,8 +65,8 @@ class RunInput:
     expects_outage: bool = False
 
 
-def new_report(title: str, now_ns: int, about: Optional[Mapping[str, str]] = None) -> Report:
-    """An empty report."""
+def create_report(title: str, now_ns: int, about: Optional[Mapping[str, str]] = None) -> Report:
+    """Return an empty report."""
     return {
         "schema": SCHEMA,
         "schema_version": SCHEMA_VERSION,
@@ -84,11 +80,10 @@ def new_report(title: str, now_ns: int, about: Optional[Mapping[str, str]] = Non
 
 
 def add_run(report: Report, run: Run, now_ns: int) -> Report:
-    """The report with one more run; a run with the same id is replaced, so that a repeated step
-    does not count twice."""
+    """Return the report with the run added. It replaces a run with the same id, so a repetition counts once."""
     runs = [old for old in report["runs"] if old["id"] != run["id"]]
     runs.append(run)
-    verdict = overall(Result(item["verdict"]) for item in runs)
+    verdict = combine_results(Result(item["verdict"]) for item in runs)
     return {**report, "runs": runs, "updated_ns": now_ns, "verdict": verdict.value}
 
 
@@ -96,37 +91,37 @@ def _has_noticed_nothing(measures: Mapping[str, int]) -> bool:
     return not measures["errors"] and measures["silence_us"] < _SHORTEST_FAILOVER_US
 
 
-def build_run(given: RunInput) -> Run:
-    """One run of the report."""
-    recording, header = given.recording, given.recording.header
-    zero_us = (given.fault.at_ns + given.client_offset.ns - int(header["wall_ns"])) // 1000
-    probes, rows, moved_samples, notes = [], [], [], list(given.notes)
+def build_run(drill: RunInput) -> Run:
+    """Analyse and judge the samples of one drill, and return them as a run of the report."""
+    recording, header = drill.recording, drill.recording.header
+    zero_us = (drill.fault.at_ns + drill.client_offset.ns - int(header["wall_ns"])) // 1000
+    probes, rows, shifted_samples, notes = [], [], [], list(drill.notes)
     for index, (spec, samples) in enumerate(zip(recording.probes, recording.samples)):
         interval_us = round(float(spec["interval_ms"]) * 1000)
-        moved = [sample._replace(sent_us=sample.sent_us - zero_us) for sample in samples]
-        moved_samples.append(moved)
-        analysis = analyse(moved, interval_us, fault_us=0)
-        measures = measures_of(analysis, spec["kind"])
-        written, said = _writes(recording, index)
-        notes += [f"{spec['name']}: {sentence}" for sentence in said]
-        measures.update(written)
+        shifted = [sample._replace(sent_us=sample.sent_us - zero_us) for sample in samples]
+        shifted_samples.append(shifted)
+        analysis = analyse_samples(shifted, interval_us, fault_us=0)
+        measures = collect_measures(analysis, spec["kind"])
+        write_measures, write_notes = _summarize_writes(recording, index)
+        notes += [f"{spec['name']}: {note}" for note in write_notes]
+        measures.update(write_measures)
         evidence = Evidence(measures, analysis.sent, analysis.ok, analysis.recovered, interval_us, analysis.hidden_us)
-        rows += judge(spec["name"], evidence, budget_for(given.budgets, spec["name"], spec["kind"]))
-        probes.append(_probe(spec, moved, analysis, measures))
-    if given.error:
-        rows.append(Row("cluster", HEALTH.name, None, None, Result.FAIL, given.error.rstrip(".")))
-    if given.expects_outage and all(_has_noticed_nothing(probe["measures"]) for probe in probes):
+        rows += judge_probe(spec["name"], evidence, get_budget(drill.budgets, spec["name"], spec["kind"]))
+        probes.append(_build_probe_result(spec, shifted, analysis, measures))
+    if drill.error:
+        rows.append(Row("cluster", HEALTH.name, None, None, Result.FAIL, drill.error.rstrip(".")))
+    if drill.expects_outage and all(_has_noticed_nothing(probe["measures"]) for probe in probes):
         rows.append(Row("client", HEALTH.name, None, None, Result.FAIL, _WRONG_SERVER))
     footer = recording.footer or {}
     run: Run = {
-        "id": given.run_id,
-        "title": given.title,
+        "id": drill.run_id,
+        "title": drill.title,
         "fault": {
-            "kind": given.fault.kind,
-            "target": given.fault.target,
-            "at_ns": given.fault.at_ns,
-            "uncertainty_us": _us(given.fault.uncertainty_ns + given.client_offset.uncertainty_ns),
-            "text": given.fault.text,
+            "kind": drill.fault.kind,
+            "target": drill.fault.target,
+            "at_ns": drill.fault.at_ns,
+            "uncertainty_us": _to_microseconds(drill.fault.uncertainty_ns + drill.client_offset.uncertainty_ns),
+            "text": drill.fault.text,
         },
         "client": {
             "host": header["host"],
@@ -135,9 +130,9 @@ def build_run(given: RunInput) -> Run:
             "version": header["version"],
         },
         "clock": {
-            "client_ahead_us": _us(given.client_offset.ns),
-            "uncertainty_us": _us(given.client_offset.uncertainty_ns),
-            "stepped_us": _stepped_us(recording),
+            "client_ahead_us": _to_microseconds(drill.client_offset.ns),
+            "uncertainty_us": _to_microseconds(drill.client_offset.uncertainty_ns),
+            "stepped_us": _compute_clock_step_us(recording),
         },
         "span": {
             "begin_us": min((probe["begin_us"] for probe in probes), default=0),
@@ -147,44 +142,44 @@ def build_run(given: RunInput) -> Run:
         "probes": probes,
         "events": [],
         "verdicts": [row.as_dict() for row in rows],
-        "verdict": overall(row.result for row in rows).value,
+        "verdict": combine_results(row.result for row in rows).value,
         "notes": notes,
-        "cause": given.cause,
+        "cause": drill.cause,
     }
-    run["events"] = _events(given, run["span"])
-    window = focus_window(run)
-    for probe, samples in zip(probes, moved_samples):
-        # More bins than attempts would only be holes.
+    run["events"] = _list_events(drill, run["span"])
+    window = compute_focus_window(run)
+    for probe, samples in zip(probes, shifted_samples):
+        # With more bins than attempts, some bins would be empty.
         count = max(1, min(BINS, window.us // probe["interval_us"]))
         probe["latency_bins"] = {
             "begin_us": window.begin_us,
             "end_us": window.end_us,
-            "max_us": latency_bins(samples, window.begin_us, window.end_us, count),
+            "max_us": compute_latency_bins(samples, window.begin_us, window.end_us, count),
         }
     return run
 
 
-def _writes(recording: Recording, index: int) -> tuple[dict[str, int], list[str]]:
-    """Measures of a writing probe, and what else is to be said about its writes."""
+def _summarize_writes(recording: Recording, index: int) -> tuple[dict[str, int], list[str]]:
+    """Return the measures of the writes of one probe, and notes about them for the report."""
     readback = recording.readbacks.get(index)
     if readback is None:
         return {}, []
     if "error" in readback:
         return {}, [f"the writes could not be read back: {readback['error']}"]
-    found = account(recording.samples[index], readback["numbers"])
-    said = [f"{found.promised} writes were acknowledged, {len(found.lost)} of them are lost"]
-    if found.protected is not None:
-        said.append(
-            f"{found.protected} of them were protected by a copy, {len(found.lost_protected)} of those are lost"
+    writes = compare_writes(recording.samples[index], readback["numbers"])
+    write_notes = [f"{writes.acknowledged} writes were acknowledged, {len(writes.lost)} of them are lost"]
+    if writes.protected is not None:
+        write_notes.append(
+            f"{writes.protected} of them were protected by a copy, {len(writes.lost_protected)} of those are lost"
         )
-    for label, numbers in (("lost", found.lost), ("twice", found.duplicates), ("never written here", found.strange)):
+    for label, numbers in (("lost", writes.lost), ("twice", writes.duplicates), ("never written here", writes.foreign)):
         if numbers:
-            more = f" and {len(numbers) - LISTED} more" if len(numbers) > LISTED else ""
-            said.append(f"{label}: {', '.join(str(number) for number in numbers[:LISTED])}{more}")
-    return measures_of_writes(found), said
+            suffix = f" and {len(numbers) - MAX_LISTED_NUMBERS} more" if len(numbers) > MAX_LISTED_NUMBERS else ""
+            write_notes.append(f"{label}: {', '.join(str(number) for number in numbers[:MAX_LISTED_NUMBERS])}{suffix}")
+    return collect_write_measures(writes), write_notes
 
 
-def _probe(
+def _build_probe_result(
     spec: ProbeOptions, samples: Sequence[Sample], analysis: ProbeAnalysis, measures: Mapping[str, int]
 ) -> ProbeResult:
     return {
@@ -220,38 +215,40 @@ def _probe(
         ],
         "blind": [(span.begin_us, span.end_us) for span in analysis.blind],
         "holdings": [
-            {"who": holding.who, "begin_us": holding.begin_us, "end_us": holding.end_us, "answers": holding.answers}
-            for holding in analysis.holdings
+            {"who": period.holder, "begin_us": period.begin_us, "end_us": period.end_us, "answers": period.answers}
+            for period in analysis.holder_periods
         ],
-        "segments": state_segments(samples, analysis.interval_us, analysis.blind),
+        "segments": list_state_segments(samples, analysis.interval_us, analysis.blind),
         "latency_bins": {"begin_us": 0, "end_us": 0, "max_us": []},
     }
 
 
-def _events(given: RunInput, span: Span) -> list[EventResult]:
-    """Logs begin before the probes and end after them. Only the time between is of interest."""
+def _list_events(drill: RunInput, span: Span) -> list[EventResult]:
+    """Return the events of the drill, and those that the nodes logged while the probes ran. Times count from the
+    fault.
+    """
     events: list[EventResult] = [
         {
-            "at_us": _us(event.at_ns - given.fault.at_ns),
+            "at_us": _to_microseconds(event.at_ns - drill.fault.at_ns),
             "node": event.node,
             "kind": event.kind,
             "reason": event.reason,
             "text": event.text,
-            "uncertainty_us": _us(event.uncertainty_ns),
+            "uncertainty_us": _to_microseconds(event.uncertainty_ns),
             "source": event.source,
             "facts": dict(event.facts),
         }
-        for event in sorted(given.events, key=lambda event: event.at_ns)
+        for event in sorted(drill.events, key=lambda event: event.at_ns)
     ]
     return [row for row in events if span["begin_us"] <= row["at_us"] <= span["end_us"] or row["source"] == "drill"]
 
 
-def _stepped_us(recording: Recording) -> int:
-    """By how much the client's wall clock moved against its monotonic one during the run."""
+def _compute_clock_step_us(recording: Recording) -> int:
+    """Return how far the wall clock of the client moved against its monotonic clock during the run."""
     pairs = [*recording.clocks, *([recording.footer] if recording.footer else [])]
-    drifts = [int(pair["wall_ns"]) // 1000 - recording.wall_ns(int(pair["mono_us"])) // 1000 for pair in pairs]
+    drifts = [int(pair["wall_ns"]) // 1000 - recording.to_wall_ns(int(pair["mono_us"])) // 1000 for pair in pairs]
     return max(drifts, key=abs, default=0)
 
 
-def _us(value_ns: int) -> int:
+def _to_microseconds(value_ns: int) -> int:
     return round(value_ns / 1000)

@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from ..verdict.measures import show_us
-from .scale import Window, ticks
+from ..analysis.measures import format_duration
+from .scale import Window, compute_ticks
 from .types import ProbeResult, Run
 
 #: the size of a strip in its own coordinates
@@ -38,7 +38,9 @@ class Label(NamedTuple):
 
 def list_boxes(probe: ProbeResult, window: Window) -> list[Box]:
     """Return the parts of a strip. Lost ones come last and have a smallest width, so that a single loss shows."""
-    spans = [(state, window.at(begin) * WIDTH, window.at(end) * WIDTH) for begin, end, state in probe["segments"]]
+    spans = [
+        (state, window.locate(begin) * WIDTH, window.locate(end) * WIDTH) for begin, end, state in probe["segments"]
+    ]
     boxes = [
         Box(state, left, max(right - left, 2 if state == "lost" else 0)) for state, left, right in spans if right > left
     ]
@@ -55,7 +57,7 @@ def draw_latency(probe: ProbeResult, window: Window) -> str:
     top = max(1, 2 * ordered[max(0, len(ordered) * 95 // 100 - 1)])
     path = ""
     for begin_us, us in answered:
-        left, right = window.at(begin_us) * WIDTH, window.at(begin_us + step_us) * WIDTH
+        left, right = window.locate(begin_us) * WIDTH, window.locate(begin_us + step_us) * WIDTH
         height = max(1.0, min(1.0, us / top) * HEIGHT * 0.6)
         path += f"M{left:.2f} {HEIGHT}V{HEIGHT - height:.1f}H{right:.2f}V{HEIGHT}Z" if right > left else ""
     return path
@@ -66,8 +68,8 @@ def list_outage_labels(probe: ProbeResult, window: Window) -> list[Label]:
     labels: list[Label] = []
     taken: list[tuple[float, float]] = []
     for outage in sorted(probe["outages"], key=lambda outage: -outage["us"])[:3]:
-        left, right = window.at(outage["begin_us"]), window.at(outage["end_us"])
-        text = show_us(outage["us"]) + ("" if outage["recovered"] else " and on")
+        left, right = window.locate(outage["begin_us"]), window.locate(outage["end_us"])
+        text = format_duration(outage["us"]) + ("" if outage["recovered"] else " and on")
         width = (_LABEL_PX + _CHARACTER_PX * len(text)) / NARROW_PX
         if right - left > width:
             label, begin = Label((left + right) / 2, text, "in"), (left + right - width) / 2
@@ -83,10 +85,10 @@ def list_outage_labels(probe: ProbeResult, window: Window) -> list[Label]:
 
 def list_ticks(window: Window) -> list[Label]:
     """Return the marks of the time axis. Every second one is hidden on a phone."""
-    fault = window.at(0)
-    labels = [Label(fault, "fault", "zero")] if window.holds(0) else []
-    for index, (at_us, text) in enumerate(ticks(window)):
-        at = window.at(at_us)
+    fault = window.locate(0)
+    labels = [Label(fault, "fault", "zero")] if window.contains(0) else []
+    for index, (at_us, text) in enumerate(compute_ticks(window)):
+        at = window.locate(at_us)
         is_odd = index % 2 or abs(at - fault) < 0.2
         is_at_edge = not 0.05 < at < 0.95 or abs(at - fault) < 0.11
         labels += [Label(at, text, " ".join(["odd"] * bool(is_odd) + ["edge"] * is_at_edge))] if at_us else []
@@ -105,8 +107,8 @@ def list_markers(run: Run, window: Window, track_px: int) -> list[Label]:
         return (right[0] - left[0]) * track_px < _MARKER_PX + 2 + _CHARACTER_PX * characters / 2
 
     for number, event in enumerate(run["events"], 1):
-        if window.holds(event["at_us"]):
-            groups.append((window.at(event["at_us"]), number, number))
+        if window.contains(event["at_us"]):
+            groups.append((window.locate(event["at_us"]), number, number))
             # A marker grows when it takes another one in, and may then touch the one before.
             while len(groups) > 1 and is_touching(groups[-2], groups[-1]):
                 groups[-2:] = [(groups[-2][0], groups[-2][1], number)]

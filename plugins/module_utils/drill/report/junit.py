@@ -6,54 +6,54 @@ from __future__ import annotations
 
 from xml.sax.saxutils import escape, quoteattr
 
-from ..verdict.judge import Verdict
-from ..verdict.measures import HEALTH
+from ..analysis.measures import HEALTH
+from ..analysis.verdict import Verdict
+from .formatting import format_measure, format_time
 from .types import Report, Run
-from .words import moment, shown
-
-__all__ = ["render_junit"]
 
 
-def _clean(text: str) -> str:
-    """Without the control characters that XML 1.0 cannot carry, not even escaped."""
+def _strip_control_characters(text: str) -> str:
+    """Remove the control characters that XML 1.0 does not allow, even when escaped."""
     return "".join(char for char in text if char in "\t\n" or char >= " ")
 
 
-def _attr(text: str) -> str:
-    return quoteattr(_clean(text))
+def _quote(text: str) -> str:
+    return quoteattr(_strip_control_characters(text))
 
 
-def _case(run: Run, row: Verdict) -> str:
+def _render_case(run: Run, row: Verdict) -> str:
     name = row["measure"].rsplit("_us", 1)[0].replace("_", " ")
-    head = f"    <testcase classname={_attr(run['title'])} name={_attr(row['probe'] + ' ' + name)}"
-    figures = f"{shown(row['measure'], row['value'])}, budget {shown(row['measure'], row['budget'])}"
-    text = escape(_clean(f"{row['reason']}\n{figures}"))
+    head = f"    <testcase classname={_quote(run['title'])} name={_quote(row['probe'] + ' ' + name)}"
+    figures = f"{format_measure(row['measure'], row['value'])}, budget {format_measure(row['measure'], row['budget'])}"
+    text = escape(_strip_control_characters(f"{row['reason']}\n{figures}"))
     if row["result"] == "fail":
         kind = "budget" if row["measure"] != HEALTH.name else "health"
-        return f'{head}>\n      <failure message={_attr(row["reason"])} type="{kind}">{text}</failure>\n    </testcase>'
+        return (
+            f'{head}>\n      <failure message={_quote(row["reason"])} type="{kind}">{text}</failure>\n    </testcase>'
+        )
     if row["result"] == "inconclusive":
         # Not a failure of the cluster, but no proof either: a CI job must not go green on it.
-        return f'{head}>\n      <error message={_attr(row["reason"])} type="blind">{text}</error>\n    </testcase>'
+        return f'{head}>\n      <error message={_quote(row["reason"])} type="blind">{text}</error>\n    </testcase>'
     if row["result"] == "measured":
-        return f"{head}>\n      <skipped message={_attr(row['reason'])}/>\n    </testcase>"
+        return f"{head}>\n      <skipped message={_quote(row['reason'])}/>\n    </testcase>"
     return f"{head}>\n      <system-out>{text}</system-out>\n    </testcase>"
 
 
-def _suite(run: Run) -> str:
+def _render_suite(run: Run) -> str:
     results = [row["result"] for row in run["verdicts"]]
-    stamp = moment(run["fault"]["at_ns"])[:19].replace(" ", "T")
+    stamp = format_time(run["fault"]["at_ns"])[:19].replace(" ", "T")
     seconds = (run["span"]["end_us"] - run["span"]["begin_us"]) / 1e6
     head = (
-        f'  <testsuite name={_attr(run["title"])} id={_attr(run["id"])} tests="{len(results)}" '
+        f'  <testsuite name={_quote(run["title"])} id={_quote(run["id"])} tests="{len(results)}" '
         f'failures="{results.count("fail")}" errors="{results.count("inconclusive")}" '
         f'skipped="{results.count("measured")}" time="{seconds:.3f}" timestamp="{stamp}" '
-        f"hostname={_attr(run['client']['host'])}>"
+        f"hostname={_quote(run['client']['host'])}>"
     )
-    return "\n".join([head, *(_case(run, row) for row in run["verdicts"]), "  </testsuite>"])
+    return "\n".join([head, *(_render_case(run, row) for row in run["verdicts"]), "  </testsuite>"])
 
 
 def render_junit(report: Report) -> str:
-    """The whole report; ends with a newline."""
-    suites = "\n".join(_suite(run) for run in report["runs"])
-    name = _attr(report["title"])
+    """Return the report as JUnit XML, with a final newline."""
+    suites = "\n".join(_render_suite(run) for run in report["runs"])
+    name = _quote(report["title"])
     return f'<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name={name}>\n{suites}\n</testsuites>\n'

@@ -31,20 +31,20 @@ def check_report(document: Any) -> Report:
     return report
 
 
-def _find_errors(value: Any, shape: Any, where: str) -> Iterator[str]:
-    origin, arguments = get_origin(shape), get_args(shape)
-    has_keys = hasattr(shape, "__required_keys__")
+def _find_errors(value: Any, expected: Any, where: str) -> Iterator[str]:
+    origin, arguments = get_origin(expected), get_args(expected)
+    has_keys = hasattr(expected, "__required_keys__")
     if origin is Literal:
         yield from [] if value in arguments else [f"{where} is {value!r}, not {arguments[0]!r}"]
     elif origin is Union:
         yield from [] if value is None else _find_errors(value, arguments[0], where)
-    elif type(value) not in _list_classes(dict if has_keys else origin or shape):
-        yield f"{where} is {type(value).__name__}, not {(origin or shape).__name__}"
+    elif type(value) not in _list_classes(dict if has_keys else origin or expected):
+        yield f"{where} is {type(value).__name__}, not {(origin or expected).__name__}"
     elif has_keys:
-        for key, nested in _get_keys(shape).items():
+        for key, nested in _get_keys(expected).items():
             if key in value:
                 yield from _find_errors(value[key], nested, f"{where}.{key}")
-            elif key in shape.__required_keys__:
+            elif key in expected.__required_keys__:
                 yield f"{where}.{key} is missing"
     elif origin is dict:
         yield from (error for key in value for error in _find_errors(value[key], arguments[1], f"{where}.{key}"))
@@ -53,6 +53,6 @@ def _find_errors(value: Any, shape: Any, where: str) -> Iterator[str]:
             yield from _find_errors(entry, nested, f"{where}[{index}]")
 
 
-def _list_classes(shape: type) -> tuple[type, ...]:
-    """JSON has no tuples, and writes 1.0 as it likes."""
-    return (tuple, list) if shape is tuple else (float, int) if shape is float else (shape,)
+def _list_classes(expected: type) -> tuple[type, ...]:
+    """Return the classes that a type may have after JSON: a tuple becomes a list, and a float may be an integer."""
+    return (tuple, list) if expected is tuple else (float, int) if expected is float else (expected,)

@@ -6,25 +6,25 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from .formatting import explain_outage, find_longest_outage_us, format_headline, format_measure, format_verdict
 from .types import Report, Run
-from .words import explain_outage, find_longest_outage_us, headline, shown, verdict_word
-
-__all__ = ["render_result", "render_text", "table"]
 
 
-def table(head: Sequence[str], rows: Sequence[Sequence[str]], right: Sequence[int] = ()) -> str:
-    """Aligned columns under a rule; the columns in ``right`` are right-aligned."""
+def format_table(head: Sequence[str], rows: Sequence[Sequence[str]], right: Sequence[int] = ()) -> str:
+    """Return a text table with a header. The columns with the indexes in ``right`` are right-aligned."""
     widths = [max(len(row[i]) for row in [head, *rows]) for i in range(len(head))]
 
-    def line(cells: Sequence[str]) -> str:
+    def format_row(cells: Sequence[str]) -> str:
         padded = [cell.rjust(widths[i]) if i in right else cell.ljust(widths[i]) for i, cell in enumerate(cells)]
         return "  ".join(padded).rstrip()
 
-    return "\n".join([line(head), line(["-" * width for width in widths]), *(line(row) for row in rows)])
+    return "\n".join(
+        [format_row(head), format_row(["-" * width for width in widths]), *(format_row(row) for row in rows)]
+    )
 
 
 def render_text(report: Report) -> str:
-    """The whole report; ends with a newline."""
+    """Return the report as text for a terminal, with a final newline."""
     rows = []
     for run in report["runs"]:
         fault = run["title"]
@@ -36,26 +36,26 @@ def render_text(report: Report) -> str:
                 [
                     fault,
                     row["probe"] + measure,
-                    shown(row["measure"], row["value"]),
-                    shown(row["measure"], row["budget"]),
-                    verdict_word(row["result"]),
+                    format_measure(row["measure"], row["value"]),
+                    format_measure(row["measure"], row["budget"]),
+                    format_verdict(row["result"]),
                 ]
             )
             fault = ""
     parts = [report["title"], ""]
-    parts.append(table(["FAULT", "PROBE", "OUTAGE", "BUDGET", "VERDICT"], rows, right=(2, 3)))
+    parts.append(format_table(["FAULT", "PROBE", "OUTAGE", "BUDGET", "VERDICT"], rows, right=(2, 3)))
     reasons = []
     for run in report["runs"]:
         lines = [explain_outage(run)] if run.get("cause") and find_longest_outage_us(run) else []
         reasons += [f"  {run['title']}: {line}" for line in [*lines, *_list_breaches(run)]]
     if reasons:
         parts += ["", "Why:", *reasons]
-    return "\n".join([*parts, "", headline(report), ""])
+    return "\n".join([*parts, "", format_headline(report), ""])
 
 
 def render_result(run: Run) -> str:
     """Return one drill in one line: the verdict, the outage, its cause, and what is over the budget."""
-    return f"{verdict_word(run['verdict'])}  {run['title']}: {'; '.join([explain_outage(run), *_list_breaches(run)])}"
+    return f"{format_verdict(run['verdict'])}  {run['title']}: {'; '.join([explain_outage(run), *_list_breaches(run)])}"
 
 
 def _list_breaches(run: Run) -> list[str]:

@@ -9,11 +9,11 @@ from __future__ import annotations
 
 from typing import Literal, Optional, TypedDict
 
-from ..verdict.judge import Verdict
+from ..analysis.verdict import Verdict
 
 
 class OutageResult(TypedDict):
-    """See ``timeline.outages.Outage``."""
+    """See ``analysis.outages.Outage``."""
 
     begin_us: int
     end_us: int
@@ -27,8 +27,8 @@ class OutageResult(TypedDict):
     answered_before: bool
 
 
-class HoldingResult(TypedDict):
-    """See ``timeline.holders.Holding``."""
+class HolderPeriodResult(TypedDict):
+    """See ``analysis.timeline.HolderPeriod``."""
 
     who: str
     begin_us: int
@@ -63,16 +63,16 @@ class ProbeResult(TypedDict):
     latency_us: dict[str, int]
     lateness_us: dict[str, int]
     outages: list[OutageResult]
-    #: begin and end of each time in which the client did not look
+    #: begin and end of each time in which the client did not measure
     blind: list[tuple[int, int]]
-    holdings: list[HoldingResult]
+    holdings: list[HolderPeriodResult]
     #: begin, end, and ok, lost or blind
     segments: list[tuple[int, int, str]]
     latency_bins: LatencyBins
 
 
 class EventResult(TypedDict):
-    """See ``events.event.Event``."""
+    """See ``analysis.events.Event``."""
 
     at_us: int
     node: str

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A victim to freeze, and a place of its own for the notes."""
+"""A process to freeze, and a state directory for each test."""
 
 from __future__ import annotations
 
@@ -15,15 +15,15 @@ from typing import Any
 import pytest
 
 from drill.fault import procfs
-from drill.fault.place import Place
+from drill.fault.state_directory import StateDirectory
 
-#: The last word of the victim's command line; no other process's, whoever runs these tests beside us.
+#: The last word of the victim's command line. It is unique, so that tests can run in parallel.
 MARK = f"victim-of-{os.getpid()}"
 
 
 @pytest.fixture
-def place(tmp_path: Path) -> Place:
-    return Place(str(tmp_path / "notes"), "process")
+def state_dir(tmp_path: Path) -> StateDirectory:
+    return StateDirectory(str(tmp_path / "notes"), "process")
 
 
 @pytest.fixture
@@ -31,21 +31,21 @@ def victim() -> Iterator[dict[str, Any]]:
     """A process that does nothing, and can be found by its command line."""
     with subprocess.Popen([sys.executable, "-c", "import time; time.sleep(600)", MARK]) as process:
         # Before exec(2) it has its parent's command line.
-        eventually(lambda: MARK in procfs.command_of(process.pid), "the victim runs")
-        found = procfs.identity(process.pid)
-        assert found
-        yield found
+        wait_until(lambda: MARK in procfs.read_command_line(process.pid), "the victim runs")
+        identity = procfs.read_process(process.pid)
+        assert identity
+        yield identity
         process.kill()
 
 
-def eventually(condition: Callable[[], object], what: str) -> None:
-    """Wait for what must come; the bound only ends a test that has failed already."""
+def wait_until(condition: Callable[[], object], description: str) -> None:
+    """Wait until a condition is true. The timeout only ends a test that has failed."""
     deadline = time.monotonic() + 60
     while not condition():
-        assert time.monotonic() < deadline, what
+        assert time.monotonic() < deadline, description
         time.sleep(0.01)
 
 
 @pytest.fixture
 def wait() -> Callable[[Callable[[], object], str], None]:
-    return eventually
+    return wait_until

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Refuse, arm, break, heal: on real processes, with the notes in a directory of the test's own."""
+"""Starts and heals faults on real processes, with a temporary state directory."""
 
 from __future__ import annotations
 
@@ -13,15 +13,23 @@ from typing import Any
 
 import pytest
 
-from drill.fault import answer, engine, procfs, record, switch
-from drill.fault.model import FaultError, Plan, Refusal, hook, remove, run, write
-from drill.fault.place import Place
+from drill.fault import actions, engine, heal_timer, procfs, record
+from drill.fault.model import (
+    FaultError,
+    Plan,
+    ValidationError,
+    build_hook_step,
+    build_remove_step,
+    build_run_step,
+    build_write_step,
+)
+from drill.fault.state_directory import StateDirectory
 
 Wait = Callable[[Callable[[], object], str], None]
 
 
-def request(**changes: Any) -> dict[str, Any]:
-    asked: dict[str, Any] = {
+def build_arguments(**changes: Any) -> dict[str, Any]:
+    arguments: dict[str, Any] = {
         "id": "a",
         "kind": "freeze",
         "target": "n1",
@@ -30,258 +38,279 @@ def request(**changes: Any) -> dict[str, Any]:
         "members": ["n1", "n2"],
         "pattern": f"victim-of-{os.getpid()}$",
     }
-    return {**asked, **changes}
+    return {**arguments, **changes}
 
 
-def stopped(victim: dict[str, Any]) -> bool:
-    return procfs.state_of(victim["pid"], victim["started"]) == "T"
+def is_stopped(victim: dict[str, Any]) -> bool:
+    return procfs.read_state(victim["pid"], victim["started"]) == "T"
 
 
-def files_of(place: Place) -> set[str]:
-    return set(os.listdir(place.directory)) if os.path.isdir(place.directory) else set()
+def list_files(state_dir: StateDirectory) -> set[str]:
+    return set(os.listdir(state_dir.path)) if os.path.isdir(state_dir.path) else set()
 
 
-def test_a_fault_starts_is_told_of_and_heals(place: Place, victim: dict[str, Any], wait: Wait) -> None:
-    done = answer.started(request(), place, False)
-    assert done["switch"] == "process"
-    assert done["t0"]["wall_ns"] <= done["done"]["wall_ns"]
-    assert done["uncertainty_ns"] == done["done"]["monotonic_ns"] - done["t0"]["monotonic_ns"]
-    assert done["at"].endswith("Z")
-    wait(lambda: stopped(victim), "frozen")
-    (fault,) = answer.reported({"id": None}, place, False)["faults"]
+def test_a_fault_starts_is_listed_and_heals(state_dir: StateDirectory, victim: dict[str, Any], wait: Wait) -> None:
+    reply = actions.start_fault(build_arguments(), state_dir, False)
+    assert reply["switch"] == "process"
+    assert reply["t0"]["wall_ns"] <= reply["done"]["wall_ns"]
+    assert reply["uncertainty_ns"] == reply["done"]["monotonic_ns"] - reply["t0"]["monotonic_ns"]
+    assert reply["at"].endswith("Z")
+    wait(lambda: is_stopped(victim), "frozen")
+    (fault,) = actions.report_faults({"id": None}, state_dir, False)["faults"]
     assert (fault["state"], fault["in_force"], fault["armed"]) == ("started", True, True)
     assert 0 < fault["seconds_left"] <= 300
-    armed = record.load(place, "a")
+    armed = record.load(state_dir, "a")
     assert armed
 
-    result = answer.healed({"id": "a"}, place, False)
+    result = actions.heal_faults({"id": "a"}, state_dir, False)
     assert result["changed"]
     assert result["healed"] == ["a"]
-    wait(lambda: not stopped(victim), "thawed")
+    wait(lambda: not is_stopped(victim), "thawed")
     (fault,) = result["faults"]
     assert (fault["state"], fault["in_force"], fault["armed"]) == ("healed", False, False)
     assert fault["healing"]["by"] == "operator"
-    wait(lambda: not switch.is_armed(armed["switch"]), "the switch is taken back")
-    # Only what tells of it is left.
-    assert files_of(place) == {"a.json", "a.lock"}
+    wait(lambda: not heal_timer.is_armed(armed["switch"]), "the switch is taken back")
+    # Only its record is left.
+    assert list_files(state_dir) == {"a.json", "a.lock"}
 
-    again = answer.healed({"id": "a"}, place, False)
+    again = actions.heal_faults({"id": "a"}, state_dir, False)
     assert not again["changed"]
     assert again["healed"] == []
 
 
-def test_who_heals_second_heals_nothing(place: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_second_healing_changes_nothing(
+    state_dir: StateDirectory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     path = tmp_path / "count"
-    counting = run(["sh", "-c", f"echo healed >> {path}"])
-    planning(monkeypatch, Plan("x", (run(["true"]),), (counting,)))
-    answer.started(request(), place, False)
-    assert engine.heal(place, "a", by="operator")[0]
-    changed, noted = engine.heal(place, "a", by="switch")
+    counting = build_run_step(["sh", "-c", f"echo healed >> {path}"])
+    use_plan(monkeypatch, Plan("x", (build_run_step(["true"]),), (counting,)))
+    actions.start_fault(build_arguments(), state_dir, False)
+    assert engine.heal_fault(state_dir, "a", by="operator")[0]
+    changed, entry = engine.heal_fault(state_dir, "a", by="switch")
     assert not changed
-    assert noted
-    assert noted["healing"]["by"] == "operator"
+    assert entry
+    assert entry["healing"]["by"] == "operator"
     assert path.read_text() == "healed\n"
 
 
-def test_the_switch_heals_alone(place: Place, victim: dict[str, Any], wait: Wait) -> None:
-    answer.started(request(max_seconds=0.2), place, False)
-    wait(lambda: answer.reported({"id": "a"}, place, False)["faults"][0]["state"] == "healed", "healed by the switch")
-    wait(lambda: not stopped(victim), "thawed")
-    (fault,) = answer.reported({"id": "a"}, place, False)["faults"]
+def test_the_timer_heals_without_the_controller(state_dir: StateDirectory, victim: dict[str, Any], wait: Wait) -> None:
+    actions.start_fault(build_arguments(max_seconds=0.2), state_dir, False)
+    wait(
+        lambda: actions.report_faults({"id": "a"}, state_dir, False)["faults"][0]["state"] == "healed",
+        "healed by the switch",
+    )
+    wait(lambda: not is_stopped(victim), "thawed")
+    (fault,) = actions.report_faults({"id": "a"}, state_dir, False)["faults"]
     assert fault["healing"]["by"] == "switch"
 
 
-def test_check_mode_says_the_same_and_does_nothing(place: Place, victim: dict[str, Any]) -> None:
-    said = answer.started(request(), place, True)
-    assert said["changed"]
-    assert said["heals"]
-    assert "SIGSTOP" in said["words"]
-    assert f"n1: {said['words']}" in said["diff"]["after"]
-    assert not stopped(victim)
-    assert not os.path.exists(place.directory)
-    with pytest.raises(Refusal, match="Set confirm"):
-        answer.started(request(confirm=False), place, True)
+def test_check_mode_says_the_same_and_does_nothing(state_dir: StateDirectory, victim: dict[str, Any]) -> None:
+    reply = actions.start_fault(build_arguments(), state_dir, True)
+    assert reply["changed"]
+    assert reply["heals"]
+    assert "SIGSTOP" in reply["words"]
+    assert f"n1: {reply['words']}" in reply["diff"]["after"]
+    assert not is_stopped(victim)
+    assert not os.path.exists(state_dir.path)
+    with pytest.raises(ValidationError, match="Set confirm"):
+        actions.start_fault(build_arguments(confirm=False), state_dir, True)
 
 
-def test_the_same_id_is_refused_while_in_force_and_free_afterwards(place: Place, victim: dict[str, Any]) -> None:
-    answer.started(request(), place, False)
-    with pytest.raises(Refusal, match="Fault a is in force already"):
-        answer.started(request(), place, False)
-    answer.healed({"id": None}, place, False)
-    answer.started(request(), place, False)
-    assert answer.healed({"id": None}, place, False)["healed"] == ["a"]
+def test_the_same_id_is_refused_while_in_force_and_free_afterwards(
+    state_dir: StateDirectory, victim: dict[str, Any]
+) -> None:
+    actions.start_fault(build_arguments(), state_dir, False)
+    with pytest.raises(ValidationError, match="Fault a is in force already"):
+        actions.start_fault(build_arguments(), state_dir, False)
+    actions.heal_faults({"id": None}, state_dir, False)
+    actions.start_fault(build_arguments(), state_dir, False)
+    assert actions.heal_faults({"id": None}, state_dir, False)["healed"] == ["a"]
 
 
-def planning(monkeypatch: pytest.MonkeyPatch, plan: Plan) -> None:
+def use_plan(monkeypatch: pytest.MonkeyPatch, plan: Plan) -> None:
     """Let every fault have this plan."""
     kind = engine.KINDS["freeze"]
-    made = type(kind)("freeze", kind.options, lambda _arguments, _facts: plan)
-    monkeypatch.setattr(engine, "KINDS", {"freeze": made})
+    fake_kind = type(kind)("freeze", kind.options, lambda _arguments, _facts: plan)
+    monkeypatch.setattr(engine, "KINDS", {"freeze": fake_kind})
 
 
-def test_half_a_fault_is_healed(place: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_half_a_fault_is_healed(state_dir: StateDirectory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = str(tmp_path / "half")
-    planning(monkeypatch, Plan("x", (write(path, "x"), run(["false"])), (remove(path),)))
+    use_plan(
+        monkeypatch, Plan("x", (build_write_step(path, "x"), build_run_step(["false"])), (build_remove_step(path),))
+    )
     with pytest.raises(FaultError, match=r"run false: exit code 1; healed$"):
-        answer.started(request(), place, False)
+        actions.start_fault(build_arguments(), state_dir, False)
     assert not os.path.exists(path)
-    assert not engine.report(place)[0]["armed"]
+    assert not engine.list_faults(state_dir)[0]["armed"]
 
 
-def test_without_a_switch_nothing_is_broken(place: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_without_a_timer_nothing_is_broken(
+    state_dir: StateDirectory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     path = str(tmp_path / "broken")
-    planning(monkeypatch, Plan("x", (write(path, "x"),), (remove(path),)))
+    use_plan(monkeypatch, Plan("x", (build_write_step(path, "x"),), (build_remove_step(path),)))
 
     def refuse(*_arguments: Any) -> dict[str, Any]:
-        raise FaultError("the dead man's switch does not start, so nothing was broken")
+        raise FaultError("the auto-heal timer does not start, so nothing was broken")
 
-    monkeypatch.setattr(switch, "arm", refuse)
+    monkeypatch.setattr(heal_timer, "arm", refuse)
     with pytest.raises(FaultError, match="nothing was broken"):
-        answer.started(request(), place, False)
+        actions.start_fault(build_arguments(), state_dir, False)
     assert not os.path.exists(path)
-    assert engine.report(place)[0]["state"] == "healed"
+    assert engine.list_faults(state_dir)[0]["state"] == "healed"
 
 
-def test_the_switch_is_armed_before_the_first_step(
-    place: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+def test_the_timer_is_armed_before_the_first_step(
+    state_dir: StateDirectory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    planning(monkeypatch, Plan("x", (run(["true"]),), (remove(str(tmp_path / "none")),)))
+    use_plan(monkeypatch, Plan("x", (build_run_step(["true"]),), (build_remove_step(str(tmp_path / "none")),)))
     seen = []
 
-    def look(step: dict[str, Any]) -> None:
-        noted = record.load(place, "a")
-        assert noted
-        seen.append((noted["state"], switch.is_armed(noted["switch"]), step["argv"]))
+    def observe_step(step: dict[str, Any]) -> None:
+        entry = record.load(state_dir, "a")
+        assert entry
+        seen.append((entry["state"], heal_timer.is_armed(entry["switch"]), step["argv"]))
 
-    monkeypatch.setattr(engine, "carry_out", look)
-    answer.started(request(), place, False)
+    monkeypatch.setattr(engine, "execute_step", observe_step)
+    actions.start_fault(build_arguments(), state_dir, False)
     assert seen == [("armed", True, ["true"])]
     monkeypatch.undo()
-    answer.healed({"id": None}, place, False)
+    actions.heal_faults({"id": None}, state_dir, False)
 
 
-def test_nothing_to_heal_needs_no_switch(place: Place, victim: dict[str, Any], wait: Wait) -> None:
-    done = answer.started(request(kind="process_kill"), place, False)
-    assert (done["heals"], done["switch"]) == (False, "")
-    wait(lambda: procfs.state_of(victim["pid"], victim["started"]) == "-", "killed")
-    (fault,) = engine.report(place)
+def test_a_fault_without_heal_steps_has_no_timer(state_dir: StateDirectory, victim: dict[str, Any], wait: Wait) -> None:
+    reply = actions.start_fault(build_arguments(kind="process_kill"), state_dir, False)
+    assert (reply["heals"], reply["switch"]) == (False, "")
+    wait(lambda: procfs.read_state(victim["pid"], victim["started"]) == "-", "killed")
+    (fault,) = engine.list_faults(state_dir)
     assert (fault["state"], fault["in_force"], fault["armed"]) == ("over", False, False)
-    assert files_of(place) == {"a.json", "a.lock"}
+    assert list_files(state_dir) == {"a.json", "a.lock"}
 
 
 def test_what_cannot_be_healed_stays_known_and_the_rest_is_healed(
-    place: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    state_dir: StateDirectory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     path = tmp_path / "rest"
     path.write_text("")
-    planning(monkeypatch, Plan("x", (run(["true"]),), (run(["false"]), remove(str(path)))))
-    answer.started(request(), place, False)
-    with pytest.raises(answer.NotHealed, match="fault a is not healed: run false") as caught:
-        answer.healed({"id": None}, place, False)
+    use_plan(
+        monkeypatch, Plan("x", (build_run_step(["true"]),), (build_run_step(["false"]), build_remove_step(str(path))))
+    )
+    actions.start_fault(build_arguments(), state_dir, False)
+    with pytest.raises(actions.HealError, match="fault a is not healed: run false") as caught:
+        actions.heal_faults({"id": None}, state_dir, False)
     assert not path.exists()
     assert caught.value.faults[0]["state"] == "started"
     assert caught.value.faults[0]["armed"]
-    noted = record.load(place, "a")
-    assert noted
-    noted["heal"] = []
-    record.save(place, noted)
-    answer.healed({"id": None}, place, False)
+    entry = record.load(state_dir, "a")
+    assert entry
+    entry["heal"] = []
+    record.save(state_dir, entry)
+    actions.heal_faults({"id": None}, state_dir, False)
 
 
 @pytest.mark.parametrize(
-    ("said", "told_ns"),
+    ("output", "expected_ns"),
     [
         ('{"t0": {"wall_ns": 1700000000123456789}}', 1700000000123456789),
         ('{"t0": 1700000000123456789}', 1700000000123456789),
         ('{"t0": 1700000000.25}', 1700000000250000000),
     ],
 )
-def test_a_hook_tells_the_instant(place: Place, monkeypatch: pytest.MonkeyPatch, said: str, told_ns: int) -> None:
-    planning(monkeypatch, Plan("x", (hook(["echo", said], {}, 10),), instant=False))
-    done = answer.started(request(), place, False)
-    assert (done["t0"]["wall_ns"], done["uncertainty_ns"]) == (told_ns, 0)
-
-
-@pytest.mark.parametrize("said", ["off", "{broken", "{}", '{"t0": true}', '{"t0": "now"}', "[1]"])
-def test_a_hook_that_does_not_tell_leaves_its_whole_run(
-    place: Place, monkeypatch: pytest.MonkeyPatch, said: str
+def test_a_hook_may_print_the_time_of_the_fault(
+    state_dir: StateDirectory, monkeypatch: pytest.MonkeyPatch, output: str, expected_ns: int
 ) -> None:
-    planning(monkeypatch, Plan("x", (hook(["echo", said], {}, 10),), instant=False))
-    done = answer.started(request(), place, False)
-    assert done["uncertainty_ns"] > 0
+    use_plan(monkeypatch, Plan("x", (build_hook_step(["echo", output], {}, 10),), is_instant=False))
+    reply = actions.start_fault(build_arguments(), state_dir, False)
+    assert (reply["t0"]["wall_ns"], reply["uncertainty_ns"]) == (expected_ns, 0)
+
+
+@pytest.mark.parametrize("output", ["off", "{broken", "{}", '{"t0": true}', '{"t0": "now"}', "[1]"])
+def test_without_a_time_from_the_hook_its_run_time_is_the_uncertainty(
+    state_dir: StateDirectory, monkeypatch: pytest.MonkeyPatch, output: str
+) -> None:
+    use_plan(monkeypatch, Plan("x", (build_hook_step(["echo", output], {}, 10),), is_instant=False))
+    reply = actions.start_fault(build_arguments(), state_dir, False)
+    assert reply["uncertainty_ns"] > 0
     # The middle, with as much to either side.
-    assert abs(done["t0"]["monotonic_ns"] + done["uncertainty_ns"] - done["done"]["monotonic_ns"]) <= 1
+    assert abs(reply["t0"]["monotonic_ns"] + reply["uncertainty_ns"] - reply["done"]["monotonic_ns"]) <= 1
 
 
-def test_a_hooks_secrets_are_private_and_forgotten(place: Place, monkeypatch: pytest.MonkeyPatch) -> None:
-    step = hook(["true"], {"PASSWORD": "quirk"}, 10)
-    planning(monkeypatch, Plan("x", (step,), (step,), instant=False))
-    answer.started(request(hook_environment={"PASSWORD": "quirk"}), place, False)
-    path = os.path.join(place.directory, "a.json")
+def test_a_hooks_secrets_are_private_and_forgotten(state_dir: StateDirectory, monkeypatch: pytest.MonkeyPatch) -> None:
+    step = build_hook_step(["true"], {"PASSWORD": "quirk"}, 10)
+    use_plan(monkeypatch, Plan("x", (step,), (step,), is_instant=False))
+    actions.start_fault(build_arguments(hook_environment={"PASSWORD": "quirk"}), state_dir, False)
+    path = os.path.join(state_dir.path, "a.json")
     assert "quirk" in Path(path).read_text()
     assert stat.S_IMODE(os.stat(path).st_mode) == 0o600
-    assert stat.S_IMODE(os.stat(place.directory).st_mode) == 0o700
-    answer.healed({"id": None}, place, False)
+    assert stat.S_IMODE(os.stat(state_dir.path).st_mode) == 0o700
+    actions.heal_faults({"id": None}, state_dir, False)
     assert "quirk" not in Path(path).read_text()
 
 
-def test_a_return_takes_the_switch_of_what_it_undoes(place: Place, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_return_disarms_the_timer_of_the_fault_that_it_undoes(
+    state_dir: StateDirectory, monkeypatch: pytest.MonkeyPatch
+) -> None:
     power = {"off_command": ["true"], "on_command": ["true"]}
-    answer.started(request(kind="power_off", **power), place, False)
-    answer.started(request(kind="power_off", **power, id="b", target="n2", quorum=1), place, False)
-    answer.started(request(kind="power_on", id="c", on_command=["true"]), place, False)
-    states = {fault["id"]: (fault["state"], fault["armed"]) for fault in engine.report(place)}
+    actions.start_fault(build_arguments(kind="power_off", **power), state_dir, False)
+    actions.start_fault(build_arguments(kind="power_off", **power, id="b", target="n2", quorum=1), state_dir, False)
+    actions.start_fault(build_arguments(kind="power_on", id="c", on_command=["true"]), state_dir, False)
+    states = {fault["id"]: (fault["state"], fault["armed"]) for fault in engine.list_faults(state_dir)}
     assert states == {"a": ("healed", False), "b": ("started", True), "c": ("over", False)}
-    answer.healed({"id": None}, place, False)
+    actions.heal_faults({"id": None}, state_dir, False)
 
 
-def test_a_delayed_fault_starts_after_the_answer(place: Place, victim: dict[str, Any], wait: Wait) -> None:
-    done = answer.started(request(delay_ms=300), place, False)
-    assert done["delayed"]
-    wait(lambda: engine.report(place)[0]["state"] == "started", "started later")
-    (fault,) = engine.report(place)
+def test_a_delayed_fault_starts_after_the_answer(state_dir: StateDirectory, victim: dict[str, Any], wait: Wait) -> None:
+    reply = actions.start_fault(build_arguments(delay_ms=300), state_dir, False)
+    assert reply["delayed"]
+    wait(lambda: engine.list_faults(state_dir)[0]["state"] == "started", "started later")
+    (fault,) = engine.list_faults(state_dir)
     # Planned and measured on the same clock: it never starts early.
-    assert fault["t0"]["monotonic_ns"] >= done["t0"]["monotonic_ns"]
-    answer.healed({"id": None}, place, False)
+    assert fault["t0"]["monotonic_ns"] >= reply["t0"]["monotonic_ns"]
+    actions.heal_faults({"id": None}, state_dir, False)
 
 
 def test_a_directory_open_to_others_is_not_trusted(tmp_path: Path, victim: dict[str, Any]) -> None:
     tmp_path.chmod(0o777)
     with pytest.raises(FaultError, match="only its owner"):
-        answer.started(request(), Place(str(tmp_path), "process"), False)
-    assert not stopped(victim)
+        actions.start_fault(build_arguments(), StateDirectory(str(tmp_path), "process"), False)
+    assert not is_stopped(victim)
 
 
-def test_old_faults_are_forgotten(place: Place, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_old_faults_are_forgotten(state_dir: StateDirectory, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(record, "KEPT", 2)
-    planning(monkeypatch, Plan("x", (run(["true"]),)))
+    use_plan(monkeypatch, Plan("x", (build_run_step(["true"]),)))
     for number in range(5):
-        answer.started(request(id=f"f{number}"), place, False)
-    assert [fault["id"] for fault in engine.report(place)] == ["f2", "f3", "f4"]
+        actions.start_fault(build_arguments(id=f"f{number}"), state_dir, False)
+    assert [fault["id"] for fault in engine.list_faults(state_dir)] == ["f2", "f3", "f4"]
 
 
-def test_a_note_is_never_seen_half_written(place: Place) -> None:
-    place.make()
-    record.save(place, {"id": "a", "armed_ns": 1, "state": "over"})
-    assert json.loads(Path(place.directory, "a.json").read_text())["state"] == "over"
-    Path(place.directory, "b.json").write_text("{")
-    assert [found["id"] for found in record.load_all(place)] == ["a"]
+def test_a_record_is_written_atomically(state_dir: StateDirectory) -> None:
+    state_dir.create()
+    record.save(state_dir, {"id": "a", "armed_ns": 1, "state": "over"})
+    assert json.loads(Path(state_dir.path, "a.json").read_text())["state"] == "over"
+    Path(state_dir.path, "b.json").write_text("{")
+    assert [found["id"] for found in record.load_all(state_dir)] == ["a"]
 
 
-@pytest.mark.parametrize("healer", ["operator", "switch", "nobody"])
-def test_a_fault_of_a_drill_leaves_no_file(place: Place, victim: dict[str, Any], wait: Wait, healer: str) -> None:
-    kind, seconds = ("process_kill" if healer == "nobody" else "freeze"), (3.0 if healer == "switch" else 300.0)
-    answer.started(request(kind=kind, max_seconds=seconds, keep_record=False), place, False)
+@pytest.mark.parametrize("healer", ["operator", "switch", "none"])
+def test_a_fault_of_a_drill_leaves_no_file(
+    state_dir: StateDirectory, victim: dict[str, Any], wait: Wait, healer: str
+) -> None:
+    kind, seconds = ("process_kill" if healer == "none" else "freeze"), (3.0 if healer == "switch" else 300.0)
+    actions.start_fault(build_arguments(kind=kind, max_seconds=seconds, keep_record=False), state_dir, False)
     if healer == "operator":
-        assert "t0" in answer.healed({"id": "a"}, place, False)
-    wait(lambda: not os.path.exists(place.directory) and not stopped(victim), "healed, and all files removed")
+        assert "t0" in actions.heal_faults({"id": "a"}, state_dir, False)
+    wait(lambda: not os.path.exists(state_dir.path) and not is_stopped(victim), "healed, and all files removed")
 
 
 @pytest.mark.parametrize(("fault_id", "expected"), [("a", False), (None, True)])
 def test_the_recovery_runs_unless_the_caller_heals_its_own_fault(
-    fault_id: str | None, expected: bool, place: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    fault_id: str | None, expected: bool, state_dir: StateDirectory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    planning(monkeypatch, Plan("x", (run(["true"]),)))
-    assert answer.started(request(recovery_command=f"touch {tmp_path}/done; false"), place, False)["heals"]
-    assert answer.healed({"id": fault_id}, place, False)["healed"] == ["a"]
+    use_plan(monkeypatch, Plan("x", (build_run_step(["true"]),)))
+    assert actions.start_fault(build_arguments(recovery_command=f"touch {tmp_path}/done; false"), state_dir, False)[
+        "heals"
+    ]
+    assert actions.heal_faults({"id": fault_id}, state_dir, False)["healed"] == ["a"]
     assert (tmp_path / "done").exists() == expected

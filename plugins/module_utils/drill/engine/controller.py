@@ -1,0 +1,204 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The phases on the controller: PLAN prints what will be broken, JUDGE gives a verdict and chooses the next step."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ..analysis.clock import Clock
+from ..analysis.measures import EVERY_PROBE
+from ..probe.spec import KINDS as PROBE_KINDS
+from ..probe.spec import format_target
+from ..profile import NO_OUTAGE
+from ..report.formatting import format_seconds
+from ..report.text import format_table
+from .client import describe_client, list_probes
+from .names import find_missing_names
+from .series import format_title, suggest_word
+from .state import Machine, Measurement, Phase
+from .steps import PlannedStep, find_data_risk, plan_steps
+from .types import Assess, DrillError, Reply, Request
+
+_GOOD = ("pass", "measured")
+_UNKNOWN_CLOCK = Clock(offset_ns=0, uncertainty_ns=10**9)
+
+
+def finish_plan(machine: Machine, _assess: Assess) -> Phase:
+    """Print the plan. Raises DrillError if one of its steps must not run."""
+    settings, cluster, probes = machine.settings, machine.cluster, list_probes(machine)
+    steps: list[PlannedStep] = []
+    for drill in machine.queue:
+        steps += plan_steps(settings, cluster, drill["steps"], probes, steps[-1].target if steps else "")
+    profile, progress = cluster.profile, machine.progress
+    lines = [f"{settings.system or 'Cluster'}: {', '.join(settings.nodes)}. {profile.summary if profile else ''}"]
+    targets = ", ".join(f"{probe['name']} ({format_target(probe)})" for probe in probes)
+    lines.append(f"The client is {describe_client(machine)}. It asks: {targets}.")
+    if progress:
+        lines.append(
+            f"Game day with seed {progress['seed']}: {len(progress['done'])} of {len(progress['order'])} done."
+        )
+    rows = [[planned.title, planned.target, _describe_effect(planned)] for planned in steps]
+    lines += ["", format_table(["FAULT", "NODE (NOW)", "CLIENTS NOTICE"], rows)]
+    lines += ["", profile.warning] if profile and profile.warning else []
+    if not settings.probes and {probe["kind"] for probe in probes} == {"icmp"}:
+        lines += ["", "Only ping is measured. To measure a service, too, name its ports in ha_client_ports."]
+    machine.messages.append("\n".join(line.rstrip() for line in lines))
+    _check_steps(machine, steps)
+    return _begin_step(machine) if settings.may_break else Phase.END
+
+
+def request_verdict(machine: Machine, _host: str) -> Request:
+    """Judge the samples, and add them to the report."""
+    settings, measurement, profile = machine.settings, machine.current, machine.cluster.profile
+    if not measurement.samples or measurement.fault is None:
+        return Request()
+    about = {**settings.about, **machine.about, "client": describe_client(machine)}
+    if machine.progress:
+        about.update(seed=machine.progress["seed"], order=", ".join(machine.progress["order"]))
+    reader = settings.log_reader or (profile.log_reader if profile else "key-value")
+    return Request(
+        report={
+            "report_dir": machine.report_dir,
+            "title": settings.title or f"Failover drill: {settings.system or ', '.join(settings.nodes)}",
+            "about": about,
+            "run_id": _format_run_id(machine),
+            "run_title": measurement.planned.title,
+            "samples": measurement.samples,
+            "fault": measurement.fault,
+            "client_clock": machine.clocks[machine.client],
+            "logs": [
+                {
+                    "node": node,
+                    "text": text,
+                    "format": settings.log_format,
+                    "reader": reader,
+                    "clock": machine.clocks.get(node, _UNKNOWN_CLOCK),
+                }
+                for node, text in measurement.logs.items()
+            ],
+            "budgets": measurement.planned.budgets,
+            "cause": measurement.planned.cause,
+            "notes": measurement.notes,
+            "error": machine.error,
+            "expects_outage": measurement.planned.loses_vip_holder and not settings.probes,
+        }
+    )
+
+
+def handle_verdict(machine: Machine, _host: str, reply: Reply) -> None:
+    """Record the verdict of a step, and print it."""
+    if reply.error:
+        machine.fail(f"The report could not be written: {reply.error}")
+    if reply.report:
+        machine.verdicts[_format_run_id(machine)] = reply.report["verdict"]
+        machine.step_verdicts.append(reply.report["verdict"])
+        machine.messages += [reply.report["result"], *machine.current.notes]
+
+
+def finish_verdict(machine: Machine, _assess: Assess) -> Phase:
+    """Go on with the next step, repeat a drill that could not be judged, or end. Raises DrillError."""
+    verdicts, name = machine.step_verdicts, machine.queue[0]["name"]
+    if machine.error:
+        # The cluster may have become unhealthy while a fault was left in force for the next step.
+        machine.current.samples = ""
+        return Phase.HEAL if machine.faults else Phase.END
+    if len(verdicts) < len(machine.steps):
+        return _begin_step(machine)
+    machine.step_verdicts = []
+    if "inconclusive" in verdicts and "fail" not in verdicts and machine.attempt < machine.settings.tries:
+        machine.attempt += 1
+        machine.messages.append(
+            f"The drill could not be judged. Try {machine.attempt} of {machine.settings.tries} follows."
+        )
+        return _begin_step(machine)
+    if machine.progress and not set(verdicts) <= set(_GOOD):
+        raise DrillError(f"The drill '{name}' did not pass. The verdicts of its steps: {', '.join(verdicts)}.")
+    if machine.progress:
+        machine.progress["done"].append(name)
+    machine.attempt, machine.queue = 1, machine.queue[1:]
+    return _begin_step(machine) if machine.queue else Phase.END
+
+
+def find_failure(machine: Machine) -> str:
+    """Return why the series has failed, or ''. For a machine that has ended."""
+    if machine.error:
+        can_resume = machine.progress and machine.verdicts
+        advice = " The same command goes on from here. For a new day, add -e drill_resume_enabled=false."
+        return machine.error + (advice if can_resume else _describe_steps_left(machine))
+    verdicts = list(machine.verdicts.values())
+    counts = {"failed": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
+    failures = [f"{count} of {len(verdicts)} drills {outcome}" for outcome, count in counts.items() if count]
+    if failures and machine.settings.enforce:
+        return f"{', and '.join(failures)}. See {machine.report_dir}/report.html."
+    return ""
+
+
+def _describe_steps_left(machine: Machine) -> str:
+    titles = [f"'{format_title(step)}'" for drill in machine.queue for step in drill["steps"]]
+    titles = titles[len(machine.step_verdicts) :]
+    return f" Not measured: {', '.join(titles)}." if machine.verdicts and titles else ""
+
+
+def _describe_effect(planned: PlannedStep) -> str:
+    outages = [
+        budget["outage_ms"] for budget in planned.budgets.values() if isinstance(budget, dict) and "outage_ms" in budget
+    ]
+    if not outages and planned.restarts_unit:
+        return f"not known: the cluster does not watch {planned.restarts_unit}. The drill starts it again afterwards"
+    if not outages:
+        return "not known; there is no budget"
+    longest_ms = max(map(float, outages))
+    if not longest_ms or (planned.bound and not planned.cause):
+        return "nothing" if longest_ms <= NO_OUTAGE.outage_ms else f"nothing (budget {format_seconds(longest_ms)})"
+    return f"no answer for up to {format_seconds(longest_ms)}: {planned.cause if planned.bound else 'your budget'}"
+
+
+def _check_steps(machine: Machine, steps: Sequence[PlannedStep]) -> None:
+    settings = machine.settings
+    known = [*(probe["name"] for probe in list_probes(machine)), *machine.dropped_probes, *PROBE_KINDS, EVERY_PROBE]
+    missing = [
+        f"'{planned.title}': {planned.target} has no {name}."
+        for planned in steps
+        for name in find_missing_names(planned.options, machine.cluster.facts[planned.target])
+    ]
+    if missing:
+        raise DrillError(f"{' '.join(missing)} Check the spelling.")
+    for planned in steps:
+        for name in (name for name in {**settings.budgets, **planned.step.get("budgets", {})} if name not in known):
+            raise DrillError(f"A budget has no effect: there is no probe {suggest_word(name, known)}.")
+        # A step with its own max_seconds may be a short interruption on purpose.
+        if planned.missed_failover_ms and not planned.step.get("max_seconds"):
+            raise DrillError(
+                f"'{planned.title}' would heal before the cluster has failed over, which may take "
+                f"{format_seconds(planned.missed_failover_ms)}. Raise drill_max_downtime."
+            )
+        if planned.target == machine.client:
+            raise DrillError(f"'{planned.title}' would break the client {machine.client}. Set another drill_client.")
+        is_controller = machine.cluster.facts[planned.target].get("is_controller")
+        if is_controller and planned.fault in ("isolate", "reboot"):
+            raise DrillError(f"'{planned.title}' would break this controller. Run the drill from another host.")
+        if (risk := find_data_risk(planned, machine.cluster)) and not settings.allow_data_loss:
+            raise DrillError(
+                f"'{planned.title}' can destroy stored data: {risk}. To accept that, add -e drill_allow_data_loss=yes."
+            )
+
+
+def _begin_step(machine: Machine) -> Phase:
+    """Start the next step. All steps of a drill are planned before its first one, while there is no fault."""
+    if not machine.step_verdicts:
+        machine.probes, machine.cluster_before = list_probes(machine), machine.cluster
+        steps = machine.queue[0]["steps"]
+        machine.steps = plan_steps(machine.settings, machine.cluster, steps, machine.probes, machine.last_target)
+        _check_steps(machine, machine.steps)
+    planned = machine.steps[len(machine.step_verdicts)]
+    machine.measurement_count += 1
+    machine.measurement = Measurement(f"{machine.settings.id}-{machine.measurement_count}", planned)
+    machine.last_target = planned.target
+    return Phase.PROBE
+
+
+def _format_run_id(machine: Machine) -> str:
+    """Return the id of the present step in the report. A repetition has the same id, and replaces that run."""
+    series_id = machine.progress["id"] if machine.progress else machine.settings.id
+    return f"{series_id}-{machine.queue[0]['name']}-{len(machine.step_verdicts) + 1}"

@@ -1,0 +1,96 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Formats the values of a report, in the same way for text, Markdown and HTML."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Mapping
+from typing import Optional
+
+from ..analysis.measures import MEASURES, format_duration
+from .types import ProbeResult, Report, Run
+
+VERDICT_LABELS: Mapping[str, str] = {
+    "pass": "within budget",
+    "fail": "failed",
+    "inconclusive": "inconclusive",
+    "measured": "measured",
+}
+
+
+def format_verdict(result: str) -> str:
+    """Return the verdict as one upper-case word for tables."""
+    return result.upper()
+
+
+def format_time(at_ns: int) -> str:
+    """Return nanoseconds since 1970 as a date and time in UTC."""
+    return time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(at_ns // 10**9))
+
+
+def format_measure(measure: str, value: Optional[int]) -> str:
+    """Return a measure's value, or a dash where there is none."""
+    return "–" if value is None else MEASURES[measure].format_value(value)
+
+
+def format_probe_target(probe: ProbeResult) -> str:
+    """Return the target of a probe, with its port if it has one."""
+    host = f"[{probe['target']}]" if ":" in probe["target"] and probe["port"] else probe["target"]
+    return f"{host}:{probe['port']}" if probe["port"] else str(host)
+
+
+def describe_outages(probe: ProbeResult) -> str:
+    """Return the total outage of a probe, the number of its parts, and the lost attempts, as text."""
+    outages = probe["outages"]
+    if not probe["sent"]:
+        return "not one attempt was made"
+    if not outages:
+        return f"no attempt lost of {probe['sent']}"
+    parts = [format_duration(probe["measures"]["outage_us"])]
+    if len(outages) > 1:
+        parts.append(f"in {len(outages)} pieces, the longest {format_duration(probe['measures']['longest_outage_us'])}")
+    parts.append(f"{probe['measures']['errors']} of {probe['sent']} attempts lost")
+    return ", ".join(parts)
+
+
+def format_seconds(milliseconds: float) -> str:
+    """Return a duration for a sentence: 150 ms, 4.7 s, 5 s."""
+    return f"{milliseconds:.0f} ms" if round(milliseconds) < 1000 else f"{round(milliseconds / 1000, 1):g} s"
+
+
+def find_longest_outage_us(run: Run) -> int:
+    """Return the outage of the probe that has lost most."""
+    return max((probe["measures"]["outage_us"] for probe in run["probes"]), default=0)
+
+
+def explain_outage(run: Run) -> str:
+    """Return the outage with its cause, such as ``4.7 s: heartbeat_deadtime is 5 s``."""
+    outage_us = find_longest_outage_us(run)
+    if not outage_us:
+        return "no outage"
+    is_breached = any(row["measure"] == "outage_us" and row["result"] == "fail" for row in run["verdicts"])
+    if is_breached and run.get("cause"):
+        return f"{format_seconds(outage_us / 1000)}, more than expected ({run['cause']}). See the events in the report"
+    return ": ".join(filter(None, [format_seconds(outage_us / 1000), run.get("cause")]))
+
+
+def format_headline(report: Report) -> str:
+    """Return the whole report in one sentence."""
+    runs = report["runs"]
+    count = f"{len(runs)} drill{'s' if len(runs) != 1 else ''}"
+    failed = sum(run["verdict"] == "fail" for run in runs)
+    inconclusive = sum(run["verdict"] == "inconclusive" for run in runs)
+    if failed:
+        return f"{failed} of {count} failed"
+    if inconclusive:
+        return f"{inconclusive} of {count} could not be judged"
+    if report["verdict"] == "pass":
+        return f"{count}, {'all' if len(runs) != 1 else 'it stayed'} within budget"
+    return f"{count}, measured without budgets"
+
+
+def shorten_line(text: str, limit: int) -> str:
+    """Return the text as one line of at most ``limit`` characters. An ellipsis marks a cut."""
+    flat = " ".join(text.split())
+    return flat if len(flat) <= limit else flat[: limit - 1] + "…"
