@@ -108,3 +108,12 @@ def test_keepalived_may_miss_three_adverts_but_not_twice_as_many(advert_interval
     profile = keepalived.describe_drill(make_query(states))
     assert 3000 * advert_interval < profile.bounds["n1"][Effect.SILENCE].outage_ms < 4500 * advert_interval
     assert profile.standbys == ["n2", "n3"]
+
+
+def test_a_heartbeat_drill_stops_the_unit_that_the_inventory_names() -> None:
+    states = Pair().states
+    for state in states.values():
+        state["timers_ms"] = {"deadtime": 500, "keepalive": 100}
+    states["n1"]["offers"] = [make_offer(states["n1"]["status"]["groups"][0]["key"])]
+    query = DrillQuery(states, {"n1": []}, "", None, lambda _host, name: {"heartbeat_service_name": "vip"}.get(name))
+    assert set(heartbeat.describe_drill(query).units.values()) == {"vip.service"}

@@ -62,7 +62,10 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         summary=service.summary,
         holder=service.holder,
         standbys=[node for node in query.states if node != service.holder],
-        units=dict.fromkeys(query.states, "heartbeat.service"),
+        units={
+            node: f"{query.get_variable(node, 'heartbeat_service_name') or 'heartbeat'}.service"
+            for node in query.states
+        },
         log_reader="key-value",
         probes=service.probes,
         optional_probes=service.optional_probes,
