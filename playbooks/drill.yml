@@ -10,7 +10,7 @@
   hosts: "{{ 'all' if ansible_limit is defined else 'localhost' }}"
   gather_facts: false
   tasks:
-    - name: Hold the drills
+    - name: Run the drills
       ansible.builtin.import_role:
         name: steadfast.ha.drill
         # The role checks its variables itself, once it knows the nodes.

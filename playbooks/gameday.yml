@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Holds drills in a random order, and stops at the first one that fails. The same command goes on from there.
+# Runs drills in a random order, and stops at the first one that fails. The same command goes on from there.
 #
 #   ansible-playbook -i inventory.yml steadfast.ha.gameday -e drill_confirm=yes
 - name: Game day
@@ -10,7 +10,7 @@
   hosts: "{{ 'all' if ansible_limit is defined else 'localhost' }}"
   gather_facts: false
   tasks:
-    - name: Hold the drills
+    - name: Run the drills
       ansible.builtin.import_role:
         name: steadfast.ha.drill
         tasks_from: gameday

@@ -14,18 +14,18 @@
         msg: Name the new holder with -e node=NAME. NAME has to be a host of the inventory.
       when: node is not defined or query('ansible.builtin.inventory_hostnames', node) | length == 0
 
-    - name: Ask for the move at the node that is to get it
+    - name: Move the groups to the target node
       steadfast.ha.heartbeat_switch:
         node: "{{ hostvars[node].heartbeat_node_name | default(node) }}"
         group: "{{ group | default('all') }}"
       register: moved
       failed_when: false  # The next task prints the reason once.
 
-    - name: Stop if the cluster has not done it
+    - name: Stop if the operation has failed
       steadfast.ha.cluster_stop:
         msg: "{{ moved.msg }}"
       when: moved.after is not defined
 
-    - name: Say who holds what
+    - name: Show the holder of each group
       ansible.builtin.debug:
         msg: "{{ moved.after }}"

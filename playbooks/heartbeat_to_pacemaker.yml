@@ -2,15 +2,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The way up from a heartbeat pair to a pacemaker cluster on the same nodes, which have to be in the inventory group "pacemaker".
+# Migrates a heartbeat pair to a pacemaker cluster on the same nodes, which have to be in the inventory group "pacemaker".
 #   1. ansible-playbook steadfast.ha.heartbeat_to_pacemaker
-#      reads ha.cf and haresources of a node and writes pacemaker_from_heartbeat.yml beside the inventory. Review it, and say there or in the
-#      inventory how nodes are fenced. Nothing is changed on the nodes.
+#      reads ha.cf and haresources of a node and writes pacemaker_from_heartbeat.yml beside the inventory. Review it, and declare the fence
+#      devices there or in the inventory. Nothing is changed on the nodes.
 #   2. ansible-playbook steadfast.ha.heartbeat_to_pacemaker -e step=switch
 #      builds the cluster beside the running heartbeat, keeps it in maintenance, and then lets it take the resources over: the one outage. When it does
 #      not become healthy, heartbeat is started again.
 #   3. ansible-playbook steadfast.ha.heartbeat_to_pacemaker -e step=back       at any time before step 4
-#      Needs all members, for one that is not seen may run everything. One that is off for certain: -e '{"pacemaker_absent_members": ["db3"]}'
+#      Needs all members, because an unreachable one may run the resources. If one is certainly off: -e '{"pacemaker_absent_members": ["db3"]}'
 #   4. ansible-playbook steadfast.ha.heartbeat_to_pacemaker -e step=finish     removes heartbeat's files
 # Another file: -e reviewed=/path/to/file.yml. Other hosts: -e target=GROUP.
 - name: Validate the variable step
@@ -22,7 +22,7 @@
         msg: "step={{ step | default('convert') }}: has to be convert, switch, back or finish."
       when: step | default('convert') not in ['convert', 'switch', 'back', 'finish']
 
-- name: Convert
+- name: Convert heartbeat's files to Pacemaker variables
   hosts: "{{ target | default('pacemaker') }}"
   become: true
   gather_facts: false
@@ -41,7 +41,7 @@
     # the cluster knows its resources and leaves them alone: heartbeat still runs them
     pacemaker_maintenance: true
   pre_tasks:
-    - name: Take the variables that were reviewed
+    - name: Load the reviewed variables
       ansible.builtin.include_vars:
         file: "{{ from_heartbeat_file }}"
 
@@ -53,7 +53,7 @@
     - role: steadfast.ha.node
       vars:
         node_members: "{{ pacemaker_members }}"
-        # heartbeat is still needed, and perhaps once more
+        # heartbeat is still needed, also for a rollback
         __node_openings_of_play:
           - {name: heartbeat, protocol: udp, port: "{{ heartbeat_udpport | default(694) }}", from: "{{ pacemaker_members }}"}
     - role: steadfast.ha.pacemaker

@@ -8,7 +8,7 @@
   connection: local
   gather_facts: false
   tasks:
-    - name: See that there are any
+    - name: Fail if the target group has no hosts
       ansible.builtin.include_tasks: tasks/hosts_to_check.yml
       vars:
         hosts_to_check: "{{ target | default('heartbeat') }}"
@@ -18,7 +18,7 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Verify
+    - name: Run the health checks
       ansible.builtin.include_role:
         name: steadfast.ha.heartbeat
         tasks_from: verify

@@ -46,7 +46,7 @@
         state_before.maintenance_file | length == 0
         or (is_drain and states.results | steadfast.ha.keepalived_ready_nodes | reject('eq', inventory_hostname) | list | length == 0)
 
-    - name: Drain
+    - name: Drain the node
       ansible.builtin.copy:
         dest: "{{ state_before.maintenance_file }}"
         content: "1\n"

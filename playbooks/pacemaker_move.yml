@@ -11,7 +11,7 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Ask the cluster, and check its health
+    - name: Run the Pacemaker operation, and check the health of the cluster
       ansible.builtin.import_tasks: tasks/pacemaker_operate.yml
       vars:
         operation: move

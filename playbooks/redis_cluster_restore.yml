@@ -13,7 +13,7 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Copy snapshots
+    - name: Restore the snapshots into the cluster
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster
         tasks_from: restore

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The same with boards that have names of their own: HPE's iLO 5 and Dell's iDRAC. Their agents speak IPMI too, which has to be allowed on the board, and
-# come with that of IPMI. A user that may switch the power and nothing else is enough.
+# HPE's iLO 5 and Dell's iDRAC. Their agents use IPMI, and are in the package of the IPMI agent. Enable IPMI on each board.
+# The user only needs the right to switch the power.
 pacemaker_agent_packages: [resource-agents, fence-agents-ipmilan]
 pacemaker_fence_devices:
   - {name: ilo-web1, agent: fence_ilo5, nodes: [web1], parameters: {ip: 203.0.113.11, username: fence, privlvl: operator}}

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A board per server that speaks IPMI. It is a board of the server that it fences: where both lose their power together, nobody answers, and the
-# cluster waits. A switch as a second level (pacemaker_fence_levels) is for that.
+# Each server has a management board with IPMI. If a server and its board lose power together, fencing fails and the cluster waits.
+# To cover that, add a power switch as a second level (pacemaker_fence_levels).
 pacemaker_agent_packages: [resource-agents, fence-agents-ipmilan]
 pacemaker_fence_devices:
   - {name: board-web1, agent: fence_ipmilan, nodes: [web1], parameters: {ip: 203.0.113.11, username: fence, lanplus: true}}

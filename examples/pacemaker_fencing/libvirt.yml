@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Virtual machines: the host of each is asked by SSH to switch it off. A key for that lies on every node, at the same place.
+# Virtual machines: the agent logs in to the hypervisor by SSH, and switches the machine off. Put the SSH key at the same path on every node.
 pacemaker_agent_packages: [resource-agents, fence-agents-virsh]
 pacemaker_fence_devices:
   # a machine that moves between hosts needs a device for each host; the one that has it answers

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A managed power switch that all servers hang on, by SNMP 3. A server with two power supplies hangs on two sockets: they need a device each, and both
-# of these in one level, so that it is off before it counts as off.
+# All servers are plugged into one managed power switch, which is controlled by SNMP 3. A server with two power supplies needs one device
+# for each socket. Put both into one fence level, so that fencing succeeds only when both sockets are off.
 pacemaker_agent_packages: [resource-agents, fence-agents-apc-snmp]
 pacemaker_fence_devices:
   - name: switch

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # A disk that all nodes reach, with a message slot for each, and a watchdog that resets a node which does not read its slot any more. The role declares
-# the device; what is below it is set up on each node before, and by you:
+# the device; first set this up on each node yourself:
 #   * the package sbd, and a watchdog: a device such as /dev/watchdog whose driver is loaded at boot (softdog only where there is no other)
 #   * /etc/default/sbd (EL: /etc/sysconfig/sbd): SBD_DEVICE="/dev/disk/by-id/shared", SBD_WATCHDOG_DEV=/dev/watchdog, SBD_WATCHDOG_TIMEOUT=5
 #   * sbd -d /dev/disk/by-id/shared -1 5 -4 10 create, once, on one node: it erases the beginning of the disk

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# No disk and no board: a node that has lost the quorum, or hangs, is reset by its own watchdog, and the others believe that after a while. For three
-# nodes or more, or two with a quorum device: without a majority somewhere it protects nobody. On each node, before and by you:
+# No disk and no board: a node that has lost the quorum, or hangs, is reset by its own watchdog, and the others assume that after a timeout. For three
+# nodes or more, or two with a quorum device: without a majority somewhere it gives no protection. First set this up on each node yourself:
 #   * the package sbd, and a watchdog in hardware: a device such as /dev/watchdog whose driver is loaded at boot
 #   * /etc/default/sbd (EL: /etc/sysconfig/sbd): no SBD_DEVICE, SBD_WATCHDOG_DEV=/dev/watchdog, SBD_WATCHDOG_TIMEOUT=5
 #   * systemctl enable sbd.service: it starts and stops with corosync, so all nodes are stopped in turn for it

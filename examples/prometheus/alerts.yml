@@ -17,7 +17,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Nobody holds {{ $labels.resource }}"
+          summary: "No node holds {{ $labels.resource }}"
           description: >-
             No node whose daemon answers has the addresses of {{ $labels.resource }}: clients get no answer.
             `hbctl status` and `hbctl explain` on the nodes say why.
@@ -78,7 +78,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.resource }} would not start, or not stop, on {{ $labels.instance }}"
-          description: "`hbctl events` on the node shows what its script said."
+          description: "`hbctl events` on the node shows the output of its script."
 
       - alert: HeartbeatServiceDown
         expr: hb_service_state{state="stopped"} == 1 and on (cluster, instance, resource) hb_resource_state{state="held"} == 1
@@ -126,7 +126,7 @@ groups:
           summary: "{{ $labels.instance }} refuses packets on {{ $labels.link }}"
           description: >-
             They are not signed with this cluster's key: authkeys differ between nodes, another cluster uses the same
-            port, or somebody tries.
+            port, or this is an attack.
 
       - alert: HeartbeatConfigurationDiffers
         expr: count by (cluster) (count by (cluster, hash) (hb_config_hash)) > 1
@@ -156,13 +156,13 @@ groups:
           severity: info
         annotations:
           summary: "Notification hooks fail on {{ $labels.instance }}"
-          description: The log names the hook and its last words (event=hook-failed); `hbctl notify` tries them.
+          description: The log names the hook and its last output (event=hook-failed); `hbctl notify` tries them.
 
-      # Only with the textfile collector: its file must not grow old, or all of the above judge the past.
+      # Only with the textfile collector: if its file is stale, all alerts above use old values.
       - alert: HeartbeatMetricsStale
         expr: time() - node_textfile_mtime_seconds{file=~".*heartbeat[.]prom"} > 120
         labels:
           severity: warning
         annotations:
-          summary: "Nobody writes heartbeat's metrics on {{ $labels.instance }}"
+          summary: "heartbeat's metrics are not updated on {{ $labels.instance }}"
           description: The service heartbeat-metrics does not run there.

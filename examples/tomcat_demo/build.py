@@ -3,10 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Builds the demo application from its sources, with the compiler that Tomcat has for its JSPs, or javac.
 
-build.py FOLDER --servlet-api /usr/share/java/tomcat10-servlet-api.jar
+build.py DIRECTORY --servlet-api /usr/share/java/tomcat10-servlet-api.jar
 
-The same sources make the same bytes, of four archives: two versions, ``local.war`` without <distributable/>, so that
-sessions stay where they are, and ``broken.war``, which Tomcat can't start.
+The build is reproducible. It writes four archives: two versions of the application, ``local.war`` without
+<distributable/> (its sessions are not replicated), and ``broken.war``, which Tomcat cannot start.
 """
 
 from __future__ import annotations
@@ -26,8 +26,8 @@ JAVA = "11"
 ECJ = ("eclipse-jdt-core.jar", "eclipse-jdt-core-compiler-batch.jar", "ecj.jar")
 
 
-def compiler() -> list[str]:
-    """The command of a Java compiler. Raises SystemExit when there is none."""
+def find_compiler() -> list[str]:
+    """Return the command of a Java compiler. Raises SystemExit when there is none."""
     jars = sorted(str(path) for pattern in ECJ for path in Path("/usr/share/java").glob(pattern))
     if jars and shutil.which("java"):
         return ["java", "-classpath", ":".join(jars), "org.eclipse.jdt.internal.compiler.batch.Main"]
@@ -37,58 +37,58 @@ def compiler() -> list[str]:
     raise SystemExit("build.py: there is no Java compiler here; install default-jdk-headless or libtomcat10-java")
 
 
-def classes(servlet_api: Path, place: Path) -> dict[str, bytes]:
-    """Compile the sources in ``place``: path in the archive -> content. Raises SystemExit."""
+def compile_classes(servlet_api: Path, work_dir: Path) -> dict[str, bytes]:
+    """Compile the sources in ``work_dir``. Return path in the archive -> content. Raises SystemExit."""
     # what is jakarta today was javax until Tomcat 9
     with zipfile.ZipFile(servlet_api) as jar:
         package = "jakarta" if "jakarta/servlet/Servlet.class" in jar.namelist() else "javax"
     sources = []
     for path in sorted((HERE / "src").rglob("*.java")):
-        copy = place / "src" / path.relative_to(HERE / "src")
+        copy = work_dir / "src" / path.relative_to(HERE / "src")
         copy.parent.mkdir(parents=True, exist_ok=True)
         copy.write_text(path.read_text(encoding="utf-8").replace("jakarta.", f"{package}."), encoding="utf-8")
         sources.append(str(copy))
-    out = place / "classes"
-    command = [*compiler(), "-source", JAVA, "-target", JAVA, "-encoding", "UTF-8", "-nowarn", "-proc:none"]
-    done = subprocess.run(
-        [*command, "-classpath", str(servlet_api), "-d", str(out), *sources],
+    output_path = work_dir / "classes"
+    command = [*find_compiler(), "-source", JAVA, "-target", JAVA, "-encoding", "UTF-8", "-nowarn", "-proc:none"]
+    result = subprocess.run(
+        [*command, "-classpath", str(servlet_api), "-d", str(output_path), *sources],
         capture_output=True,
         text=True,
         check=False,
     )
-    if done.returncode != 0:
-        raise SystemExit(f"build.py: {done.stdout}{done.stderr}")
+    if result.returncode != 0:
+        raise SystemExit(f"build.py: {result.stdout}{result.stderr}")
     return {
-        f"WEB-INF/classes/{path.relative_to(out)}": path.read_bytes()
-        for path in sorted(out.rglob("*"))
+        f"WEB-INF/classes/{path.relative_to(output_path)}": path.read_bytes()
+        for path in sorted(output_path.rglob("*"))
         if path.is_file()
     }
 
 
-#: Archive -> what in its descriptor is replaced by what.
+#: Archive -> the text replacements in its web.xml.
 ARCHIVES = {
     "demo-1": {"@VERSION@": "1"},
     "demo-2": {"@VERSION@": "2"},
     "local": {"@VERSION@": "1", "  <distributable/>\n": ""},
     "broken": {
         "@VERSION@": "1",
-        "</web-app>": "  <listener><listener-class>steadfast.demo.NobodyKnows</listener-class></listener>\n</web-app>",
+        "</web-app>": "  <listener><listener-class>steadfast.demo.NoSuchClass</listener-class></listener>\n</web-app>",
     },
 }
 
 
-def pages(replaced: dict[str, str]) -> dict[str, bytes]:
-    """What is not compiled: path in the archive -> content."""
+def read_pages(replacements: dict[str, str]) -> dict[str, bytes]:
+    """Return path in the archive -> content, for the JSPs and web.xml."""
     descriptor = (HERE / "WEB-INF" / "web.xml").read_text(encoding="utf-8")
-    for before, after in replaced.items():
+    for before, after in replacements.items():
         descriptor = descriptor.replace(before, after)
-    found = {path.name: path.read_bytes() for path in sorted(HERE.glob("*.jsp"))}
-    return {**found, "WEB-INF/web.xml": descriptor.encode()}
+    pages = {path.name: path.read_bytes() for path in sorted(HERE.glob("*.jsp"))}
+    return {**pages, "WEB-INF/web.xml": descriptor.encode()}
 
 
-def write(out: Path, content: dict[str, bytes]) -> None:
-    """Write the archive, without anything in it that depends on when and where."""
-    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
+def write_archive(output_path: Path, content: dict[str, bytes]) -> None:
+    """Write the archive, with bytes that do not depend on the time or the machine."""
+    with zipfile.ZipFile(output_path, "w", zipfile.ZIP_DEFLATED) as archive:
         for name, data in sorted(content.items()):
             # an entry made by hand has always the same time
             entry = zipfile.ZipInfo(name)
@@ -100,13 +100,13 @@ def write(out: Path, content: dict[str, bytes]) -> None:
 def main(arguments: list[str]) -> None:
     """Run the program."""
     parser = argparse.ArgumentParser(description="Build the demo application.")
-    parser.add_argument("folder", type=Path)
+    parser.add_argument("directory", type=Path)
     parser.add_argument("--servlet-api", type=Path, required=True)
-    given = parser.parse_args(arguments)
-    with tempfile.TemporaryDirectory() as place:
-        compiled = classes(given.servlet_api, Path(place))
-    for name, replaced in ARCHIVES.items():
-        write(given.folder / f"{name}.war", {**compiled, **pages(replaced)})
+    options = parser.parse_args(arguments)
+    with tempfile.TemporaryDirectory() as work_dir:
+        compiled = compile_classes(options.servlet_api, Path(work_dir))
+    for name, replacements in ARCHIVES.items():
+        write_archive(options.directory / f"{name}.war", {**compiled, **read_pages(replacements)})
 
 
 if __name__ == "__main__":

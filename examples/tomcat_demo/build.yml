@@ -16,39 +16,39 @@
     demo_jar: /usr/share/java/tomcat10-servlet-api.jar
   tasks:
     # with the compiler that Tomcat has for its JSPs
-    - name: Install Java and what servlets are made of
+    - name: Install Java and the servlet API
       ansible.builtin.apt:
         name: [default-jre-headless, libtomcat10-java]
         install_recommends: false
 
-    # root runs what is in it: nobody else may have made it before
-    - name: Make a folder of its own
+    # root runs programs from this directory, so no other user must be able to create it first
+    - name: Create a temporary directory
       ansible.builtin.tempfile:
         state: directory
         prefix: tomcat-demo-
-      register: demo_place
+      register: demo_work_dir
       changed_when: false
 
     - name: Copy the sources
       ansible.builtin.copy:
         src: "{{ playbook_dir }}/"
-        dest: "{{ demo_place.path }}/sources/"
+        dest: "{{ demo_work_dir.path }}/sources/"
         mode: preserve
 
-    - name: Build
+    - name: Build the archives
       ansible.builtin.command:
-        argv: ["{{ demo_place.path }}/sources/build.py", "{{ demo_place.path }}", --servlet-api, "{{ demo_jar }}"]
+        argv: ["{{ demo_work_dir.path }}/sources/build.py", "{{ demo_work_dir.path }}", --servlet-api, "{{ demo_jar }}"]
       changed_when: false
 
-    - name: Bring them to the controller
+    - name: Fetch the archives to the controller
       ansible.builtin.fetch:
-        src: "{{ demo_place.path }}/{{ item }}.war"
+        src: "{{ demo_work_dir.path }}/{{ item }}.war"
         dest: "{{ demo_dir }}/{{ item }}.war"
         flat: true
       loop: [demo-1, demo-2, local, broken]
 
-    - name: Take the folder away
+    - name: Remove the temporary directory
       ansible.builtin.file:
-        path: "{{ demo_place.path }}"
+        path: "{{ demo_work_dir.path }}"
         state: absent
       changed_when: false

@@ -41,8 +41,8 @@
       become: false
       delegate_to: localhost
 
-    - name: Say what is next
+    - name: Show the next steps of the migration
       ansible.builtin.debug:
         msg: >-
-          {{ ['Review ' ~ from_heartbeat_file ~ ', say how nodes are fenced, then run this with -e step=switch. Left to do:']
+          {{ ['Review ' ~ from_heartbeat_file ~ ', declare the fence devices, then run this with -e step=switch. Left to do:']
              + from_heartbeat_conversion.left }}

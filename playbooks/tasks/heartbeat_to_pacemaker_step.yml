@@ -12,7 +12,7 @@
   register: __migration
   run_once: true
 
-- name: Fail on all hosts
+- name: Stop if the migration has failed
   steadfast.ha.cluster_stop:
     msg: "{{ __migration.decision.error }}"
   when: __migration.decision.step == 'end' and __migration.decision.error | length > 0
@@ -29,6 +29,6 @@
   register: __migration_node
   when: __migration.decision.step != 'end'
 
-- name: Go on
+- name: Continue with the next migration step
   ansible.builtin.include_tasks: heartbeat_to_pacemaker_step.yml
   when: __migration.decision.step != 'end'

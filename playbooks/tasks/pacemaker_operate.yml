@@ -16,7 +16,7 @@
   register: operation_before
 
 # The first node does it. The others find it done.
-- name: Ask the cluster for {{ operation }}
+- name: Run the Pacemaker operation {{ operation }}
   steadfast.ha.pacemaker_node:
     action: "{{ operation }}"
     resource: "{{ resource | default('') }}"
@@ -29,7 +29,7 @@
   register: operation_result
   failed_when: false  # The next task prints the reason once.
 
-- name: Stop if the cluster has not done it
+- name: Stop if the operation has failed
   steadfast.ha.cluster_stop:
     msg: "{{ operation_errors | unique | join(' ') }}"
   vars:

@@ -59,10 +59,10 @@ class ActionModule(StepAction):
                 "verdict": "unhealthy",
                 "msg": format_list("The health of the cluster could not be checked.", error.messages),
             }
-        return self._judge(states, findings)
+        return self._decide_verdict(states, findings)
 
     def _check_declared(self, cluster: AnyCluster) -> list[str]:
-        """A run has just applied the variables. For verify, they may be newer than the nodes."""
+        """Return what is declared, but not in use. Only for verify, because a run has just applied the variables."""
         list_missing, advice = self.system.list_missing, f"Run steadfast.ha.{self.system.name}"
         if not (list_missing and self.arguments["strict"]):
             return []
@@ -72,7 +72,7 @@ class ActionModule(StepAction):
             {host: [f"declared, but not in use: {names}. {advice}"] for host, names in missing.items() if names}
         )
 
-    def _judge(self, states: Mapping[str, CommonState], findings: Findings) -> Verdict:
+    def _decide_verdict(self, states: Mapping[str, CommonState], findings: Findings) -> Verdict:
         node_problems = [f"{node}: {problem}" for node, state in states.items() for problem in state["problems"]]
         health = self.system.check_health(states).add(findings)
         problems = health.problems

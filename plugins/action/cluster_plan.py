@@ -61,8 +61,8 @@ class ActionModule(StepAction):
         if not self.may_change:
             return result
         try:
-            cluster = self._collect()
-            warnings = self._check(cluster)
+            cluster = self._collect_results()
+            warnings = self._check_rules(cluster)
             states = {host: cluster.states[host] for host in cluster.configs}
             clients = check_answers(self, states, f"__{self.system.name}_validation")
             plan = self.system.plan_change(cluster)
@@ -80,10 +80,10 @@ class ActionModule(StepAction):
         if is_dry_run:
             return {**result, **self._to_dry_run_result(plan)}
         health = self.system.check_health(states).add(clients)
-        self._show(cluster, plan, health, clients, warnings)
+        self._print_plan(cluster, plan, health, clients, warnings)
         return {**result, **self._to_result(cluster, plan, health)}
 
-    def _collect(self) -> AnyCluster:
+    def _collect_results(self) -> AnyCluster:
         """Return the results of all earlier steps. Raises ValidationError with the errors of the first that has any."""
         name = self.system.name
         values = to_builtin(self.task_vars[f"__{name}_values"])
@@ -104,7 +104,7 @@ class ActionModule(StepAction):
             pending_prerequisites=prerequisites.list_pending(self),
         )
 
-    def _check(self, cluster: AnyCluster) -> list[str]:
+    def _check_rules(self, cluster: AnyCluster) -> list[str]:
         """Return the warnings of the rules and of the nodes. Raises ValidationError with their errors."""
         findings = self.system.check_configs(cluster)
         raise_errors(findings.errors)
@@ -171,7 +171,7 @@ class ActionModule(StepAction):
     def _play_id(self) -> str:
         return str(self.task_vars["ansible_play_name"])
 
-    def _show(
+    def _print_plan(
         self, cluster: AnyCluster, plan: Plan, health: Health, clients: Findings, warnings: Sequence[str]
     ) -> None:
         """Print warnings, diffs, the health before the run, and the table of steps."""

@@ -14,8 +14,8 @@ from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
-from ..module_utils.drill.engine.course import find_failure
-from ..module_utils.drill.engine.machine import begin_series, build_request, take_reply
+from ..module_utils.drill.engine.controller import find_failure
+from ..module_utils.drill.engine.machine import begin_series, build_request, handle_reply
 from ..module_utils.drill.engine.state import Machine, Phase
 from ..module_utils.drill.engine.types import CONTROLLER, Assessment, DrillError, NodeFacts, Reply, Request
 from ..module_utils.pipeline import clients
@@ -49,17 +49,17 @@ class _Result(TypedDict, total=False):
 
 class ActionModule(ActionBase):
     def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> _Result:
-        """Raises AnsibleActionFail if the drill is refused or has failed."""
+        """Run one phase of the drill on one host. Raises AnsibleActionFail if the drill is refused or has failed."""
         super().run(tmp, task_vars)
         choices = [*_BEGINNINGS, *(phase.value for phase in Phase)]
         name = self.validate_argument_spec({"phase": {"type": "str", "required": True, "choices": choices}})[1]["phase"]
         self._variables, self._task_vars, self._result = DrillVariables(self._templar, task_vars), task_vars, _Result()
         if name in _BEGINNINGS:
-            return self._begin(is_gameday=name == "gameday")
+            return self._begin_series(is_gameday=name == "gameday")
         self._machine, phase = load_machine(), Phase(name)
         host = str(self._task.delegate_to or CONTROLLER)
         if self._machine.phase is phase and self._machine.pending[:1] == [host]:
-            take_reply(self._machine, self._carry_out(build_request(self._machine), host), self._assess)
+            handle_reply(self._machine, self._execute_request(build_request(self._machine), host), self._assess)
             for message in self._machine.messages:
                 Display().display(message)
             self._machine.messages = []
@@ -67,45 +67,47 @@ class ActionModule(ActionBase):
         elif phase not in _MAY_FAIL:
             return {"skipped": True}
         if phase is Phase.END or (phase in _MAY_FAIL and self._machine.phase is Phase.END and self._machine.error):
-            return self._end(self._machine)
+            return self._end_series(self._machine)
         return self._result
 
-    def _begin(self, is_gameday: bool) -> _Result:
+    def _begin_series(self, is_gameday: bool) -> _Result:
         if self._task_vars.get("ansible_limit"):
-            _stop("A drill needs all nodes of its cluster. Remove --limit. To choose a cluster, add -e target=GROUP.")
+            _stop_play(
+                "A drill needs all nodes of its cluster. Remove --limit. To choose a cluster, add -e target=GROUP."
+            )
         try:
             settings = self._variables.read_settings(is_gameday=is_gameday, is_check_mode=self._is_check_mode())
             clients.parse_client_ports(self._variables.get_host_variable(settings.nodes[0], clients.VARIABLE))
             save_machine(begin_series(settings))
         except (ValidationError, DrillError) as error:
-            _stop(str(error))
+            _stop_play(str(error))
         return {}
 
-    def _end(self, machine: Machine) -> _Result:
+    def _end_series(self, machine: Machine) -> _Result:
         if machine.verdicts:
             # Only here and in the phase JUDGE: Jinja and the templates take time to load.
             from ..plugin_utils.drill_report import render_summary  # noqa: PLC0415
 
             Display().display(render_summary(machine.report_dir, None if machine.progress else machine.verdicts))
         if failure := find_failure(machine):
-            _stop(failure)
+            _stop_play(failure)
         if not machine.settings.may_break and not self._is_check_mode():
-            _stop("Nothing was broken, and nothing is proven. To hold these drills, add -e drill_confirm=yes.")
+            _stop_play("Nothing was broken, and nothing is proven. To run these drills, add -e drill_confirm=yes.")
         return {"verdicts": machine.verdicts, "report_dir": machine.report_dir}
 
     def _is_check_mode(self) -> bool:
         return bool(self._task.check_mode or self._task_vars["ansible_check_mode"])
 
-    def _carry_out(self, request: Request, host: str) -> Reply:
-        """An error is a reply, too: the state machine has to heal and to clean up."""
+    def _execute_request(self, request: Request, host: str) -> Reply:
+        """Execute a request, with retries. Return an error in the reply, so that the state machine can still heal."""
         time.sleep(request.pause_s)
-        deadline = time.monotonic() + request.patience_s
+        deadline = time.monotonic() + request.retry_s
         while True:
             reply = Reply(at_ns=time.time_ns())
             try:
                 self._fill_reply(request, host, reply)
             except AnsibleConnectionFailure as error:
-                reply.error = f"it cannot be reached ({_format_error(error)})"
+                reply.error = f"the host cannot be reached ({_format_error(error)})"
             except (AnsibleError, ValidationError, OSError, ValueError) as error:
                 reply.error = _format_error(error)
             reply.done_ns = time.time_ns()
@@ -139,7 +141,7 @@ class ActionModule(ActionBase):
             reply.report = add_to_report(request.report)
 
     def _run_module(self, name: str, arguments: object) -> Any:
-        """Raises OSError if the module fails. Its arguments and its result may contain secrets."""
+        """Run a module without logging: arguments and result may contain secrets. Raises OSError if it fails."""
         result = run_hidden(self, f"steadfast.ha.{name}", to_builtin(arguments), self._task_vars)
         if facts := result.pop("ansible_facts", None):
             self._result["ansible_facts"] = facts
@@ -168,9 +170,9 @@ def _is_this_machine(facts: NodeFacts) -> bool:
 
 
 def _format_error(error: Exception) -> str:
-    """Never empty: that would mean success."""
+    """Return an error as one line. It is never empty, because that would mean success."""
     return " ".join(str(error).split()) or type(error).__name__
 
 
-def _stop(message: str) -> NoReturn:
+def _stop_play(message: str) -> NoReturn:
     raise StopError(message) from None

@@ -61,7 +61,7 @@ class ActionModule(ActionBase):
         return str(result["stat"].get("checksum", ""))
 
     def _copy(self, content: bytes, arguments: Mapping[str, str]) -> Result:
-        """Let ansible.builtin.copy do what it does well: transfer, permissions, check mode, atomic replacement."""
+        """Copy the content with ansible.builtin.copy, for transfer, permissions, check mode, atomic replacement."""
         handle, local = tempfile.mkstemp(prefix="heartbeat-", suffix=".pyz")
         try:
             with os.fdopen(handle, "wb") as file:

@@ -45,7 +45,7 @@ options:
         type: bool
         default: false
   masters:
-    description: Number of shards. Instances divided by O(replicas) and one, unless set.
+    description: Number of shards. The default is the number of instances divided by (O(replicas) + 1).
     type: int
   replicas:
     description: Replicas that each master has at least.

@@ -23,19 +23,19 @@ def heartbeat_to_pacemaker(ha_cf: str, haresources: str, own_scripts: Sequence[s
     from ..module_utils.daemon.cli import migrate
     from ..module_utils.daemon.migrate import pacemaker
 
-    conversion = pacemaker.convert(ha_cf, haresources, own_scripts)
+    conversion = pacemaker.convert_files(ha_cf, haresources, own_scripts)
     if not conversion.variables:
         raise AnsibleFilterError("; ".join(str(diagnostic) for diagnostic in conversion.diagnostics))
     return {
-        "text": migrate.as_yaml(conversion, "pacemaker"),
+        "text": migrate.format_yaml(conversion, "pacemaker"),
         "variables": conversion.variables,
-        "left": [fate.sentence() for fate in conversion.fates if fate.is_open],
+        "left": [result.format_line() for result in conversion.lines if result.needs_action],
     }
 
 
 class FilterModule:
-    """What Ansible looks for."""
+    """The filters of this file."""
 
     def filters(self) -> dict[str, Callable[..., object]]:
-        """Name -> function."""
+        """Return name -> function."""
         return {"heartbeat_to_pacemaker": heartbeat_to_pacemaker}

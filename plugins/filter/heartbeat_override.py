@@ -63,7 +63,7 @@ def _format_lines(name: str, value: object) -> list[str]:
 
 
 class FilterModule:
-    """What Ansible looks for."""
+    """The filters of this file."""
 
     def filters(self) -> dict[str, Callable[[str, Directives], str]]:
         """Return name -> function."""

@@ -56,7 +56,7 @@ def get_failover_bounds(variables: Variables, members: Sequence[str]) -> dict[st
 
 
 class FilterModule:
-    """What Ansible looks for."""
+    """The filters of this file."""
 
     def filters(self) -> dict[str, Callable[[Variables, Sequence[str]], dict[str, Bounds]]]:
         """Return name -> function."""

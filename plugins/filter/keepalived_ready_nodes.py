@@ -45,7 +45,7 @@ def select_ready_nodes(results: Sequence[State]) -> list[str]:
 
 
 class FilterModule:
-    """What Ansible looks for."""
+    """The filters of this file."""
 
     def filters(self) -> dict[str, Callable[[Sequence[State]], list[str]]]:
         """Return name -> function."""

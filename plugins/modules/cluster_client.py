@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_client
-short_description: Ask the services as a client would
+short_description: Connect to the services as a client
 version_added: 0.2.0
 description:
   - Internal. Connects to each port, sends nothing, and waits until the program answers or closes the connection.
@@ -37,7 +37,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Ask the services as a client would
+- name: Connect to the services as a client
   steadfast.ha.cluster_client:
     system: keepalived
 """

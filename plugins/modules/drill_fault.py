@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module drill_fault: break one thing on one node, with a dead man's switch that heals it."""
+"""Module drill_fault: break one thing on one node, with an auto-heal timer that heals it."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ module: drill_fault
 short_description: Break something on purpose, and heal it, whatever happens to the controller
 version_added: 0.1.0
 description:
-  - Starts one fault on the node it runs on, or heals it, or tells which faults there are.
-  - Before a fault starts, a dead man's switch is armed on the node. It heals after O(max_seconds) by itself when nobody
-    has done so before, be it that the controller was killed or that the fault cut it off. It is a transient systemd
+  - Starts one fault on the node it runs on, or heals it, or lists the faults.
+  - Before a fault starts, an auto-heal timer is armed on the node. It heals the fault after O(max_seconds),
+    even if the controller was killed or is cut off. It is a transient systemd
     timer, or a detached process where systemd does not run.
-  - A fault of kind V(power_off), V(power_on) or V(unplug) is run where its hook lives, and the switch lives there too.
+  - A fault of kind V(power_off), V(power_on) or V(unplug) runs on the host of its hook, and so does its timer.
   - Returns the instant of the fault on the node's own clocks, read directly before and after it.
   - Refuses without O(target) and O(confirm), and when more nodes would be broken than the quorum can lose.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
-    description: Refuses as it would without, reports what would be done, and does nothing.
+    description: Validates the fault, reports what would be done, and does nothing.
     support: full
   diff_mode:
     description: Shows what is in force before and after, with the packet filter's rules or the files it makes.
@@ -29,9 +29,9 @@ attributes:
 options:
   state:
     description:
-      - V(started) starts the fault O(id). One of this id that is in force already is refused.
-      - V(healed) heals the fault O(id), or without O(id) every fault on this node. It can be repeated at will.
-      - V(report) tells of the faults on this node and changes nothing.
+      - V(started) starts the fault O(id). It fails if a fault with this id is in force.
+      - V(healed) heals the fault O(id), or without O(id) every fault on this node. It is safe to repeat this.
+      - V(report) lists the faults on this node and changes nothing.
     type: str
     choices: [started, healed, report]
     default: started
@@ -41,7 +41,7 @@ options:
   kind:
     description:
       - What to break. Required with O(state=started).
-      - V(service_stop) stops C(unit) in order; V(service_start) starts it, which also ends an earlier V(service_stop).
+      - V(service_stop) stops C(unit) cleanly; V(service_start) starts it, which also ends an earlier V(service_stop).
       - V(process_kill) sends SIGKILL to processes of C(unit), or to those that match C(pattern).
       - V(freeze) freezes C(unit), or processes that match C(pattern), until it heals.
       - V(power_off) runs C(off_command) and heals by C(on_command); V(power_on) runs C(on_command), which also ends an
@@ -79,19 +79,19 @@ options:
       - clock_prepare
   target:
     description:
-      - Name of the node that is broken, as in O(members). It has no default - nobody breaks what they did not name.
-      - The module does not connect to it; run the task there, or for power faults where the hook lives.
+      - Name of the node that is broken, as in O(members). It has no default, for safety.
+      - The module does not connect to it; run the task there, or for power faults on the host of the hook.
     type: str
   confirm:
-    description: Must be true. Says that breaking O(target) is meant.
+    description: Must be true. Confirms that you want to break O(target).
     type: bool
     default: false
   max_seconds:
-    description: The dead man's switch heals after so many seconds from the start of the fault.
+    description: The auto-heal timer heals after so many seconds from the start of the fault.
     type: float
     default: 60
   members:
-    description: All nodes of the cluster. Without it, nothing but the return of a node is started.
+    description: All nodes of the cluster. Needed to check the quorum, except for the return of a node.
     type: list
     elements: str
     default: []
@@ -142,7 +142,7 @@ options:
         type: str
       broken:
         description:
-          - With V(service_stop), the unit cannot be started again before the fault heals, whoever tries. For
+          - With V(service_stop), the unit cannot be started again before the fault heals. For
             services, not for units of other types.
         type: bool
       pattern:
@@ -162,7 +162,7 @@ options:
         description:
           - For V(freeze), V(auto) uses the unit's control group where it can be frozen (cgroup v2) and SIGSTOP
             elsewhere; V(cgroup) and V(signal) choose one.
-          - For V(reboot), V(auto) reboots in order, V(forced) at once without stopping or unmounting anything.
+          - For V(reboot), V(auto) reboots cleanly, V(forced) at once without stopping or unmounting anything.
         type: str
         choices: [auto, cgroup, signal, forced]
       off_command:
@@ -262,7 +262,7 @@ EXAMPLES = r"""
 
 - name: Drop the heartbeats that node2 sends
   steadfast.ha.drill_fault:
-    id: deaf
+    id: heartbeats
     kind: cut
     target: node1
     confirm: true
@@ -291,14 +291,15 @@ done:
   returned: with O(state=started), not in check mode
   sample: {wall_ns: 1763640000131456789, monotonic_ns: 81131456789}
 at:
-  description: RV(t0) in words, UTC, with milliseconds.
+  description: RV(t0) as text, UTC, with milliseconds.
   type: str
   returned: with O(state=started), not in check mode
   sample: "2025-11-20T12:00:00.123Z"
 uncertainty_ns:
   description:
-    - How much later than RV(t0) the fault may have come into force; either way for a power hook that does not tell.
-    - 0 for what takes its time, such as the stop of a service, where RV(t0) is the beginning.
+    - How much later than RV(t0) the fault may have come into force.
+    - For a power hook that prints no time, it may also have been so much earlier.
+    - 0 for a fault that takes time, such as the stop of a service, where RV(t0) is the beginning.
   type: int
   returned: with O(state=started), not in check mode
   sample: 8000000
@@ -313,7 +314,7 @@ heals:
   returned: with O(state=started)
   sample: true
 switch:
-  description: Who keeps the dead man's switch, V(systemd) or V(process); empty when there is nothing to heal.
+  description: What runs the auto-heal timer, V(systemd) or V(process); empty when there is nothing to heal.
   type: str
   returned: with O(state=started), not in check mode
   sample: systemd
@@ -333,13 +334,13 @@ faults:
   description:
     - Faults that the node knows of, the oldest first, each with C(id), C(kind), C(target), C(words), C(state)
       (V(armed), V(started), V(healed) or V(over)), C(in_force), C(armed), C(seconds_left) and C(t0).
-    - Once healed, C(healing) tells when (C(from), C(to)) and C(by) whom, V(switch) or V(operator).
+    - Once healed, C(healing) has the times C(from) and C(to). Its C(by) is V(switch) for the timer, or V(operator).
   type: list
   elements: dict
   returned: with O(state=healed) and O(state=report)
   sample: [{id: monday, kind: cut, target: node1, state: started, in_force: true, armed: true, seconds_left: 41.2}]
 reasons:
-  description: Why the fault was refused, a sentence each.
+  description: Why the fault was refused, one message for each cause.
   type: list
   elements: str
   returned: when refused
@@ -347,13 +348,13 @@ reasons:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.answer import STATES, NotHealed
+from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.actions import ACTIONS, HealError
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.kinds import KINDS
-from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.model import FaultError, Refusal
-from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.place import (
-    Place,
-    default_directory,
-    manager_here,
+from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.model import FaultError, ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.state_directory import (
+    StateDirectory,
+    detect_manager,
+    get_default_directory,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.types import Arguments
 
@@ -384,7 +385,7 @@ OPTIONS = {
     "shift_ms": {"type": "int"},
 }
 ARGUMENTS = {
-    "state": {"type": "str", "choices": list(STATES), "default": "started"},
+    "state": {"type": "str", "choices": list(ACTIONS), "default": "started"},
     "id": {"type": "str"},
     "kind": {"type": "str", "choices": list(KINDS)},
     "target": {"type": "str"},
@@ -406,14 +407,14 @@ def main() -> None:
         required_if=[("state", "started", ["id", "kind"])],
         supports_check_mode=True,
     )
-    place = Place(default_directory(), manager_here())
+    state_dir = StateDirectory(get_default_directory(), detect_manager())
     options = {name: value for name, value in module.params["options"].items() if value is not None}
     arguments: Arguments = {**module.params, **options}  # type: ignore[typeddict-item]
     try:
-        result = STATES[module.params["state"]](arguments, place, module.check_mode)
-    except Refusal as refusal:
-        module.fail_json(msg=str(refusal), reasons=refusal.reasons)
-    except NotHealed as error:
+        result = ACTIONS[module.params["state"]](arguments, state_dir, module.check_mode)
+    except ValidationError as error:
+        module.fail_json(msg=str(error), reasons=error.reasons)
+    except HealError as error:
         module.fail_json(msg=str(error), healed=error.healed, faults=error.faults)
     except (FaultError, OSError, ValueError) as error:
         module.fail_json(msg=str(error))

@@ -61,7 +61,7 @@ options:
           - V(session) asks like one user with a session cookie, who waits for each answer. A session that is not the
             one before is a wrong answer. With O(probes[].read_path) its requests are numbered writes.
           - V(elasticsearch) writes numbered documents by one node after the other, accounted for in the same way.
-          - V(elasticsearch_master) asks all nodes; most of them have to follow the same master, who answers.
+          - V(elasticsearch_master) asks all nodes; most of them have to follow the same master, which must answer.
           - V(elasticsearch_health) asks all nodes; red, a shard without a copy that serves, is a wrong answer.
         type: str
         choices: [
@@ -80,13 +80,14 @@ options:
       interval_ms:
         description:
           - Milliseconds between two attempts. Default 1 for V(udp), 5 for V(icmp), 10 for V(tcp), 20 for V(http),
-            100 for the others.
+            500 for V(elasticsearch_health), 100 for the others.
         type: float
       timeout_ms:
         description:
           - An attempt unanswered for so long is lost. Default 250 for V(icmp) and V(udp), 500 for V(tcp), 800 for
             V(http), 50 for V(neighbour), where it is also how long answers are collected, 1000 for
-            V(redis), where it is also how long a write is repeated, 5000 for the others.
+            V(redis), where it is also how long a write is repeated, 800 for V(elasticsearch_master),
+            2000 for V(elasticsearch_health), 5000 for the others.
         type: float
       family:
         description: Address family to resolve names to.
@@ -159,7 +160,7 @@ options:
         type: str
         choices: [cluster, standalone]
       seeds:
-        description: V(redis) and both kinds for Elasticsearch only. More of them to ask, as C(host:port).
+        description: V(redis) and both kinds for Elasticsearch only. Further nodes, as C(host:port).
         type: list
         elements: str
       shards:
@@ -218,7 +219,7 @@ options:
     type: float
     default: 60
   watch_seconds:
-    description: With O(state=collected), go on for so long unless an attempt was lost. A fault may hurt late.
+    description: With O(state=collected), go on for so long unless an attempt was lost. A fault may act late.
     type: float
     default: 0
 notes:
@@ -259,10 +260,10 @@ samples:
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.actions import ACTIONS
-from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.rundir import (
+from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.run_directory import (
     RunDirectory,
     RunError,
-    default_base,
+    get_default_base,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.spec import KINDS
 
@@ -284,7 +285,7 @@ PROBE_OPTIONS = {
     "ca_file": {"type": "path"},
     "expect_status": {"type": "list", "elements": "int"},
     "expect_body": {"type": "str"},
-    # A session cookie opens doors.
+    # A session cookie is a secret.
     "cookie": {"type": "str", "no_log": True},
     "session": {"type": "bool"},
     "interface": {"type": "str"},
@@ -326,7 +327,7 @@ def main() -> None:
     )
     state = module.params["state"]
     try:
-        reply = ACTIONS[state](RunDirectory(default_base(), module.params["run_id"]), module.params)
+        reply = ACTIONS[state](RunDirectory(get_default_base(), module.params["run_id"]), module.params)
     except (RunError, OSError, ValueError) as error:
         module.fail_json(msg=str(error))
     if state == "started" and reply["problems"]:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: drill_step
-short_description: Carry out one phase of a drill (internal)
+short_description: Run one phase of a drill (internal)
 version_added: 0.2.0
 description:
   - Internal to the role C(drill). It does on one host what the state machine of the drill asks for.

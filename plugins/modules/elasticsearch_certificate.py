@@ -2,33 +2,33 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module elasticsearch_certificate: an authority of the cluster's own, and certificates of its nodes."""
+"""Module elasticsearch_certificate: creates the CA of a cluster, and the certificates of its nodes."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: elasticsearch_certificate
-short_description: An authority of an Elasticsearch cluster's own, and certificates that it signs
+short_description: Create the CA of an Elasticsearch cluster, and the certificates of its nodes
 version_added: 0.1.0
 description:
-  - Keeps C(ca.crt) and C(ca.key) in a directory, with C(NAME.crt) and C(NAME.key) for each node. What is there and
-    right stays. Meant to run on the controller, with C(openssl).
+  - Keeps C(ca.crt) and C(ca.key) in a directory, with C(NAME.crt) and C(NAME.key) for each node. Valid files are
+    kept. Meant to run on the controller, with C(openssl).
   - The CA is created once, and never replaced, because the nodes would not trust each other until all have it.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
-    description: Tells what it would do.
+    description: Reports what it would do.
     support: full
   diff_mode:
-    description: The reason is told, never a key.
+    description: RV(reasons) explains a change. Keys are never shown.
     support: none
 options:
   directory:
-    description: Where they are kept. Whoever can read C(ca.key) there can make nodes of the cluster.
+    description: Directory of these files. Protect it, because C(ca.key) is enough to add a node to the cluster.
     type: path
     required: true
   cluster:
-    description: Name of the cluster, for the name of the authority.
+    description: Name of the cluster, for the name of the CA.
     type: str
     required: true
   name:
@@ -47,7 +47,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Have a certificate
+- name: Create the certificate of a node
   steadfast.ha.elasticsearch_certificate:
     directory: "{{ inventory_dir }}/authority"
     cluster: logs

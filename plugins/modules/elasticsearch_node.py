@@ -18,7 +18,7 @@ options:
   state:
     description:
       - For a restart, V(limited) keeps the cluster from copying shards, and flushes. V(open) ends that.
-      - For good, V(drained) moves all shards off nodes and takes their votes. V(gone) ends that after their stop.
+      - For a removal, V(drained) moves all shards off nodes and takes their votes. V(gone) ends that after their stop.
       - V(tested) writes a document through this node, reads it from every copy, and deletes its index.
     type: str
     choices: [limited, open, drained, gone, tested]

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module elasticsearch_objects: what a cluster keeps under a name."""
+"""Module elasticsearch_objects: writes templates, snapshot repositories, policies, roles and users."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ module: elasticsearch_objects
 short_description: Write templates, snapshot repositories, policies, roles and users of Elasticsearch
 version_added: 0.2.0
 description:
-  - Writes those that differ. Another spelling of the same value is no difference. A password is tested by a login.
+  - Writes those that differ. Another spelling of the same value counts as equal. A password is tested by a login.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.elasticsearch
 options:

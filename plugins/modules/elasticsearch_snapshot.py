@@ -11,13 +11,13 @@ module: elasticsearch_snapshot
 short_description: Take a snapshot of a cluster, or prove that one can be restored
 version_added: 0.1.0
 description:
-  - V(taken) takes a snapshot and waits until it is whole.
-  - V(proven) restores one beside the living indices, under other names and without copies, counts its documents, and
+  - V(taken) takes a snapshot and waits until it is complete.
+  - V(proven) restores one beside the live indices, under other names and without copies, counts its documents, and
     removes them again. It needs as much disk as the indices without their copies take.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
-    description: Tells what it would do.
+    description: Reports what it would do.
     support: full
 extends_documentation_fragment: steadfast.ha.elasticsearch
 options:
@@ -26,18 +26,18 @@ options:
     type: str
     required: true
   state:
-    description: What is to be.
+    description: Whether to take a snapshot, or to test a restore.
     type: str
     choices: [taken, proven]
     required: true
   name:
     description:
-      - Name of the snapshot, in small letters. When it is empty, V(taken) names it after the time, V(proven) takes the
-        newest whole one.
+      - Name of the snapshot, in lower case. When it is empty, V(taken) names it after the time, V(proven) takes the
+        newest complete one.
     type: str
     default: ""
   indices:
-    description: Patterns of the indices that it is about. By default all but those of the system.
+    description: Patterns of the indices to include. By default all but those of the system.
     type: list
     elements: str
     default: ["*", "-.*"]
@@ -71,7 +71,7 @@ seconds:
   returned: always
   sample: 12.4
 documents:
-  description: Index to how many documents came back, and how many the living index has; null where there is none.
+  description: Index to how many documents came back, and how many the live index has; null where there is none.
   type: dict
   returned: with O(state=proven)
   sample: {logs-1: {restored: 4711, living: 4800}}
@@ -108,7 +108,7 @@ def take_snapshot(module: AnsibleModule, client: Client) -> Arguments:
     response = client.call("PUT", path, build_snapshot_request(params["indices"]), wait, extra_timeout_s=params["wait"])
     problems = list_failures(response)
     if problems:
-        module.fail_json(msg=f"snapshot {name} is not whole: {'; '.join(problems)}", snapshot=name)
+        module.fail_json(msg=f"snapshot {name} is incomplete: {'; '.join(problems)}", snapshot=name)
     return {"changed": True, "snapshot": name, "seconds": round(time.monotonic() - began, 1)}
 
 
@@ -120,8 +120,8 @@ def check_restore(module: AnsibleModule, client: Client) -> Arguments:
     chosen = choose_snapshot(rows, params["name"])
     if chosen is None:
         wanted = params["name"] or "any"
-        there = ", ".join(f"{row['snapshot']} ({row['state']})" for row in rows) or "none"
-        module.fail_json(msg=f"no whole snapshot in {repository}; wanted: {wanted}, there are: {there}")
+        available = ", ".join(f"{row['snapshot']} ({row['state']})" for row in rows) or "none"
+        module.fail_json(msg=f"no complete snapshot in {repository}; wanted: {wanted}, available: {available}")
         raise AssertionError("fail_json does not return")
     name = str(chosen["snapshot"])
     result: dict[str, object] = {
@@ -168,14 +168,14 @@ def main() -> None:
         supports_check_mode=True,
     )
 
-    def work(node: Node) -> Arguments:
+    def run_action(node: Node) -> Arguments:
         result = (take_snapshot if module.params["state"] == "taken" else check_restore)(module, node.client)
         done = (
             "({age_seconds} s old) was restored in {seconds} s: {documents}" if "documents" in result else "is complete"
         )
         return {**result, "msg": f"Snapshot {result['snapshot']} {done.format(**result)}"}
 
-    run_on_node(module, work)
+    run_on_node(module, run_action)
 
 
 if __name__ == "__main__":

@@ -12,7 +12,7 @@ short_description: Read the state of a heartbeat cluster as one node sees it
 version_added: 0.1.0
 description:
   - Asks the heartbeat daemon of a node who its peers are, who holds which group of addresses, and what is wrong.
-  - Changes nothing. A daemon that does not run, or does not answer, is an answer and not a failure.
+  - Changes nothing. A daemon that does not run, or does not answer, does not fail the task.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 options:
@@ -157,7 +157,7 @@ status:
 import os
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import ask
+from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.health import Expected
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.state import Installation, read_state
@@ -183,7 +183,7 @@ def main() -> None:
     try:
         state = read_state(
             lambda command: module.run_command(list(command)),
-            lambda request: ask(request, arguments["runtime_dir"], arguments["timeout"]),
+            lambda request: send_request(request, arguments["runtime_dir"], arguments["timeout"]),
             expected,
             arguments["wait"],
             Installation(arguments["service_name"], arguments["config_dir"]),

@@ -70,8 +70,8 @@ groups:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.daemon.config.load import load_directory, local_node_name
-from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import ask
+from ansible_collections.steadfast.ha.plugins.module_utils.daemon.config.load import load_directory, read_node_name
+from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.migration.node import Node
 
 
@@ -101,14 +101,14 @@ def main() -> None:
         }
     )
     arguments = module.params
-    name = local_node_name(arguments["config_dir"])
+    name = read_node_name(arguments["config_dir"])
     loaded = load_directory(arguments["config_dir"], name)
     if loaded.configuration is None:
         module.fail_json(msg="; ".join(map(str, loaded.errors())))
         return
     node = Node(
         lambda command: module.run_command(list(command)),
-        lambda request: ask(request, "/run/heartbeat", arguments["timeout"]),
+        lambda request: send_request(request, "/run/heartbeat", arguments["timeout"]),
         loaded.configuration,
         name,
         arguments["timeout"],

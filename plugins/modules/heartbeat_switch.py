@@ -78,7 +78,7 @@ after:
 import time
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import ask
+from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat import switching
 
 
@@ -95,7 +95,7 @@ def main() -> None:
     )
     try:
         outcome = switching.switch_groups(
-            lambda request: ask(request, module.params["runtime_dir"], module.params["timeout"]),
+            lambda request: send_request(request, module.params["runtime_dir"], module.params["timeout"]),
             module.params["group"],
             module.params["node"],
             timeout_s=module.params["timeout"],
@@ -103,7 +103,7 @@ def main() -> None:
             clock=time.monotonic,
             sleep=time.sleep,
         )
-    except (OSError, ValueError, switching.CannotSwitch) as error:
+    except (OSError, ValueError, switching.SwitchError) as error:
         module.fail_json(msg=str(error))
     else:
         module.exit_json(

@@ -44,7 +44,7 @@ validation:
 import os
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import ask
+from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.validate import validate_node
 
@@ -62,7 +62,7 @@ def main() -> None:
         module.fail_json(msg=NEEDS_ROOT)
     validation = validate_node(
         lambda command: module.run_command(list(command), expand_user_and_vars=False),
-        lambda request: ask(request, module.params["runtime_dir"]),
+        lambda request: send_request(request, module.params["runtime_dir"]),
         module.params["config"],
         is_installed=not module.check_mode,
     )

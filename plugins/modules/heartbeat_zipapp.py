@@ -27,7 +27,7 @@ attributes:
     support: full
 options:
   dest:
-    description: Path of the file on the node. Its folder has to exist.
+    description: Path of the file on the node. Its directory has to exist.
     type: path
     required: true
   owner:
@@ -52,12 +52,12 @@ EXAMPLES = r"""
 
 RETURN = r"""
 version:
-  description: Version of the daemon in the artefact.
+  description: Version of the daemon in the zipapp.
   type: str
   returned: success
   sample: 0.1.0
 sha256:
-  description: SHA-256 of the artefact's bytes.
+  description: SHA-256 of the zipapp's bytes.
   type: str
   returned: success
   sample: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08

@@ -16,7 +16,7 @@ description:
   - Finds the configuration by the arguments of the running process, so it reads any group.
   - Follows includes, parameters and conditions in that file.
   - Makes the kernel look up who answers at the addresses that other nodes hold.
-  - Changes nothing. A daemon that is not running is an answer, not a failure.
+  - Changes nothing. A daemon that is not running does not fail the task.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 options:

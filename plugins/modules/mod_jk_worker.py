@@ -35,11 +35,6 @@ options:
     description: Whether to skip names that this balancer does not have, instead of failing.
     type: bool
     default: false
-  down_ok:
-    description:
-      - Whether to succeed if nothing listens at O(url), and no Apache (C(apache2) or C(httpd)) runs with mod_jk.
-    type: bool
-    default: false
   activation:
     description: Their new activation.
     type: str
@@ -105,24 +100,11 @@ workers:
 import time
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host import systemd
-from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_text
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import suggest
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk import drains, status
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk.layout import DEFAULT_LAYOUTS
 
 INTERVAL_S = 0.2
-
-
-def is_mod_jk_running(module: AnsibleModule) -> bool:
-    """Tell whether an Apache runs on this node that has loaded mod_jk."""
-    names = [layout["service_name"] for layout in DEFAULT_LAYOUTS.values()]
-    pids = map(systemd.get_main_pid, systemd.read_units(module.run_command, names, "MainPID").values())
-    try:
-        return any("mod_jk" in read_text(f"/proc/{pid}/maps") for pid in pids if pid)
-    except PermissionError:
-        return True
 
 
 def select_names(module: AnsibleModule) -> list[str]:
@@ -140,18 +122,18 @@ def change_workers(module: AnsibleModule) -> None:
     url, activation = params["url"], params["activation"]
     drain = status.Drain(params["quiet_seconds"])
 
-    def read_own() -> list[status.Member]:
+    def read_selected_members() -> list[status.Member]:
         return [member for member in status.read_members(url) if member.name in names]
 
     def read_progress() -> tuple[list[status.Member], list[str]]:
-        members = read_own()
+        members = read_selected_members()
         return members, [] if activation == "active" else drain.find_in_use(members, time.monotonic())
 
     def has_spare() -> bool:
         return not status.find_without_spare(status.read_members(url), names)
 
     # For a member of several balancers, the result shows one in which it changes.
-    members = sorted(read_own(), key=lambda member: member.activation != activation)
+    members = sorted(read_selected_members(), key=lambda member: member.activation != activation)
     workers = {
         member.name: {"before": member.activation, "after": activation, "busy": member.busy} for member in members
     }
@@ -191,7 +173,6 @@ def main() -> None:
         argument_spec={
             "names": {"type": "list", "elements": "str", "required": True},
             "missing_ok": {"type": "bool", "default": False},
-            "down_ok": {"type": "bool", "default": False},
             "activation": {"type": "str", "choices": ["active", "disabled", "stopped"], "required": True},
             "spare_seconds": {"type": "int", "default": 0},
             "drain_seconds": {"type": "int", "default": 0},
@@ -208,9 +189,6 @@ def main() -> None:
     try:
         change_workers(module)
     except OSError as error:
-        is_refused = isinstance(getattr(error, "reason", error), ConnectionRefusedError)
-        if is_refused and params["down_ok"] and not is_mod_jk_running(module):
-            module.exit_json(changed=False, workers={})
         module.fail_json(msg=f"{params['url']} does not answer: {error}")
     except ValueError as error:
         module.fail_json(msg=f"{params['url']}: {error}")

@@ -14,12 +14,12 @@ description:
   - Brings files and directories to the given contents, owners and permissions, in the given order.
   - Does the work of many tasks with M(ansible.builtin.file), M(ansible.builtin.copy) and M(ansible.builtin.template),
     each of which connects to the node several times.
-  - Files are replaced as a whole, so that nobody reads half of one. So is a symbolic link in the place of a file.
+  - Files are replaced as a whole, so no reader sees half a file. A symbolic link at that path is replaced, too.
   - A file that is mounted by itself, as C(/etc/hosts) in containers, is written in place.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
-    description: Tells what it would change, also where directories, users and groups are still missing.
+    description: Reports what it would change, also where directories, users and groups are still missing.
     support: full
   diff_mode:
     description:
@@ -50,7 +50,7 @@ options:
         description: Text of a file. Required for V(file).
         type: str
       is_base64:
-        description: Whether this text is the content in Base64, for a program whose bytes are no text.
+        description: Whether this text is the content in Base64, for a binary file.
         type: bool
         default: false
       owner:

@@ -22,7 +22,7 @@ author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.pacemaker
 attributes:
   check_mode:
-    description: Tells what it would do and what would move. Before the cluster runs, it compares with an empty one.
+    description: Reports what it would do and what would move. Before the cluster runs, it compares with an empty one.
     support: full
   diff_mode:
     description: Shows the configuration as XML, the values of secrets hidden, and what would move.
@@ -60,14 +60,13 @@ options:
     default: true
   nodes:
     description:
-      - Names of nodes that the request may be about although the cluster does not know them yet, besides those that it
-        knows. They are the members. Where fencing is on, a request that leaves one of them without a fence device is
-        refused.
+      - Names of the members. The configuration may refer to them, even if the cluster does not know them yet.
+        With fencing on, a configuration that leaves one of them without a fence device is refused.
     type: list
     elements: str
     default: []
   attempts:
-    description: How often the patch may find that the CIB has changed meanwhile.
+    description: How often to try the patch if other programs change the CIB at the same time.
     type: int
     default: 10
   wait_timeout:
@@ -101,7 +100,7 @@ changes:
   returned: always
   sample: ["adds resource web-vip (ocf:heartbeat:IPaddr2)"]
 moves:
-  description: What the simulation says that happens to resources and nodes because of the change.
+  description: The simulated effects of the change on resources and nodes.
   type: list
   elements: dict
   returned: always

@@ -14,7 +14,7 @@ description:
   - Asks C(crm_mon) for the state of the cluster and lists its problems.
   - With O(export), it also gives the live configuration as variables of the role C(steadfast.ha.pacemaker). Declared
     again, they change nothing but what RV(not_expressible) names.
-  - Changes nothing. A cluster that is not running is an answer, not a failure.
+  - Changes nothing. A cluster that is not running does not fail the task.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.pacemaker]
 options:
@@ -137,7 +137,7 @@ bans:
   returned: always
   sample: []
 fencing:
-  description: Whether fencing is on, its devices, and whom it fenced.
+  description: Whether fencing is on, its devices, and its history.
   type: dict
   returned: always
   sample: {enabled: true, devices: [power], history: []}
@@ -148,7 +148,7 @@ missing_daemons:
   returned: always
   sample: []
 unfenced:
-  description: Nodes that no fence device is for. Not looked for while fencing is off.
+  description: Nodes without a fence device. Not checked while fencing is off.
   type: list
   elements: str
   returned: always

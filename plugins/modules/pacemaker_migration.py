@@ -49,7 +49,7 @@ report:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.daemon.migrate.pacemaker import convert
+from ansible_collections.steadfast.ha.plugins.module_utils.daemon.migrate.pacemaker import convert_files
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_text
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
@@ -73,7 +73,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     step, directory = module.params["step"], module.params["config_dir"]
-    conversion = convert(read_text(f"{directory}/ha.cf"), read_text(f"{directory}/haresources"), ())
+    conversion = convert_files(read_text(f"{directory}/ha.cf"), read_text(f"{directory}/haresources"), ())
     resources = [*module.params["resources"], *conversion.variables.get("pacemaker_resources", ())]
     node = Node(
         make_cli(module),

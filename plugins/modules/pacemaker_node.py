@@ -11,12 +11,12 @@ module: pacemaker_node
 short_description: Put a node of a Pacemaker cluster into standby or maintenance, move a resource, clean up failures
 version_added: 0.1.0
 description:
-  - Asks the cluster for one thing and waits until it is done. If there is nothing to do, nothing changes.
+  - Runs one operation and waits until it is done. If there is nothing to do, nothing changes.
   - Runs on one node of the cluster, whichever node it is about.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
-    description: Tells what it would ask for.
+    description: Reports what it would do.
     support: full
   diff_mode:
     description: Shows the one thing that changes, such as a switch or a place, as it is and as it will be.

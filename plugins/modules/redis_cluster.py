@@ -78,10 +78,6 @@ options:
     type: list
     elements: str
     default: []
-  threshold:
-    description: Percent by which a shard may be off its share of slots before O(state=present) moves any.
-    type: float
-    default: 5
   batch_keys:
     description: Keys that are moved at a time. The master serves no client meanwhile.
     type: int
@@ -277,7 +273,6 @@ def main() -> None:
             "allowed_repairs": {"type": "list", "elements": "str", "choices": list(REPAIRS), "default": []},
             "planned_losses": {"type": "list", "elements": "str"},
             "leaving": {"type": "list", "elements": "str", "default": []},
-            "threshold": {"type": "float", "default": 5},
             "batch_keys": {"type": "int", "default": 100, "no_log": False},
             "pause_ms": {"type": "int", "default": 0},
             "max_slots": {"type": "int", "default": 0},
@@ -289,7 +284,7 @@ def main() -> None:
     )
     goal = select_keys(Goal, module.params)
     try:
-        desired = parse_desired_topology(module.params, goal, module.params["threshold"])
+        desired = parse_desired_topology(module.params, goal)
         if goal["state"] == "declared":
             outcome = Outcome(warnings=find_design_warnings(desired))
         else:

@@ -73,7 +73,7 @@ def check_answers(action: StepAction, states: Mapping[str, CommonState], answers
 
 
 def is_check_waived(action: StepAction) -> bool:
-    """Return whether the user has said that no port is to be asked. Raises ValidationError."""
+    """Return whether the user has turned off the client check with an empty list. Raises ValidationError."""
     return _read_client_ports(action) == []
 
 
@@ -88,6 +88,6 @@ def _list_offers(action: StepAction, states: Mapping[str, CommonState]) -> clien
 
 
 def _list_ports(action: StepAction, states: Mapping[str, CommonState]) -> node_ports.Ports:
-    """Sorted, so that all steps agree on which node asks which."""
+    """Return the client ports of each running node. Sorted, so that all steps agree on which node asks which."""
     list_ports = action.system.list_client_ports
     return {host: list_ports(states[host]) for host in sorted(states) if list_ports and states[host]["running"]}

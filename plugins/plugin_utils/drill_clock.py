@@ -10,7 +10,7 @@ from pathlib import Path
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.drill.events.clock import Clock, Exchange, Identity, best_offset, same_kernel
+from ..module_utils.drill.analysis.clock import Clock, Exchange, KernelIdentity, estimate_offset, is_same_kernel
 
 _BOOT_ID, _COUNTERS = "/proc/sys/kernel/random/boot_id", "/proc/stat"
 #: The clock comes first, and no module is sent: each process between our two readings adds to the uncertainty.
@@ -31,17 +31,17 @@ def measure_clock(action: ActionBase) -> Clock:
             raise OSError(f"cannot read the clock: 'date +%s%N' printed {now!r}")
         exchanges.append(Exchange(before_ns, int(now), after_ns))
         identities.append((own_identity, _parse_identity(boot_id, counters), _read_own_identity()))
-    offset = best_offset(exchanges, same_kernel(identities))
+    offset = estimate_offset(exchanges, is_same_kernel(identities))
     return {"offset_ns": offset.ns, "uncertainty_ns": offset.uncertainty_ns}
 
 
-def _parse_identity(boot_id: str, lines: Iterable[str]) -> Identity:
+def _parse_identity(boot_id: str, lines: Iterable[str]) -> KernelIdentity:
     counters = dict(line.split()[:2] for line in lines if line.startswith(("ctxt ", "processes ")))
-    return Identity(boot_id.strip(), tuple(int(counters[name]) for name in sorted(counters)))
+    return KernelIdentity(boot_id.strip(), tuple(int(counters[name]) for name in sorted(counters)))
 
 
-def _read_own_identity() -> Identity:
+def _read_own_identity() -> KernelIdentity:
     try:
         return _parse_identity(Path(_BOOT_ID).read_text("ascii"), Path(_COUNTERS).read_text("ascii").splitlines())
     except OSError:
-        return Identity()
+        return KernelIdentity()

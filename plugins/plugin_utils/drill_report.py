@@ -13,14 +13,14 @@ from typing import Optional
 
 import jinja2
 
-from ..module_utils.drill.report import figure, scale, words
+from ..module_utils.drill.analysis.measures import MEASURES, format_duration
+from ..module_utils.drill.report import figure, formatting, scale
 from ..module_utils.drill.report.arguments import ReportArguments, ReportReply, read_run
-from ..module_utils.drill.report.build import add_run, new_report
+from ..module_utils.drill.report.build import add_run, create_report
 from ..module_utils.drill.report.junit import render_junit
 from ..module_utils.drill.report.schema import check_report
 from ..module_utils.drill.report.text import render_result, render_text
 from ..module_utils.drill.report.types import Report
-from ..module_utils.drill.verdict.measures import MEASURES, show_us
 
 TEMPLATES = Path(__file__).parents[2] / "roles" / "drill" / "templates"
 
@@ -45,9 +45,11 @@ def _render_template(name: str, report: Report) -> str:
         lstrip_blocks=True,
         keep_trailing_newline=True,
     )
-    environment.filters.update(duration=show_us, moment=words.moment, percent=scale.percent, cell=_escape_markdown)
+    environment.filters.update(
+        duration=format_duration, moment=formatting.format_time, percent=scale.format_percent, cell=_escape_markdown
+    )
     return environment.get_template(name).render(
-        report=report, words=words, figure=figure, scale=scale, measures=MEASURES
+        report=report, formatting=formatting, figure=figure, scale=scale, measures=MEASURES
     )
 
 
@@ -77,7 +79,7 @@ def load_report(directory: str) -> Optional[Report]:
 def render_summary(directory: str, run_ids: Optional[Collection[str]]) -> str:
     """Return the table of some runs of a report, or of all. Raises OSError, ValueError."""
     report, now_ns = load_report(directory), time.time_ns()
-    summary = new_report(report["title"] if report else "", now_ns)
+    summary = create_report(report["title"] if report else "", now_ns)
     for run in report["runs"] if report else ():
         summary = add_run(summary, run, now_ns) if run_ids is None or run["id"] in run_ids else summary
     return f"{render_text(summary)}Report: {directory}/report.html"
@@ -96,7 +98,7 @@ def add_to_report(arguments: ReportArguments) -> ReportReply:
     """Judge one drill, and add it to the report. Raises OSError, ValueError."""
     directory, now_ns = arguments["report_dir"], time.time_ns()
     run = read_run(arguments)
-    report = load_report(directory) or new_report(arguments["title"], now_ns)
+    report = load_report(directory) or create_report(arguments["title"], now_ns)
     report["about"].update({key: str(value) for key, value in arguments.get("about", {}).items()})
     write_report(directory, add_run(report, run, now_ns))
     return {"verdict": run["verdict"], "result": render_result(run)}

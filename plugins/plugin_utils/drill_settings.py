@@ -120,7 +120,7 @@ class DrillVariables:
         commands = {name.removesuffix("_command"): value for name, value in self._resolve(node, _COMMANDS).items()}
         for name in ("power_off", "power_on"):
             if commands[name] and isinstance(commands[name], str):
-                # The dead man's switch runs it later, from another directory.
+                # The auto-heal timer runs it later, from another directory.
                 script = f'export NODE="$1"; cd "$0" 2>/dev/null; {commands[name]}'
                 commands[name] = ["/bin/sh", "-c", script, os.getcwd(), node]
         return Commands(**commands)

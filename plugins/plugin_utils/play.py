@@ -19,7 +19,7 @@ def list_roles(play: Play) -> list[Role]:
 
 
 def list_systems(play: Play) -> list[tuple[str, Role]]:
-    """Return name and role of each system under ``roles:``, but for node. A system may be listed more than once."""
+    """Return name and role of each system under ``roles:``, except node. A system may be listed more than once."""
     names = {f"{PREFIX}{name}": name for name in SYSTEMS if name != "node"}
     return [(names[role.get_name()], role) for role in list_roles(play) if role.get_name() in names]
 

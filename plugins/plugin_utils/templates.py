@@ -73,7 +73,7 @@ class Renderer:
     def __call__(self, template: Template[ComputedT], computed: ComputedT, path: str) -> RenderedFile:
         """Return the file for ``path`` on the node. Raises ValidationError."""
         name = str(self._role_variables.get(template.variable) or template.name)
-        source = self._find(template, name)
+        source = self._find_template(template, name)
         if name != template.name:
             self.secrets += find_secrets(_read_source(source), self._templar, self._role_variables)
             if not template.is_parsed and not _IS_UNIT.search(path):
@@ -100,7 +100,7 @@ class Renderer:
             self.units.append(file)
         return file
 
-    def _find(self, template: Template[Any], name: str) -> str:
+    def _find_template(self, template: Template[Any], name: str) -> str:
         """Return the path of a template. As with any role, the role's own directory is searched first."""
         directories = [str(ROLES / template.role), *self._search_path] if template.variable else []
         candidates = [

@@ -81,7 +81,7 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
             continue
         errors += check_unique_names(name, value) + _check_strings(name, option, value)
         # The role's defaults are in task_vars already. Those of the spec only document them.
-        spec = {key: entry for key, entry in _for_validator(option).items() if key not in ("default", "required")}
+        spec = {key: entry for key, entry in _replace_path_types(option).items() if key not in ("default", "required")}
         result = ArgumentSpecValidator({name: spec}).validate({name: value})
         if result.error_messages and option.get("type") in _NUMBERS and "choices" not in option:
             errors.append(f"{name}: {value!r} is not {_NUMBERS[option['type']]}. Write it without a unit")
@@ -108,7 +108,7 @@ def _check_strings(path: str, option: Option, value: object) -> list[str]:
     return []
 
 
-def _for_validator(option: Option) -> Option:
+def _replace_path_types(option: Option) -> Option:
     """Return the option with ``path`` as ``str``: the validator would expand ~ and $HOME on the controller."""
     converted = option.copy()
     if option.get("type") == "path":
@@ -116,22 +116,22 @@ def _for_validator(option: Option) -> Option:
     if option.get("elements") == "path":
         converted["elements"] = "str"
     if "options" in option:
-        converted["options"] = {name: _for_validator(nested) for name, nested in option["options"].items()}
+        converted["options"] = {name: _replace_path_types(nested) for name, nested in option["options"].items()}
     return converted
 
 
-def _drop_unset(option: Option, given: Any, validated: Any) -> Any:
+def _drop_unset(option: Option, raw_value: Any, validated: Any) -> Any:
     """Remove the None that the validator writes for each missing sub-option. An empty dictionary means "off"."""
     if "options" not in option or validated is None:
         return validated
     if isinstance(validated, list):
-        entries = given if isinstance(given, list) else [{}] * len(validated)
+        entries = raw_value if isinstance(raw_value, list) else [{}] * len(validated)
         return [_drop_unset_keys(option, *pair) for pair in zip(entries, validated)]
-    return _drop_unset_keys(option, given, validated) if given else {}
+    return _drop_unset_keys(option, raw_value, validated) if raw_value else {}
 
 
-def _drop_unset_keys(option: Option, given: Any, validated: Any) -> Any:
-    entry = given if isinstance(given, dict) else {}
+def _drop_unset_keys(option: Option, raw_value: Any, validated: Any) -> Any:
+    entry = raw_value if isinstance(raw_value, dict) else {}
     return {
         name: _drop_unset(option["options"].get(name, {}), entry.get(name, value), value)
         for name, value in validated.items()

@@ -20,7 +20,7 @@
           - web pair
         extra_vars:
           drill_confirm: true
-          # The job's container is gone with the job: who switches power must outlive it.
+          # The job's container is gone with the job: the host that switches the power must keep running.
           drill_power_host: management1
           # A job's own directory is gone with the job: keep state and report where it is mounted from outside.
           drill_report_dir: /runner/keep/gameday

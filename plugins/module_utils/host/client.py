@@ -71,7 +71,10 @@ def _ask_endpoint(endpoint: Endpoint, timeout_s: float) -> Answer:
 
 
 def _ask_page(endpoint: Endpoint, timeout_s: float) -> str:
-    """An answer that is not HTTP is no error: the server may want a client certificate, or another protocol."""
+    """Request the page. Return an error for a timeout or a status of 500 or more, otherwise ''.
+
+    An answer that is not HTTP is accepted: the server may want a client certificate, or another protocol.
+    """
     url, address = urlsplit(endpoint["url"]), endpoint["address"]
     name, path = url.hostname or address, (url.path or "/") + (f"?{url.query}" if url.query else "")
     host = f"[{name}]" if ":" in name else name
@@ -93,7 +96,10 @@ def _ask_page(endpoint: Endpoint, timeout_s: float) -> str:
 
 
 def _ask_service(endpoint: Endpoint, timeout_s: float) -> str:
-    """The kernel also accepts connections for a frozen process. Only a live one reacts to the end of the request."""
+    """Connect to a port. Return why the program does not react, or ''.
+
+    The kernel also accepts connections for a frozen process. Only a live one reacts to the end of the request.
+    """
     try:
         connection = socket.create_connection((endpoint["address"], endpoint["port"]), timeout_s)
     except socket.timeout:
@@ -112,7 +118,7 @@ def _ask_service(endpoint: Endpoint, timeout_s: float) -> str:
 
 
 def _is_local(endpoint: Endpoint) -> bool:
-    """The kernel takes an own address as the source of packets to it. Nothing is sent."""
+    """Tell whether this node has the address: the kernel then chooses it as the source. Nothing is sent."""
     address = endpoint["address"]
     try:
         with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, socket.SOCK_DGRAM) as probe:

@@ -82,10 +82,10 @@ def decode_content(entry: FileEntry) -> bytes:
 
 def find_differing(entries: Iterable[FileEntry]) -> list[str]:
     """Return the paths that the module node_files would change. The entries have to belong to root."""
-    return [path for entry in entries for path in entry["path"] if _differs(path, entry)]
+    return [path for entry in entries for path in entry["path"] if _is_different(path, entry)]
 
 
-def _differs(path: str, entry: FileEntry) -> bool:
+def _is_different(path: str, entry: FileEntry) -> bool:
     if entry.get("state") == "absent":
         return os.path.lexists(path)
     is_directory = entry.get("state") == "directory"

@@ -68,7 +68,7 @@ def parse_listeners(output: str, units: dict[str, str]) -> list[Listener]:
         host, _colon, port = "".join(fields[4:5]).rpartition(":")
         if port.isdecimal():
             owners = {owner for name, pid in _PROCESS.findall(line) for owner in (name, units.get(pid, "")) if owner}
-            address = _normalize(host.partition("%")[0].strip("[]"))
+            address = _normalize_address(host.partition("%")[0].strip("[]"))
             pids = sorted({int(pid) for _name, pid in _PROCESS.findall(line)})
             uid = _UID.search(_PROCESS.sub("", line))
             listeners.append(
@@ -135,8 +135,8 @@ def is_listening_at(listener: Listener, address: str) -> bool:
     return listener["address"] in (address, "*", "::" if ":" in address else "0.0.0.0")
 
 
-def _normalize(host: str) -> str:
-    """Java listens on IPv4 addresses as ``::ffff:192.0.2.10``."""
+def _normalize_address(host: str) -> str:
+    """Convert an IPv4-mapped address to IPv4. Java listens on IPv4 addresses as ``::ffff:192.0.2.10``."""
     return str(ipaddress.IPv6Address(host).ipv4_mapped or host) if ":" in host else host
 
 

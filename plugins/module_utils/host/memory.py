@@ -19,14 +19,14 @@ Read = Callable[[str], Optional[str]]
 
 @dataclass(frozen=True)
 class Memory:
-    """Bytes that processes may use together, and which file says so."""
+    """Bytes that processes may use together, and the file that has this limit."""
 
     bytes: int
     source: str
 
 
 def _list_cgroup_paths(text: str | None, controller: str) -> list[str]:
-    """The control group of the first process and those above it, from /proc/1/cgroup."""
+    """Return the control group of the first process and those above it, from /proc/1/cgroup."""
     paths = ["/"]
     for row in (text or "").splitlines():
         _number, controllers, path = [*row.split(":", 2), "", ""][:3]

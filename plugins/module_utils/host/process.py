@@ -15,7 +15,7 @@ _ResultT = TypeVar("_ResultT")
 
 
 class HostError(Exception):
-    """A change or a question on this node has failed. The message says what failed, and why."""
+    """A change or a query on this node has failed. The message says what failed, and why."""
 
 
 def run_checked(run: Run, command: Sequence[str]) -> str:

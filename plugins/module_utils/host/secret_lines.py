@@ -41,14 +41,14 @@ def mask_after_keywords(text: str) -> str:
 
 
 def format_secret_mark(text: str, secrets: Collection[str]) -> str:
-    """Return the comment for a text, or '' if keywords give all of its secrets away. Each secret is one line."""
+    """Return the comment for a text, or '' if all of its secrets follow keywords. Each secret is one line."""
     entries = set()
     for line in map(str.strip, text.splitlines()):
         in_line, masked = [secret for secret in secrets if secret in line], line
         for secret in in_line:
             masked = masked.replace(secret, "***")
         if in_line and mask_after_keywords(line) != mask_after_keywords(masked):
-            entries.add(_identify_start(line, min(map(line.index, in_line))))
+            entries.add(_hash_line_start(line, min(map(line.index, in_line))))
     return " ".join([_MARK, *sorted(entries)]) if entries else ""
 
 
@@ -62,10 +62,10 @@ def mask_marked_line(line: str, file_text: str) -> str:
     entries = " ".join(_MARK_LINE.findall(file_text)).split()
     body = line.strip()
     for length in sorted(int(entry.partition(":")[0]) for entry in entries):
-        if len(body) > length and _identify_start(body, length) in entries:
+        if len(body) > length and _hash_line_start(body, length) in entries:
             return line.replace(body, f"{body[:length]}***")
     return line
 
 
-def _identify_start(line: str, length: int) -> str:
+def _hash_line_start(line: str, length: int) -> str:
     return f"{length}:{hashlib.sha256(line[:length].encode(errors='replace')).hexdigest()[:6]}"

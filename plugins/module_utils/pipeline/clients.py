@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Decides who asks which service at the VIPs as a client would, and judges the answers.
 
-The holder asks, and so does one other node. The answer of the other node counts. That of the holder tells the cause.
+The holder asks, and so does one other node. The answer of the other node counts. That of the holder shows the cause.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ Declared = Optional[Sequence[Endpoint]]
 
 @dataclass(frozen=True)
 class _Service:
-    """It serves if one of its endpoints answers. Others may be for administrators, and closed by a firewall."""
+    """A service at a VIP. One endpoint that answers is enough: a firewall may close those for administrators."""
 
     name: str
     holder: str
@@ -56,7 +56,7 @@ def parse_client_ports(value: object) -> Declared:
         except (ValueError, KeyError):
             is_valid = False
         if not is_valid:
-            raise ValidationError(f"{VARIABLE}: '{entry}' is no port, ADDRESS:PORT or URL. Write a list, {example}")
+            raise ValidationError(f"{VARIABLE}: '{entry}' is not a port, ADDRESS:PORT or URL. Write a list, {example}")
     return endpoints
 
 
@@ -66,7 +66,7 @@ def _parse_port(text: str) -> Endpoint:
 
 
 def _parse_url(entry: object) -> Endpoint:
-    """A host name is asked at every VIP. ``tcp://`` sends nothing."""
+    """Return the endpoint of a URL. A host name is asked at every VIP. ``tcp://`` sends nothing."""
     url = urlsplit(str(entry))
     default_port = _DEFAULT_PORTS[url.scheme]
     if url.username is not None or len(str(entry).split()) > 1:
@@ -86,7 +86,7 @@ def _build_endpoint(address: str, port: int, owners: Sequence[str] = ()) -> Endp
 
 
 def list_endpoints(host: str, offers: Offers, declared: Declared) -> list[Endpoint]:
-    """Return what a node has to ask."""
+    """Return the endpoints that a node has to test as a client."""
     services = [service for holder in offers for service in _list_services(holder, offers[holder], declared)]
     own = [service for service in services if host in (service.holder, _choose_client(service.holder, offers))]
     return [endpoint for service in own for endpoint in service.endpoints]
@@ -98,7 +98,9 @@ def check_clients(offers: Offers, declared: Declared, answers: Mapping[str, Sequ
     for holder, held in offers.items():
         for service in _list_services(holder, held, declared):
             client = _choose_client(holder, offers)
-            failures = list(filter(None, (_judge(point, service, client, answers) for point in service.endpoints)))
+            failures = list(
+                filter(None, (_find_client_error(point, service, client, answers) for point in service.endpoints))
+            )
             # A firewall may close a port on purpose. It never answers with an error page.
             if len(failures) == len(service.endpoints) or any(SERVER_ERROR in failure for failure in failures):
                 errors += [f"clients are not served by {service.name}: {failure}" for failure in failures]
@@ -137,7 +139,7 @@ def _list_services(holder: str, offers: Sequence[Offer], declared: Declared) -> 
                 (address, listener["port"]): _build_endpoint(address, listener["port"], listener["owners"])
                 for address in addresses
                 for listener in listeners
-                if _may_ask(listener) and is_listening_at(listener, address)
+                if _can_probe(listener) and is_listening_at(listener, address)
             }
             if endpoints:
                 yield _Service(name, holder, [endpoints[key] for key in sorted(endpoints)])
@@ -159,11 +161,13 @@ def _choose_listeners(offer: Offer) -> Mapping[str, Sequence[Listener]]:
     return {offer["name"]: web_sockets} if web_sockets else offer["listeners"]
 
 
-def _may_ask(listener: Listener) -> bool:
+def _can_probe(listener: Listener) -> bool:
     return listener["protocol"] == "tcp" and listener["port"] != _MYSQL_PORT
 
 
-def _judge(endpoint: Endpoint, service: _Service, client: str, answers: Mapping[str, Sequence[Answer]]) -> str:
+def _find_client_error(
+    endpoint: Endpoint, service: _Service, client: str, answers: Mapping[str, Sequence[Answer]]
+) -> str:
     """Return why clients are not served at an endpoint, or ''."""
 
     def find_answer(host: str) -> Optional[Answer]:
@@ -193,7 +197,7 @@ def _judge(endpoint: Endpoint, service: _Service, client: str, answers: Mapping[
 
 
 def _check_sockets(holder: str, offer: Offer) -> Findings:
-    """Return what follows if no port of the services can be asked."""
+    """Return the errors and warnings for the case that no port of the services can be asked."""
     if not offer["addresses"] or not offer["has_services"]:
         return Findings()
     vips = ", ".join(offer["addresses"])

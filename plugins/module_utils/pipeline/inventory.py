@@ -60,7 +60,7 @@ def choose_cluster(inventory: Inventory, system: str, hosts: Sequence[str]) -> I
     ]
     clusters = [cluster for cluster in clusters if set(cluster.nodes) == set(hosts)] or clusters
     if not clusters and hosts:
-        # The group has another name, and the role was told so on the command line.
+        # The group has another name, which was passed on the command line.
         names = inventory.list_variable_names(hosts[0])
         systems = [name for name in ROLES if any(variable.startswith(f"{name}_") for variable in names)]
         clusters = [InventoryCluster(name, tuple(hosts)) for name in ([system] if system else systems)]

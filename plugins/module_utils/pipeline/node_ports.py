@@ -18,16 +18,16 @@ Ports = Mapping[str, Sequence[Endpoint]]
 
 
 def list_endpoints(host: str, ports: Ports, declared: Declared) -> list[Endpoint]:
-    """Return what a node has to ask."""
+    """Return the endpoints that a node has to test as a client."""
     servers = [server for server in ports if _choose_client(server, ports) == host]
-    return [endpoint for server in servers for endpoint in _select(ports[server], declared)]
+    return [endpoint for server in servers for endpoint in _select_declared(ports[server], declared)]
 
 
 def check_ports(ports: Ports, declared: Declared, answers: Mapping[str, Sequence[Answer]]) -> Findings:
     """Return an error for each port that answers at none of its addresses. ``answers``: node -> what it got."""
     errors, warnings = [], []
     for server, endpoints in ports.items():
-        client, selected = _choose_client(server, ports), _select(endpoints, declared)
+        client, selected = _choose_client(server, ports), _select_declared(endpoints, declared)
         if client and declared and endpoints and not selected:
             warnings.append(f"not checked whether other nodes reach {server}: {VARIABLE} has none of its ports")
         for port in sorted({endpoint["port"] for endpoint in selected}) if client else ():
@@ -63,7 +63,7 @@ def _choose_client(server: str, ports: Ports) -> str:
     return next((host for host in others if ports[host]), next(iter(others), ""))
 
 
-def _select(endpoints: Sequence[Endpoint], declared: Declared) -> list[Endpoint]:
+def _select_declared(endpoints: Sequence[Endpoint], declared: Declared) -> list[Endpoint]:
     return [
         endpoint
         for endpoint in endpoints

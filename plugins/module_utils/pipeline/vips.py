@@ -88,11 +88,11 @@ def check_node_addresses(node_addresses: Mapping[str, Sequence[str]], vips: Coll
 
 def list_missing_vips(declared: Iterable[str], present: Iterable[str]) -> list[str]:
     """Return the declared addresses that a daemon does not know, however each is spelt."""
-    known = set(map(_normalize, present))
-    return [address for address in declared if _normalize(address) not in known]
+    known = set(map(_normalize_address, present))
+    return [address for address in declared if _normalize_address(address) not in known]
 
 
-def _normalize(address: str) -> str:
+def _normalize_address(address: str) -> str:
     try:
         return str(ipaddress.ip_interface(address).ip)
     except ValueError:

@@ -10,7 +10,7 @@
     expected: "{{ cluster_expected | default(__cluster_plan.expected[inventory_hostname] | default({})) }}"
   register: __cluster_state
 
-- name: Ask the services as a client would
+- name: Connect to the services as a client
   steadfast.ha.cluster_client:
     system: "{{ cluster_system }}"
   register: __cluster_answers
@@ -23,7 +23,7 @@
   register: __cluster_health
   run_once: true
 
-- name: Check again, or fail
+- name: Repeat the health check, or fail
   ansible.builtin.include_tasks:
     file: "{{ __cluster_shared_tasks }}/{{ (__cluster_health.verdict == 'again') | ternary('health', 'fail') }}.yml"
   when: __cluster_health.verdict != 'healthy'

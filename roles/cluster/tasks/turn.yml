@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Run one turn
+- name: Run one turn of the rolling change
   when: inventory_hostname in __cluster_turn.hosts
   vars:
     cluster_turn: "{{ __cluster_turn.hosts[inventory_hostname] }}"

@@ -57,7 +57,7 @@ argument_specs:
             description: Speed of a serial link; the same for all of them.
           network:
             type: str
-            description: Network in CIDR notation that tells device and addresses, for nodes whose interfaces have different names. IPv4 or IPv6.
+            description: Network in CIDR notation that selects device and addresses, for nodes whose interfaces have different names. IPv4 or IPv6.
           peer_addresses:
             type: list
             elements: str
@@ -79,13 +79,13 @@ argument_specs:
             default: false
             description: Whether this node hears its own multicast packets.
         description:
-          - Ways on which the nodes hear each other. Two that share no switch are better than one.
+          - The links that carry the heartbeats. Two that share no switch are better than one.
           - A C(ucast) link becomes one line per peer, with the address that the peer has on the device or in the network.
       heartbeat_link_addresses:
         type: dict
         default: {}
         description:
-          - Device or network to the address at which this very host is reached there, set per host in the inventory.
+          - The address of this host on each device or network. Set it per host in the inventory.
           - Needed only for a member that is down, or where a device has several addresses.
       heartbeat_cluster_network_enabled:
         type: bool
@@ -175,7 +175,7 @@ argument_specs:
       heartbeat_warntime:
         type: str
         default: ""
-        description: Lateness from which a heartbeat is reported as late. Half of the deadtime when empty.
+        description: Delay after which a heartbeat is reported as late. Half of the deadtime when empty.
       heartbeat_initdead:
         type: str
         default: '30'
@@ -188,7 +188,7 @@ argument_specs:
         type: list
         default: []
         elements: str
-        description: IPv4 or IPv6 addresses that answer ping as long as the network does, e.g. routers. They help to tell who is cut off.
+        description: IPv4 or IPv6 addresses that answer ping as long as the network does, e.g. routers. They show which node is cut off.
       heartbeat_ping_groups:
         type: list
         default: []
@@ -471,7 +471,7 @@ argument_specs:
       heartbeat_client_group:
         type: str
         default: haclient
-        description: Group whose members may ask the daemon.
+        description: Group whose members may use the daemon's control socket.
       heartbeat_enabled:
         type: bool
         default: true
@@ -502,7 +502,7 @@ argument_specs:
               - absent
             default: present
             description: Whether it is there. Hooks that are not named here are left alone.
-        description: Programs that the daemon tells of every event, see C(docs/observation.md). They run as root.
+        description: Programs that the daemon calls for every event, see C(docs/daemon/monitoring.md). They run as root.
       heartbeat_notify_files:
         type: list
         default: []
@@ -525,7 +525,7 @@ argument_specs:
       heartbeat_metrics_interval:
         type: int
         default: 15
-        description: Seconds between two writings of the metrics.
+        description: Seconds between two updates of the metrics.
       heartbeat_allow_unsafe_change:
         type: bool
         default: false

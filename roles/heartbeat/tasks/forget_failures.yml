@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The new files may have removed the cause. If not, the service fails again.
-- name: Let the groups that have failed on this node come back
+- name: Clear the failures of groups on this node
   ansible.builtin.command:
     argv: ["{{ heartbeat_hbctl_path }}", cleanup]
   changed_when: true

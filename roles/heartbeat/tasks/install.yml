@@ -6,7 +6,7 @@
 - name: Install user, support files and tools
   when: __heartbeat_node.missing | length > 0
   block:
-    - name: Create the group that may ask the daemon
+    - name: Create the group that may use the control socket
       ansible.builtin.group:
         name: "{{ heartbeat_client_group }}"
         system: true

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Part of a turn, in both directions of a migration.
-- name: Empty this node and stop its daemon
+- name: Drain this node and stop its daemon
   module_defaults:
     steadfast.ha.heartbeat_migration:
       config_dir: "{{ heartbeat_config_dir }}"
@@ -12,12 +12,12 @@
     - name: Hand all groups to the peer
       steadfast.ha.heartbeat_migration:
         step: hand_over
-      register: __heartbeat_given
+      register: __heartbeat_hand_over
 
-    - name: Wait until the peer has started them
+    - name: Wait until the peer has started the groups
       steadfast.ha.heartbeat_migration:
         step: wait
-        holds: "{{ __heartbeat_given.groups }}"
+        holds: "{{ __heartbeat_hand_over.groups }}"
       delegate_to: "{{ cluster_turn.peer }}"
 
     - name: Stop heartbeat

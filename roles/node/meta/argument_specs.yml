@@ -8,7 +8,7 @@ argument_specs:
     description:
       - Gives each host the name that the cluster knows it by, lets all of them find each other without DNS, and opens the firewall for
         what runs between them.
-      - System roles declare what they need open, e.g. C(heartbeat_firewall_openings); this role carries it out.
+      - System roles declare their ports, e.g. C(heartbeat_firewall_openings); this role opens them.
     options:
       node_members:
         type: list
@@ -51,7 +51,7 @@ argument_specs:
         default: true
         description:
           - Keep a block with all members in C(/etc/hosts)?
-          - Other lines are left alone, but for those that give one of the members another address (such as Debian's C(127.0.1.1)); these
+          - Other lines are left alone, except those that give one of the members another address (such as Debian's C(127.0.1.1)); these
             become comments, because the first match wins. When turned off again, the file is restored.
       node_manage_ssh_trust:
         type: bool
@@ -64,9 +64,9 @@ argument_specs:
         type: bool
         default: false
         description:
-          - Carry out the openings with nftables? They live in a table of their own, C(inet steadfast), which lets the members in and
-            everybody else not, for the declared ports only.
-          - Where another table of the host drops what it does not know, the openings are also put before its rules, as rules marked
+          - Open the ports with nftables? The rules are in the table C(inet steadfast). On the declared ports, it accepts the members and
+            drops all other sources.
+          - Where another table of the host drops packets by default, the openings are also put before its rules, as rules marked
             C(steadfast). ufw and firewalld get rules of their own kind. Nothing else of the host's ruleset is touched, and everything
             is taken back when there are no openings any more.
           - When turned off again, what an earlier run opened is removed.
@@ -233,7 +233,7 @@ argument_specs:
       node_selinux_contexts:
         type: dict
         default: {}
-        description: Folders, each with the SELinux type for it and all below it. A missing folder is created.
+        description: Directories, each with the SELinux type for it and all below it. A missing directory is created.
       node_ignored_systems:
         type: list
         elements: str

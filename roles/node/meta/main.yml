@@ -4,7 +4,7 @@
 
 galaxy_info:
   author: the steadfast.ha authors
-  description: What every cluster expects of its nodes - a name, to know each other, and openings for each other
+  description: Prepares the nodes of a cluster - names, network, time, firewall and disks
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

@@ -37,7 +37,7 @@ def find_moving_addresses(
 ) -> dict[str, str]:
     """Return each address of this node that the new configuration puts elsewhere -> that node or interface.
 
-    An address that comes home, because the run clears a failure of its group here, has this node.
+    An address that returns, because the run clears a failure of its group here, has this node.
     ``running`` is what the daemon runs now, if that is known.
     """
     held = [entry.split() for group in list_held_groups(status) for entry in group["addresses"]]
@@ -64,12 +64,12 @@ def _list_returning_addresses(new: Configuration, status: Status) -> list[str]:
 
 
 def _was_moved_by_hand(group: Group, status: Status, running: Optional[Configuration]) -> bool:
-    """Such a group has not gone home, although it should and could. A reload does not change that."""
+    """Tell whether a group is away from its preferred node although it could fail back. A reload keeps it there."""
     if running is None or running.settings.auto_failback is Failback.OFF:
         return False
-    has_same_home = any((old.key, old.preferred) == (group.key, group.preferred) for old in running.groups)
+    has_same_preferred = any((old.key, old.preferred) == (group.key, group.preferred) for old in running.groups)
     has_problem = any(entry["group"] == group.key for entry in status.get("problems", ()))
-    return has_same_home and not has_problem and group.preferred in list_active_peers(status)
+    return has_same_preferred and not has_problem and group.preferred in list_active_peers(status)
 
 
 def _check_keys(old: KeyRing, new: KeyRing) -> list[str]:

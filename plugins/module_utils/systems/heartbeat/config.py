@@ -102,7 +102,7 @@ def _render_daemon_files(host: HeartbeatHost, render: Render) -> dict[str, Rende
     params, values = host.params, host.values
 
     def render_file(template: Template[ComputedT], computed: ComputedT, errors: Sequence[str]) -> RenderedFile:
-        """``errors`` say why a key of ``computed`` is missing. That matters only if the template uses the key."""
+        """Render one file. If that fails, raise ``errors``: they explain why a key of ``computed`` is missing."""
         try:
             return render(template, computed, f"{params['config_dir']}/{template.name.removesuffix('.j2')}")
         except ValidationError:

@@ -34,30 +34,32 @@ class Expected:
 
 def find_node_problems(status: Status, expected: Expected) -> list[str]:
     """Return what is wrong from the view of one daemon."""
-    me, problems = status["node"], []
+    node_name, problems = status["node"], []
     if status["state"] != "active":
-        problems.append(f"{me} is {status['state']}, not active")
+        problems.append(f"{node_name} is {status['state']}, not active")
     if expected.configuration_hash and status["configuration_hash"] != expected.configuration_hash:
-        problems.append(f"{me} does not run the configuration that is in its files")
+        problems.append(f"{node_name} does not run the configuration that is in its files")
     for name, state in get_peer_states(status).items():
         if state != "active" and name not in expected.absent:
-            problems.append(f"{me} sees {name} as {state}, not active")
+            problems.append(f"{node_name} sees {name} as {state}, not active")
     for group in status["groups"]:
         if expected.groups is not None and group["key"] not in expected.groups:
             continue
         if group["state"] == "failed":
             problems.append(
-                f"{me} failed to start group {group['key']}. Its log names the service. Repair that or take it out of "
-                "the group, and run there: hbctl cleanup"
+                f"{node_name} failed to start group {group['key']}. Its log names the service. Repair that or "
+                "take it out of the group, and run there: hbctl cleanup"
             )
         if group.get("holder") is None:
-            if not any(entry["node"] in expected.absent for entry in _list_left_behind(status, group["key"])):
-                problems.append(f"{me} knows no holder of group {group['key']}")
+            if not any(
+                entry["node"] in expected.absent for entry in _list_machine_alive_problems(status, group["key"])
+            ):
+                problems.append(f"{node_name} knows no holder of group {group['key']}")
         elif group["state"] not in ("held", "idle", "failed"):
-            problems.append(f"{me} is still {group['state']} group {group['key']}")
+            problems.append(f"{node_name} is still {group['state']} group {group['key']}")
         elif group["state"] == "held":
             problems += [
-                f"{me} holds group {group['key']}, but {service['name']} is {service['state']}"
+                f"{node_name} holds group {group['key']}, but {service['name']} is {service['state']}"
                 for service in group.get("services", ())
                 if service["state"] != "running"
             ]
@@ -68,8 +70,8 @@ def find_node_problems(status: Status, expected: Expected) -> list[str]:
     return list(dict.fromkeys(problems))
 
 
-def _list_left_behind(status: Status, key: str) -> list[Problem]:
-    """A group with a service stays on a machine whose daemon has crashed or hangs. Clients are served there."""
+def _list_machine_alive_problems(status: Status, key: str) -> list[Problem]:
+    """Return the reports that a group stays on a machine whose daemon has crashed or hangs. It still serves there."""
     return [entry for entry in status.get("problems", ()) if (entry["code"], entry["group"]) == ("machine-alive", key)]
 
 
@@ -168,7 +170,7 @@ def _check_holder(key: str, statuses: Sequence[Status]) -> list[str]:
     if len(holders) > 1:
         problems.append(f"group {key} is held by {len(holders)} nodes at once: {', '.join(holders)}")
     elif not holders and all(holder is None or holder in asked for holder in views):
-        causes = [entry["why"] for status in statuses for entry in _list_left_behind(status, key)]
+        causes = [entry["why"] for status in statuses for entry in _list_machine_alive_problems(status, key)]
         problems.append(": ".join([f"group {key} is held by none of the nodes asked", *causes[:1]]))
     if len(views) > 1:
         details = "; ".join(f"{', '.join(nodes)} say {holder or 'none'}" for holder, nodes in views.items())

@@ -30,7 +30,7 @@ class Member:
 
 
 def compute_links(
-    links: Sequence[Link], me: Member, peers: Sequence[Member], vips: Collection[str]
+    links: Sequence[Link], local_member: Member, peers: Sequence[Member], vips: Collection[str]
 ) -> list[ComputedLink]:
     """Return device and peer addresses for each entry of ``heartbeat_links``. Raises ValidationError.
 
@@ -39,7 +39,7 @@ def compute_links(
     computed: list[ComputedLink] = []
     for number, link in enumerate(links, 1):
         variable = f"heartbeat_links entry {number}"
-        device = _find_device(link, variable, me, vips)
+        device = _find_device(link, variable, local_member, vips)
         addresses = link.get("peer_addresses", []) if link["type"] == "ucast" else []
         if link["type"] == "ucast" and not addresses:
             addresses = [_find_address(link, variable, peer, vips) for peer in peers]
@@ -47,14 +47,16 @@ def compute_links(
     return computed
 
 
-def compute_cluster_link(links: Sequence[ComputedLink], me: Member, peers: Sequence[Member]) -> Optional[ComputedLink]:
+def compute_cluster_link(
+    links: Sequence[ComputedLink], local_member: Member, peers: Sequence[Member]
+) -> Optional[ComputedLink]:
     """Return the link over the cluster network of the role node, unless another link uses its device.
 
     Raises ValidationError if the node does not have its cluster address.
     """
-    if not me.cluster_address:
+    if not local_member.cluster_address:
         return None
-    device, _address = _find_in_network(me.cluster_address, "node_cluster_address", me, ())
+    device, _address = _find_in_network(local_member.cluster_address, "node_cluster_address", local_member, ())
     if any(link["device"] == device for link in links):
         return None
     return {"device": device, "peer_addresses": [peer.cluster_address for peer in peers if peer.cluster_address]}
@@ -82,7 +84,7 @@ def _find_device(link: Link, variable: str, member: Member, vips: Collection[str
         return _find_in_network(link["network"], variable, member, vips)[0]
     if not member.default_interface:
         raise ValidationError(
-            f"{variable}: {member.host} has no default route that would tell the device. Set device or network there"
+            f"{variable}: {member.host} has no default route, so the device is unknown. Set device or network there"
         )
     return member.default_interface
 

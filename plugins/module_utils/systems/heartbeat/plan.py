@@ -169,7 +169,7 @@ def _list_absent(cluster: HeartbeatCluster, host: str) -> list[str]:
 
 
 def _build_turn(cluster: HeartbeatCluster, host: str) -> Turn:
-    """New nodes and new groups come up only when all nodes know them, so a turn does not wait for these."""
+    """Return the turn of one host. It does not wait for new nodes and groups: they start when all nodes know them."""
     validation = cluster.validations[host]
     if validation["action"] == "write":
         return Turn(host, {host: {}}, ["apply", "load"])
@@ -207,7 +207,7 @@ def _describe_effect(
 
 
 def _list_moves(cluster: HeartbeatCluster, host: str) -> list[str]:
-    """Return what a reload of this node sends away, or what goes home to it when it starts."""
+    """Return what a reload of this node sends away, or what fails back to it when it starts."""
     validation, name = cluster.validations[host], cluster.params[host]["node_name"].lower()
     if validation["action"] == "start":
         moves = [move for entry in cluster.validations.values() for move in entry["moving_addresses"].items()]
@@ -230,7 +230,7 @@ def _describe_step(cluster: HeartbeatCluster, host: str, is_all_at_once: bool) -
     how = "interrupted" if is_all_at_once else "handed over"
     clients = _describe_effect(moved, removed, how, validation["restarted_services"])
     starts = [f"start of {name}, and a failover if that fails" for name in validation["starting_services"]]
-    if more := [*starts, *_list_moves(cluster, host)]:
-        clients = "; ".join([clients, *more] if clients != "nothing" else more)
+    if effects := [*starts, *_list_moves(cluster, host)]:
+        clients = "; ".join([clients, *effects] if clients != "nothing" else effects)
     title = f"{action}, all at once" if is_all_at_once and action in ("reload", "restart") else action
     return Step(host, title, shorten_reasons(validation["reasons"]), clients)

@@ -11,12 +11,12 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Optional
 
 from ...daemon.config.authkeys import parse_authkeys
-from ...daemon.config.diagnostics import Diagnostic, PlaceKey, Severity
-from ...daemon.config.fingerprint import file_hashes
+from ...daemon.config.diagnostics import Diagnostic, PositionKey, Severity
+from ...daemon.config.fingerprint import hash_files
 from ...daemon.config.ha_cf import parse_ha_cf
 from ...daemon.config.haresources import parse_haresources
 from ...daemon.config.model import Configuration, Mcast, Ucast
-from ...daemon.config.text import lines as split_lines
+from ...daemon.config.text import split_lines
 from ...pipeline.errors import group_by_message
 from ...pipeline.templates import RenderedFile, format_location
 from ...pipeline.types import Findings
@@ -39,7 +39,7 @@ class ParsedNode:
     files: Mapping[str, RenderedFile]
     configuration: Configuration
     #: what stands in the files -> its line
-    lines: Mapping[PlaceKey, int]
+    lines: Mapping[PositionKey, int]
     #: the addresses at which the other nodes can reach it
     addresses: Collection[str]
 
@@ -91,9 +91,9 @@ def _parse_node(cluster: HeartbeatCluster, host: str) -> tuple[Optional[ParsedNo
     diagnostics = [*ha_cf.diagnostics, *authkeys.diagnostics, *haresources.diagnostics]
     errors = [describe_diagnostic(entry, files) for entry in diagnostics if entry.severity is Severity.ERROR]
     if errors or ha_cf.settings is None or authkeys.keyring is None:
-        return None, [*errors, *_name_sources(errors)]
+        return None, [*errors, *_list_variable_hints(errors)]
     configuration = Configuration(ha_cf.settings, authkeys.keyring, haresources.groups)
-    places = {**ha_cf.places, **authkeys.places, **haresources.places}
+    places = {**ha_cf.positions, **authkeys.positions, **haresources.positions}
     member = describe_member(cluster, host)
     vips = [address.ip for group in configuration.groups for address in group.addresses()]
     addresses = [address for _device, address in links.list_own_addresses(member, vips)]
@@ -101,16 +101,16 @@ def _parse_node(cluster: HeartbeatCluster, host: str) -> tuple[Optional[ParsedNo
     return ParsedNode(files, configuration, lines, [*addresses, *member.link_addresses.values()]), []
 
 
-def _name_sources(errors: Collection[str]) -> Iterator[str]:
-    """With the role's own templates, the user has to correct a variable and not a file."""
+def _list_variable_hints(errors: Collection[str]) -> Iterator[str]:
+    """Yield which variables to correct, for errors in files from the role's own templates."""
     for name, source in (("haresources", "heartbeat_vip_groups"), ("ha.cf", "your heartbeat_* variables")):
         if any(f"(rendered from {name}.j2)" in error for error in errors):
             yield f"The role writes {name} from {source}. Correct it there, not on the nodes"
 
 
 def check_shared_settings(node: ParsedNode, other_host: str, other: ParsedNode) -> list[str]:
-    """Nodes that disagree about members, timers, ports, keys or groups take different decisions in a failover."""
-    own_hashes, other_hashes = file_hashes(node.configuration), file_hashes(other.configuration)
+    """Return an error if members, timers, ports, keys or groups differ. The nodes would disagree in a failover."""
+    own_hashes, other_hashes = hash_files(node.configuration), hash_files(other.configuration)
     errors = []
     for name in (name for name in own_hashes if own_hashes[name] != other_hashes[name]):
         line, detail = _find_difference(name, node.files[name]["text"], other.files[name]["text"])
@@ -139,7 +139,7 @@ def _find_difference(name: str, text: str, other_text: str) -> tuple[int, str]:
 
 
 def check_key(node: ParsedNode, peer_host: str, peer: ParsedNode) -> list[str]:
-    """A peer drops all messages that are signed with a key that it does not have. Then both take the VIPs."""
+    """Return an error if the peer lacks the signing key. It would drop all messages, and both would take the VIPs."""
     key = node.configuration.keyring.signing_key()
     if peer.configuration.keyring.key(key.id) == key:
         return []
@@ -148,7 +148,7 @@ def check_key(node: ParsedNode, peer_host: str, peer: ParsedNode) -> list[str]:
 
 
 def check_reach(node: ParsedNode, peer_host: str, peer: ParsedNode) -> Findings:
-    """A node has to send its heartbeats to each peer. The usual mistake is one file with ``ucast`` for all nodes."""
+    """Check that a link leads to the peer. The usual mistake is one file with ``ucast`` for all nodes."""
     settings = node.configuration.settings
     targets = [medium.address for medium in settings.media if isinstance(medium, Ucast)]
     groups = {medium.group for medium in settings.media if isinstance(medium, Mcast)}
@@ -185,7 +185,7 @@ def _find_first_link(ha_cf: str) -> int:
 
 
 def check_firewall(node: ParsedNode, open_ports: Optional[Collection[str]]) -> list[str]:
-    """If the role node manages the firewall, it has to open the ports of the links."""
+    """Return an error for each port of a link that the firewall of the role node does not open."""
     if open_ports is None:
         return []
     ranges = [[int(number) for number in port.split("-") if number.isdigit()] for port in open_ports]

@@ -8,7 +8,7 @@ The running daemon is asked, not its files: an operator may have edited them alr
 from __future__ import annotations
 
 from ...daemon.config.model import Configuration, Group
-from ...daemon.core.services import make_service_id
+from ...daemon.core.services.table import make_service_id
 from ...daemon.protocol.labels import strip_arguments
 from .status import GroupStatus, ServiceStatus, Status, list_addresses, list_held_groups
 
@@ -29,7 +29,7 @@ def find_starting_services(new: Configuration, status: Status) -> list[str]:
     }
     # A daemon of version 0.2.0 does not report its services.
     held = [group for group in list_held_groups(status) if "services" in group]
-    staying = [group for group in new.groups if any(_is_same(group, old) for old in held)]
+    staying = [group for group in new.groups if any(_is_same_group(group, old) for old in held)]
     names = [strip_arguments(service.label()) for group in staying for service in group.services()]
     return list(dict.fromkeys(name for name in names if make_service_id(name) not in known))
 
@@ -40,7 +40,7 @@ def find_restarted_services(new: Configuration, status: Status, *, is_restart: b
     ``is_restart``: the daemon restarts, so all its groups move.
     """
     held, ending = list_held_groups(status), find_ending_services(new, status)
-    staying = [] if is_restart else [group for group in new.groups if any(_is_same(group, old) for old in held)]
+    staying = [] if is_restart else [group for group in new.groups if any(_is_same_group(group, old) for old in held)]
     labels = [service.label() for group in staying for service in group.services()]
     stopped = [
         strip_arguments(service["name"])
@@ -51,7 +51,7 @@ def find_restarted_services(new: Configuration, status: Status, *, is_restart: b
     return list(dict.fromkeys(name for name in stopped if name not in ending))
 
 
-def _is_same(new: Group, old: GroupStatus) -> bool:
+def _is_same_group(new: Group, old: GroupStatus) -> bool:
     return new.key == old["key"] or any(address.bare_ip() in list_addresses(old) for address in new.addresses())
 
 

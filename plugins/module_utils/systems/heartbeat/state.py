@@ -10,7 +10,7 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple, Optional, TypedDict
 
-from ...daemon.config.load import load_directory, local_node_name
+from ...daemon.config.load import load_directory, read_node_name
 from ...daemon.config.model import Group
 from ...host import network, systemd
 from ...host.files import read_text
@@ -77,7 +77,7 @@ def read_state(
     """
     daemon = ask_daemon(ask, expected)
     if not daemon["running"] and (manual_stop := _describe_manual_stop(run, installation)):
-        node = local_node_name(installation.config_dir)
+        node = read_node_name(installation.config_dir)
         daemon = {**daemon, "node": node, "problems": [manual_stop], "manual_stop": manual_stop}
     elif wait_s and not _is_settled(daemon, wait_s):
         is_settled = functools.partial(_is_settled, wait_s=wait_s)
@@ -107,13 +107,13 @@ def read_state(
 
 
 def _is_settled(daemon: RunningState, wait_s: float) -> bool:
-    """Without the wait for a failback, a drill would take the standby for the holder."""
+    """Tell whether there is no problem and no failback is due. Before a failback, a drill sees the wrong holder."""
     delays = [group.get("failback_in_ms") for group in daemon["status"]["groups"]] if daemon["running"] else []
     return not daemon["problems"] and not any(delay is not None and delay < 1000 * wait_s for delay in delays)
 
 
 def _check_service_units(run: Run, status: Status, config_dir: str, groups: Sequence[Group]) -> list[str]:
-    """A name without a suffix may also be a script or an agent, so only a mask counts against it."""
+    """Return errors for units that are masked, missing or enabled. A name without a suffix may be a script or agent."""
     names = {
         service["name"].removeprefix("systemd:") for group in status["groups"] for service in group.get("services", ())
     }
@@ -133,7 +133,10 @@ def _check_service_units(run: Run, status: Status, config_dir: str, groups: Sequ
 
 
 def _describe_manual_stop(run: Run, installation: Installation) -> str:
-    """Linux-HA has a unit of the same name. Ours has a revision, unless a mask has replaced it."""
+    """Return a warning if an operator has stopped our daemon, otherwise ''.
+
+    Linux-HA has a unit of the same name. Ours has a revision, unless a mask has replaced it.
+    """
     name = f"{installation.service_name}.service"
     unit = systemd.read_unit(run, name, "LoadState", "FragmentPath")
     if unit.get("LoadState") == "masked":

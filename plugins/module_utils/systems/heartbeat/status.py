@@ -11,7 +11,7 @@ SCHEMA_VERSION = 1
 #: The states of a group in which its addresses answer on this node. A planned move is included.
 HOLDING_STATES = ("held", "giving")
 
-#: Sends a command to the daemon, and returns its JSON answer. See ``heartbeat.control.client.ask``.
+#: Sends a command to the daemon, and returns its JSON answer. See ``daemon.control.client.send_request``.
 Ask = Callable[[dict[str, str]], Mapping[str, Any]]
 
 

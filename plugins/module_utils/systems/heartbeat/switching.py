@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Hands a group to a node and waits until it is there: the decision as a function, the waiting with a given clock."""
+"""Hands a group to a node and waits until it is there. The caller provides the clock."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ PEER_S = 15.0
 ALL = "all"
 
 
-class CannotSwitch(Exception):
+class SwitchError(Exception):
     """The move is impossible as things are; the text says why and what to do."""
 
 
-class NoPeer(CannotSwitch):
+class NoPeerError(SwitchError):
     """No peer is ready to take the group. That may change in a moment."""
 
 
@@ -43,19 +43,19 @@ class Outcome:
 
 
 def plan_moves(status: Status, group: str, target: str) -> tuple[MoveRequest, ...]:
-    """Return what to ask this node's daemon so that the group (or all) ends at the target. Raises CannotSwitch.
+    """Return what to ask this node's daemon so that the group (or all) ends at the target. Raises SwitchError.
 
     An empty target means any other node, as the cluster chooses: this one gives away what it holds. A daemon can take a
     group to itself or give one that it holds away; with more than two nodes, a move between two others has to be asked
     there.
     """
-    here = status["node"]
+    node_name = status["node"]
     present = get_holders(status)
     if group != ALL and group not in present:
         known = ", ".join(present) or "none"
-        raise CannotSwitch(f"{here} has no group {group}; its haresources has: {known}")
-    if target and target != here and target not in {peer["name"] for peer in status["peers"]}:
-        raise CannotSwitch(f"{target} is not a node of this cluster; see the node lines of ha.cf")
+        raise SwitchError(f"{node_name} has no group {group}; its haresources has: {known}")
+    if target and target != node_name and target not in {peer["name"] for peer in status["peers"]}:
+        raise SwitchError(f"{target} is not a node of this cluster; see the node lines of ha.cf")
     asked = present if group == ALL else {group: present[group]}
     return tuple(
         MoveRequest(key, holder, _choose_command(status, key, holder, target)) for key, holder in asked.items()
@@ -63,29 +63,30 @@ def plan_moves(status: Status, group: str, target: str) -> tuple[MoveRequest, ..
 
 
 def _choose_command(status: Status, key: str, holder: Optional[str], target: str) -> Optional[dict[str, str]]:
-    here = status["node"]
+    node_name = status["node"]
     if not target:
-        if holder == here and not list_active_peers(status):
-            raise NoPeer(f"{here} sees no other node as active, so no node can get group {key}")
-        return {"command": "standby", "scope": "group", "key": key} if holder == here else None
+        if holder == node_name and not list_active_peers(status):
+            raise NoPeerError(f"{node_name} sees no other node as active, so no node can get group {key}")
+        return {"command": "standby", "scope": "group", "key": key} if holder == node_name else None
     if holder == target:
         return None
-    if target == here:
+    if target == node_name:
         if status["state"] != "active":
-            raise CannotSwitch(f"{here} is {status['state']}, not active: it can't take group {key} now")
+            raise SwitchError(f"{node_name} is {status['state']}, not active: it can't take group {key} now")
         return {"command": "takeover", "scope": "group", "key": key}
     if target not in list_active_peers(status):
-        raise NoPeer(
-            f"{here} does not see {target} as active, so it can't get group {key} now; see 'hbctl status' at {target}"
+        raise NoPeerError(
+            f"{node_name} does not see {target} as active, so it can't get group {key} now; "
+            f"see 'hbctl status' at {target}"
         )
-    if holder != here:
-        raise CannotSwitch(
+    if holder != node_name:
+        raise SwitchError(
             f"group {key} is held by {holder or 'no node'}: ask for its move to {target} at {target}"
             + (f" or at {holder}" if holder else "")
         )
     if len(status["peers"]) > 1:
-        raise CannotSwitch(
-            f"with more than two nodes, {here} can't choose who gets group {key}: ask for its move at {target}"
+        raise SwitchError(
+            f"with more than two nodes, {node_name} can't choose who gets group {key}: ask for its move at {target}"
         )
     return {"command": "standby", "scope": "group", "key": key}
 
@@ -104,14 +105,14 @@ def switch_groups(
 
     In a dry run without a target, the holder afterwards is None, because the cluster would choose it.
 
-    Raises CannotSwitch, TimeoutError, and whatever ``ask`` raises.
+    Raises SwitchError, TimeoutError, and whatever ``ask`` raises.
     """
     target, started = target.lower(), clock()
     plan = None
     while plan is None:
         try:
             plan = _request_moves(ask, group, target, dry_run=dry_run)
-        except NoPeer:
+        except NoPeerError:
             if dry_run or clock() - started >= min(PEER_S, timeout_s):
                 raise
             sleep(5 * INTERVAL_S)
@@ -136,7 +137,7 @@ def switch_groups(
 
 
 def _request_moves(ask: Ask, group: str, target: str, *, dry_run: bool) -> tuple[MoveRequest, ...]:
-    """Send the daemon its commands, and return what was wanted. Raises CannotSwitch."""
+    """Send the daemon its commands, and return what was wanted. Raises SwitchError."""
     status = read_status(ask)
     plan = plan_moves(status, group, target)
     for move in plan:
@@ -146,13 +147,13 @@ def _request_moves(ask: Ask, group: str, target: str, *, dry_run: bool) -> tuple
         if not answer.get("ok", False):
             message = f"{status['node']} refused to move group {move.key}: {answer.get('text', answer)}"
             if "no peer is able" in message:
-                raise NoPeer(message)
-            raise CannotSwitch(message)
+                raise NoPeerError(message)
+            raise SwitchError(message)
     return plan
 
 
 def list_unfinished(status: Status, keys: list[str], target: str) -> list[str]:
-    """Return one phrase per group that is not yet quietly held by the target, or by any other node."""
+    """Return one phrase per group that is still moving to the target. Without a target, any other node counts."""
     waiting = []
     for group in status["groups"]:
         if group["key"] not in keys:

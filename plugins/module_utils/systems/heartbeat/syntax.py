@@ -144,7 +144,7 @@ def check_keys(key_id: int, key: str, extra_keys: Sequence[ExtraKey]) -> list[st
     for number, extra_key in enumerate(extra_keys, 1):
         if extra_key["method"] != "crc":
             secrets[f"heartbeat_extra_keys entry {number}"] = extra_key["secret"]
-    errors = [f"{variable} {flaw}" for variable, secret in secrets.items() if (flaw := _find_flaw(secret))]
+    errors = [f"{variable} {problem}" for variable, secret in secrets.items() if (problem := _check_secret(secret))]
     return errors + [
         f"heartbeat_extra_keys has key {duplicate}, the number that another key has, too (heartbeat_key_id is "
         f"{key_id}): give each key a number of its own"
@@ -152,7 +152,7 @@ def check_keys(key_id: int, key: str, extra_keys: Sequence[ExtraKey]) -> list[st
     ]
 
 
-def _find_flaw(secret: str) -> str:
+def _check_secret(secret: str) -> str:
     """Return what keeps a secret from being one word of authkeys, or ''."""
     if not secret:
         return "is empty: write a secret there"

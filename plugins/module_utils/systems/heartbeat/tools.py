@@ -34,11 +34,11 @@ class Tools:
 
     def list_pending(self) -> list[str]:
         """Return the paths that have to be changed."""
-        differs = self._is_missing if self._is_present else self._is_left
+        differs = self._is_missing if self._is_present else self._needs_removal
         return [path for path in (*DIVERTED, *FILLED_IN) if not self._is_foreign(path) and differs(path)]
 
     def apply(self) -> None:
-        """Change them. Raises OSError or HostError."""
+        """Install or remove the scripts. Raises OSError or HostError."""
         for path in self.list_pending():
             (self._install if self._is_present else self._remove)(path)
         for directory in () if self._is_present else (ORIGINALS, SHARE, LIBEXEC):
@@ -49,48 +49,50 @@ class Tools:
         return MARK in read_text(self._root + path)
 
     def _is_foreign(self, path: str) -> bool:
-        """Another diversion stays, and so does a file that we may not move, or that has replaced ours."""
+        """Tell whether a path must stay: it has another diversion, may not be moved, or has replaced our script."""
         if self._diversions.get(path, get_original_path(path)) != get_original_path(path):
             return True
-        here, kept = self._root + path, self._root + get_original_path(path)
-        if not os.path.lexists(here) or self._is_ours(path):
+        full_path, original_path = self._root + path, self._root + get_original_path(path)
+        if not os.path.lexists(full_path) or self._is_ours(path):
             return False
-        return path in FILLED_IN or (os.path.lexists(kept) and not os.path.samestat(os.lstat(here), os.lstat(kept)))
+        return path in FILLED_IN or (
+            os.path.lexists(original_path) and not os.path.samestat(os.lstat(full_path), os.lstat(original_path))
+        )
 
     def _format(self, path: str) -> str:
         return tool_files.format_script(path, self._config)
 
     def _is_missing(self, path: str) -> bool:
-        """The exact mode does not count: the package sets that of cl_status with each upgrade."""
+        """Tell whether our script needs installing. The exact mode is ignored: upgrades reset that of cl_status."""
         is_written = read_text(self._root + path) == self._format(path) and os.access(self._root + path, os.X_OK)
         return not is_written or (self._has_dpkg and path in DIVERTED and path not in self._diversions)
 
-    def _is_left(self, path: str) -> bool:
+    def _needs_removal(self, path: str) -> bool:
         return self._is_ours(path) or path in self._diversions
 
     def _install(self, path: str) -> None:
-        here, kept = self._root + path, self._root + get_original_path(path)
-        for directory in (os.path.dirname(here), os.path.dirname(kept)):
+        full_path, original_path = self._root + path, self._root + get_original_path(path)
+        for directory in (os.path.dirname(full_path), os.path.dirname(original_path)):
             os.makedirs(directory, exist_ok=True)
         if path in DIVERTED:
             self._divert("--add", path)
-            if os.path.lexists(here) and not self._is_ours(path) and not os.path.lexists(kept):
-                os.link(here, kept, follow_symlinks=False)
-        write_atomically(here, self._format(path).encode(), mode=0o755)
+            if os.path.lexists(full_path) and not self._is_ours(path) and not os.path.lexists(original_path):
+                os.link(full_path, original_path, follow_symlinks=False)
+        write_atomically(full_path, self._format(path).encode(), mode=0o755)
 
     def _remove(self, path: str) -> None:
-        here, kept = self._root + path, self._root + get_original_path(path)
-        if path in DIVERTED and os.path.lexists(kept):
-            if path == CL_STATUS and os.path.exists(here) and os.stat(here).st_mode & 0o2000:
+        full_path, original_path = self._root + path, self._root + get_original_path(path)
+        if path in DIVERTED and os.path.lexists(original_path):
+            if path == CL_STATUS and os.path.exists(full_path) and os.stat(full_path).st_mode & 0o2000:
                 # an upgrade of the package has given the original's group and mode to our script
-                ours = os.stat(here)
-                os.chown(kept, -1, ours.st_gid)
-                os.chmod(kept, ours.st_mode)
-            os.replace(kept, here)
+                script_stat = os.stat(full_path)
+                os.chown(original_path, -1, script_stat.st_gid)
+                os.chmod(original_path, script_stat.st_mode)
+            os.replace(original_path, full_path)
             with contextlib.suppress(FileNotFoundError):  # still there if both were one file
-                os.unlink(kept)
+                os.unlink(original_path)
         elif self._is_ours(path):
-            os.unlink(here)
+            os.unlink(full_path)
         if path == INIT_SCRIPT:
             for link in glob.glob(f"{self._root}/etc/rc?.d/[SK]??heartbeat"):  # made by "systemctl enable"
                 os.unlink(link)

@@ -14,10 +14,10 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
 
-from ...daemon.cli.check import check
+from ...daemon.cli.check import check_directory
 from ...daemon.config.diagnostics import Diagnostic
-from ...daemon.config.fingerprint import configuration_hash
-from ...daemon.config.load import LoadResult, load_directory, local_node_name
+from ...daemon.config.fingerprint import hash_configuration
+from ...daemon.config.load import LoadResult, load_directory, read_node_name
 from ...daemon.config.model import Configuration
 from ...daemon.config.this_machine import ThisMachine
 from ...host import systemd
@@ -100,13 +100,13 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
     pretended to install them.
     """
     if not config["rendered"]:
-        config = {**config, "node_name": local_node_name(config["config_dir"])}
+        config = {**config, "node_name": read_node_name(config["config_dir"])}
     new, errors, unmet, warnings = _check_files(config, is_installed or bool(config["migration"]))
     unit = systemd.read_unit(run, os.path.basename(config["unit_path"]), *support.UNIT_PROPERTIES)
     status = _read_status(ask, unit, warnings)
     errors += _check_foreign_daemon(config, unit, status)
     errors += check_moved_files(config["config_dir"], read_arguments(systemd.get_main_pid(unit)))
-    new_hash = configuration_hash(new) if new else ""
+    new_hash = hash_configuration(new) if new else ""
     daemon = Daemon(
         is_running=status is not None or systemd.is_running(unit),
         differing=_find_differing(config),
@@ -125,7 +125,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         )
         unmet.append({"prerequisites": ["packages"], "message": message})
     old = load_directory(config["config_dir"], config["node_name"]).configuration
-    running = old if old and configuration_hash(old) == daemon.configuration_hash else None
+    running = old if old and hash_configuration(old) == daemon.configuration_hash else None
     changes = (old, new) if old and new and daemon.is_running else None
     boot_units = find_boot_units(run, config["config_dir"], new.groups if new else (), config["service_units"])
     missing, metrics_reasons = support.find_missing(run, config, boot_units), support.find_metrics_reasons(run, config)
@@ -174,7 +174,7 @@ def _check_files(
         directory = staging_dir if rendered else config_dir
         parsed = load_directory(directory, config["node_name"])
         machine = ProvisionedMachine(config_dir, config["user"], is_installed)
-        checked: LoadResult = check(directory, config["node_name"], live=True, machine=machine)
+        checked: LoadResult = check_directory(directory, config["node_name"], live=True, machine=machine)
 
     def describe(diagnostic: Diagnostic) -> str:
         return describe_diagnostic(diagnostic, rendered).replace(staging_dir, config_dir)
@@ -195,12 +195,12 @@ def _read_status(ask: Ask, unit: systemd.Unit, warnings: list[str]) -> Optional[
         return read_status(ask)
     except (OSError, ValueError) as error:
         if systemd.get_main_pid(unit):
-            warnings.append(f"the running daemon did not say what it runs: {error}")
+            warnings.append(f"the running daemon did not report its status: {error}")
         return None
 
 
 def _check_foreign_daemon(config: Config, unit: systemd.Unit, status: Optional[Status]) -> list[str]:
-    """The role must not start a second daemon. The C daemon is left to the migration."""
+    """Return an error if a daemon runs outside of our unit. The C daemon is left to the migration."""
     name = os.path.basename(config["unit_path"])
     if systemd.is_running(unit) and unit.get("FragmentPath") != config["unit_path"] and not find_linux_ha_pid():
         return [f"{name} ({unit.get('FragmentPath')}) is running and is not ours. Stop it first"]
@@ -210,7 +210,7 @@ def _check_foreign_daemon(config: Config, unit: systemd.Unit, status: Optional[S
 
 
 def check_moved_files(config_dir: str, arguments: Sequence[str]) -> list[str]:
-    """``arguments``: those of the daemon that runs. Without its files, the role would make a new key."""
+    """Return an error if the new directory lacks the key. ``arguments`` are those of the running daemon."""
     present_dir = dict(zip(arguments, arguments[1:])).get("--config-dir", config_dir)
     if present_dir == config_dir or os.path.exists(f"{config_dir}/authkeys"):
         return []
@@ -227,7 +227,7 @@ def _is_foreign(path: str) -> bool:
 def _find_differing(config: Config) -> dict[str, Action]:
     paths = find_differing(config["daemon_files"])
     differing: dict[str, Action] = {path: "restart" if path == config["unit_path"] else "reload" for path in paths}
-    if local_node_name(config["config_dir"]) != config["node_name"]:
+    if read_node_name(config["config_dir"]) != config["node_name"]:
         differing[f"{config['config_dir']}/nodeinfo"] = "restart"
     if hash_file(config["zipapp_path"]) != config["zipapp_sha256"]:
         differing[config["zipapp_path"]] = "restart"

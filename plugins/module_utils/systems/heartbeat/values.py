@@ -66,14 +66,16 @@ def _compute_ha_cf(cluster: HeartbeatCluster, host: str) -> tuple[HaCfValues, li
     """Return ``computed`` of ha.cf, and the errors because of which it has no links."""
     params = cluster.params[host]
     node_names = [_get_node_name(cluster, member) for member in cluster.members]
-    me = describe_member(cluster, host)
+    local_member = describe_member(cluster, host)
     peers = [describe_member(cluster, member) for member in cluster.members if member != host]
     # The running daemons also know the VIPs of a user's template.
     groups = [group for state in cluster.states.values() if state["running"] for group in state["status"]["groups"]]
     vips = [*params["vips"], *(address for group in groups for address in list_addresses(group))]
     try:
-        computed = links.compute_links(params["links"], me, peers, vips)
-        cluster_link = links.compute_cluster_link(computed, me, peers) if params["cluster_network_enabled"] else None
+        computed = links.compute_links(params["links"], local_member, peers, vips)
+        cluster_link = (
+            links.compute_cluster_link(computed, local_member, peers) if params["cluster_network_enabled"] else None
+        )
     except ValidationError as error:
         return {"node_names": node_names}, error.messages
     return {"node_names": node_names, "links": computed, "cluster_link": cluster_link}, []

@@ -53,17 +53,17 @@ class Observation:
 
 def get_recorded(state: State) -> Wanted:
     """Return what the last finished change of each prerequisite has wanted."""
-    recorded: Wanted = _select(state, "wanted")
+    recorded: Wanted = _select_from_record(state, "wanted")
     return recorded
 
 
 def get_before(state: State) -> Before:
     """Return what an undo of each prerequisite restores."""
-    before: Before = _select(state, "before")
+    before: Before = _select_from_record(state, "before")
     return before
 
 
-def _select(state: State, key: str) -> Any:
+def _select_from_record(state: State, key: str) -> Any:
     return {name: value for name, entry in state["record"].items() if (value := entry.get(key))}
 
 

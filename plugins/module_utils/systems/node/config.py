@@ -16,7 +16,7 @@ from ...pipeline.templates import Render
 from ...pipeline.types import CommonValidation
 from .change import Change
 from .prerequisites import clock, disks, members, networks
-from .prerequisites.table import PREREQUISITES, UNRECORDED, compare, list_recorded
+from .prerequisites.table import PREREQUISITES, UNRECORDED, compute_change, list_recorded
 from .types import Config, Guard, NodeHost, PlannedChange, State
 
 _SECRET_KEYWORDS = (r"[\w-]*(?:psk|password|passphrase|-key\d?)",)
@@ -43,7 +43,7 @@ def render_config(host: NodeHost, _render: Render) -> Config:
 
 
 def validate_config(config: Config) -> CommonValidation:
-    """The state has all that there is to compare, so the node is not asked again."""
+    """Return the validation of a node. The state has all that is compared, so the node is not read again."""
     return {"errors": [], "unmet": [], "warnings": [], "is_pending": bool(config["changes"]), "diffs": config["diffs"]}
 
 
@@ -54,13 +54,17 @@ def _find_changes(host: NodeHost) -> dict[str, Change]:
     changes = {}
     for name in (name for name in PREREQUISITES if name in wanted or name in list_recorded(state)):
         try:
-            change = compare(name, wanted.get(name) or {}, state)
+            change = compute_change(name, wanted.get(name) or {}, state)
         except ValidationError as error:
             errors += error.messages
             continue
         if change.reasons and change.guard:
             errors += networks.check_change(params, change.guard, state)
-            guard: Guard = {**change.guard, "reach": _list_reach(host, change), "seconds": params["rollback_seconds"]}
+            guard: Guard = {
+                **change.guard,
+                "reach": _list_addresses_to_reach(host, change),
+                "seconds": params["rollback_seconds"],
+            }
             change = dataclasses.replace(change, guard=guard)
         if change.reasons:
             changes[name] = change
@@ -76,7 +80,7 @@ def _find_changes(host: NodeHost) -> dict[str, Change]:
     return changes
 
 
-def _list_reach(host: NodeHost, change: Change) -> list[str]:
+def _list_addresses_to_reach(host: NodeHost, change: Change) -> list[str]:
     """Return the addresses that have to answer in the new networks: the gateway, and the other members."""
     reach = set()
     for network in change.guard["coming"]:

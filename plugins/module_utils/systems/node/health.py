@@ -11,27 +11,27 @@ from ...pipeline.types import Health, Variables
 from .blocks import BEGIN, END, split_block
 from .change import Observation, get_recorded
 from .prerequisites import clock, disks, members, networks, updates
-from .prerequisites.table import VARIABLES, compare, list_recorded
+from .prerequisites.table import VARIABLES, compute_change, list_recorded
 from .types import State
 
 States = Mapping[str, State]
 
 
-def observe(state: State) -> dict[str, Observation]:
+def describe_status(state: State) -> dict[str, Observation]:
     """Return what an operator wants to know about each recorded prerequisite."""
     recorded, observations = get_recorded(state), {}
     if "disks" in recorded:
-        observations["disks"] = disks.observe(recorded["disks"], state)
+        observations["disks"] = disks.describe_status(recorded["disks"], state)
     if "network" in recorded:
-        observations["network"] = networks.observe(recorded["network"], state)
+        observations["network"] = networks.describe_status(recorded["network"], state)
     if "selinux" in recorded:
         observations["selinux"] = Observation([f"managed SELinux settings: {len(recorded['selinux'])}"])
     if "sysctl" in recorded:
         observations["sysctl"] = Observation([f"managed kernel settings: {len(recorded['sysctl'])}"])
     if "time" in recorded:
-        observations["time"] = clock.observe(recorded["time"], state)
+        observations["time"] = clock.describe_status(recorded["time"], state)
     if "updates" in recorded:
-        observations["updates"] = updates.observe(recorded["updates"], state)
+        observations["updates"] = updates.describe_status(recorded["updates"], state)
     if "watchdog" in recorded:
         observations["watchdog"] = Observation([f"watchdog {recorded['watchdog']['module']}"])
     return observations
@@ -43,7 +43,9 @@ def find_drift(state: State) -> list[str]:
     for name, entry in state["record"].items():
         try:
             is_open = entry.get("is_open")
-            differences += [f"{name} was not finished"] if is_open else compare(name, entry["wanted"], state).reasons
+            differences += (
+                [f"{name} was not finished"] if is_open else compute_change(name, entry["wanted"], state).reasons
+            )
         except ValidationError as error:
             differences += error.messages
     return [f"{difference}. Run the playbook again" for difference in differences]
@@ -51,7 +53,7 @@ def find_drift(state: State) -> list[str]:
 
 def find_node_problems(state: State) -> list[str]:
     """Return all that is wrong on one node."""
-    return find_drift(state) + [problem for entry in observe(state).values() for problem in entry.problems]
+    return find_drift(state) + [problem for entry in describe_status(state).values() for problem in entry.problems]
 
 
 def find_problems(states: States) -> list[str]:
@@ -93,7 +95,7 @@ def check_health(states: States) -> Health:
     timed = {host: state for host, state in states.items() if "time" in get_recorded(state)}
     if timed and not any(state["daemons"] for state in states.values()):
         problems += [
-            f"{host}: {problem}" for host, state in timed.items() for problem in observe(state)["time"].problems
+            f"{host}: {problem}" for host, state in timed.items() for problem in describe_status(state)["time"].problems
         ]
         problems += clock.compare_clocks(timed)
     return Health(problems, summary="")
@@ -102,6 +104,7 @@ def check_health(states: States) -> Health:
 def summarize(states: States) -> str:
     """Return one line for each node that has prerequisites."""
     notes = {
-        host: [note for entry in observe(state).values() for note in entry.notes] for host, state in states.items()
+        host: [note for entry in describe_status(state).values() for note in entry.notes]
+        for host, state in states.items()
     }
     return "\n".join(f"{host}: {'; '.join(host_notes)}." for host, host_notes in notes.items() if host_notes)

@@ -83,7 +83,7 @@ def _check_format(variable: str, kind: str, value: object) -> str:
 
 
 def _to_list(value: object) -> list[object]:
-    """For values that no argument spec converts: a string with commas, or a single number, is a list, too."""
+    """Convert a value that no argument spec covers to a list. It may be a string with commas, or a single number."""
     return value if isinstance(value, list) else [entry.strip() for entry in str(value).split(",")] if value else []
 
 

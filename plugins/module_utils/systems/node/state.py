@@ -170,7 +170,7 @@ def _is_unknown_name(name: str) -> bool:
 
 
 def _read_connection() -> Connection:
-    """Sudo removes the variable SSH_CONNECTION, but its parent processes still have it."""
+    """Return source and port of the SSH session. Sudo removes SSH_CONNECTION, so parent processes are searched."""
     pid = str(os.getpid())
     with contextlib.suppress(OSError, IndexError):
         while pid != "0":

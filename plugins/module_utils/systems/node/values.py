@@ -32,7 +32,9 @@ def compute_values(cluster: NodeCluster) -> dict[str, Values]:
         recorded_disks = [get_recorded(cluster.states[peer]).get("disks", {}).get("names", {}) for peer in peers]
         values[host] = {
             "wanted": wanted,
-            "peer_addresses": [ip for peer, params in peers.items() if peer != host for ip in _list_declared(params)],
+            "peer_addresses": [
+                ip for peer, params in peers.items() if peer != host for ip in _list_declared_addresses(params)
+            ],
             "own_disks": [wwid for names in recorded_disks for wwid in names.values()],
         }
     raise_errors(group_by_message(errors))
@@ -77,7 +79,7 @@ def _list_ips(entries: Iterable[Network]) -> list[str]:
     return [address.partition("/")[0] for network in entries for address in network["addresses"]]
 
 
-def _list_declared(params: Params) -> list[str]:
+def _list_declared_addresses(params: Params) -> list[str]:
     """Return the addresses that the variables of a host declare."""
     cluster_address = params["cluster_address"].partition("/")[0]
     return _list_ips(params["networks"]) + ([cluster_address] if cluster_address else [])
@@ -85,7 +87,7 @@ def _list_declared(params: Params) -> list[str]:
 
 def _list_sources(cluster: NodeCluster, host: str) -> list[str]:
     """Return the addresses that a node's packets come from. The list is the same before and after a network change."""
-    declared = _list_declared(cluster.params[host])
+    declared = _list_declared_addresses(cluster.params[host])
     earlier = _list_ips(get_recorded(cluster.states[host]).get("network", {}).get("networks", []))
     others = [address for address in cluster.params[host]["firewall_addresses"] if address not in declared + earlier]
     return list(dict.fromkeys(others + declared))
@@ -96,7 +98,7 @@ def _compute_ssh_trust(cluster: NodeCluster, host: str) -> SshWanted:
     identities = [
         trust.Identity(
             member=name,
-            names=[*hosts.list_names(peer), *peer["addresses"], *_list_declared(peer)],
+            names=[*hosts.list_names(peer), *peer["addresses"], *_list_declared_addresses(peer)],
             sources=_list_sources(cluster, name),
             key=cluster.states[name]["files"].get(members.KEY, ""),
             host_key=cluster.states[name]["files"].get(members.HOST_KEY, ""),
@@ -133,7 +135,7 @@ def _compute_firewall(cluster: NodeCluster, host: str) -> FirewallWanted:
 
 
 def _merge_needs(params: Params, state: State) -> Wanted:
-    """The needs of systems are recorded, so that the play of one system does not undo those of another."""
+    """Merge the needs of the host and all its systems. They are recorded, so one play does not undo another."""
     needs_by_system: dict[str, Needs] = {}
     for system, declared in sorted({**get_recorded(state).get("needs", {}), **params["needs"]}.items()):
         needs = declared.copy()

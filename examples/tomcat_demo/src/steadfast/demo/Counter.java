@@ -15,8 +15,8 @@ import java.nio.file.Paths;
 import java.util.BitSet;
 
 /**
- * Keeps numbers in a session: {@code /count?n=17} puts one in, {@code /numbers} tells all of them. So a client that counts
- * learns whether anything of what was confirmed to it was lost.
+ * Keeps numbers in a session: {@code /count?n=17} puts one in, {@code /numbers} lists all of them. So a client that counts
+ * learns whether a confirmed write was lost.
  *
  * <p>{@code /count?n=17&ms=500} takes half a second, for requests that are under way when something happens.
  */
@@ -24,7 +24,7 @@ import java.util.BitSet;
 public class Counter extends HttpServlet {
     private static final long serialVersionUID = 1L;
     private static final String NUMBERS = "numbers";
-    private static final int MOST = 1 << 20;
+    private static final int MAX_VALUE = 1 << 20;
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
@@ -33,34 +33,34 @@ public class Counter extends HttpServlet {
         response.setHeader("Cache-Control", "no-store");
         PrintWriter out = response.getWriter();
         if (request.getServletPath().equals("/numbers")) {
-            numbers(session).stream().forEach(out::println);
+            getNumbers(session).stream().forEach(out::println);
             return;
         }
-        int number = parameter(request, "n", 0);
-        pause(parameter(request, "ms", 0));
+        int number = readIntParameter(request, "n", 0);
+        pause(readIntParameter(request, "ms", 0));
         BitSet known;
         synchronized (session) {
-            // A copy: only what is set anew is replicated.
-            known = (BitSet) numbers(session).clone();
+            // A copy: Tomcat replicates an attribute only when it is set again.
+            known = (BitSet) getNumbers(session).clone();
             known.set(number);
             session.setAttribute(NUMBERS, known);
         }
-        out.printf("served by %s/%s%n", InetAddress.getLocalHost().getHostName(), instance());
+        out.printf("served by %s/%s%n", InetAddress.getLocalHost().getHostName(), getInstanceName());
         out.printf("session %s%n", session.getId());
         out.printf("numbers %d%n", known.cardinality());
         out.printf("version %s%n", getServletContext().getInitParameter("version"));
     }
 
-    private static BitSet numbers(HttpSession session) {
-        BitSet found = (BitSet) session.getAttribute(NUMBERS);
-        return found == null ? new BitSet() : found;
+    private static BitSet getNumbers(HttpSession session) {
+        BitSet stored = (BitSet) session.getAttribute(NUMBERS);
+        return stored == null ? new BitSet() : stored;
     }
 
-    private static int parameter(HttpServletRequest request, String name, int otherwise) {
+    private static int readIntParameter(HttpServletRequest request, String name, int fallback) {
         try {
-            return Math.min(MOST, Math.max(0, Integer.parseInt(request.getParameter(name))));
+            return Math.min(MAX_VALUE, Math.max(0, Integer.parseInt(request.getParameter(name))));
         } catch (NumberFormatException error) {
-            return otherwise;
+            return fallback;
         }
     }
 
@@ -73,7 +73,7 @@ public class Counter extends HttpServlet {
     }
 
     /** The name of this Tomcat among those of its machine. */
-    private static String instance() {
+    private static String getInstanceName() {
         return Paths.get(System.getProperty("catalina.base", "")).getFileName().toString();
     }
 }

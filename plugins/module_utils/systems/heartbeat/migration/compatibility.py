@@ -9,32 +9,32 @@ from ....daemon.config.load import LoadResult
 from ....daemon.config.machine import Machine
 from ....daemon.config.model import Address, Configuration, Method, Resource, Service
 from ....daemon.config.resolve import INIT_D, RESOURCE_D, Kind, find_boot_unit, resolve_service
-from ....daemon.config.text import lines
-from ....daemon.config.values import crm
+from ....daemon.config.text import split_lines
+from ....daemon.config.values import parse_crm
 from ..types import ConversionRow
 
 _SAME = "works as before"
 #: directive -> number of its words that are shown; the others may be passwords
-_SHOWN = {"stonith_host": 3, "respawn": 3, "failfast": 3, "env": 1}
+_SHOWN_WORD_COUNTS = {"stonith_host": 3, "respawn": 3, "failfast": 3, "env": 1}
 
 
 def _list_directives(ha_cf: str) -> list[tuple[int, list[str]]]:
-    return [(line.number, [word.text for word in line.words()]) for line in lines(ha_cf)]
+    return [(line.number, [word.text for word in line.words()]) for line in split_lines(ha_cf)]
 
 
 def describe_conversion(ha_cf: str, loaded: LoadResult, machine: Machine, config_dir: str) -> list[ConversionRow]:
     """Return what becomes of each directive, key and resource of files that have no errors. Shows no secrets."""
-    rows, is_crm_on = [], ("crm",) in loaded.places
+    rows, is_crm_on = [], ("crm",) in loaded.positions
     for number, words in _list_directives(ha_cf):
-        shown = words[: _SHOWN.get(words[0])]
+        shown = words[: _SHOWN_WORD_COUNTS.get(words[0])]
         text = " ".join(shown if shown == words else [*shown, "..."])
         rows.append(_make_row("ha.cf", number, text, *_convert_directive(words, is_crm_on)))
     for key in loaded.configuration.keyring.keys if loaded.configuration else ():
-        number = loaded.places["key", str(key.id)][1]
+        number = loaded.positions["key", str(key.id)][1]
         rows.append(_make_row("authkeys", number, f"{key.id} {key.method.value}", "kept", _SAME))
     for group in loaded.groups:
         for resource in group.resources:
-            place = ("haresources", loaded.places["resource", group.key, resource.text][1])
+            place = ("haresources", loaded.positions["resource", group.key, resource.text][1])
             if isinstance(resource, Address):
                 reason = f"the daemon adds the address itself; the script {resource.agent} is not run"
                 rows.append(_make_row(*place, resource.text, "mapped", reason))
@@ -67,17 +67,17 @@ def _convert_directive(words: list[str], is_crm_on: bool) -> tuple[str, str]:
     """Return the result (kept, mapped or dropped) and its reason."""
     directive = DIRECTIVES[words[0]]
     if directive.effect is Effect.NONE:
-        return "dropped", directive.here
+        return "dropped", directive.remark
     if words[0] in ("crm", "pacemaker") and is_crm_on:
         return "dropped", "Pacemaker is not started; the resources come from haresources"
     if words[0] in ("respawn", "failfast") and "".join(words[2:3]).rpartition("/")[2] == "ipfail":
         return "mapped", "the daemon compares the ping nodes itself; the program ipfail is not run"
     if words[0] in ("failfast", "log_badpack", "nice_failback") or words[:2] == ["auto_failback", "legacy"]:
-        return "mapped", f"{directive.meaning} {directive.here}".replace("`", "'").rstrip(".")
+        return "mapped", f"{directive.meaning} {directive.remark}".replace("`", "'").rstrip(".")
     return "kept", _SAME
 
 
-def check_way_back(ha_cf: str, configuration: Configuration, machine: Machine, config_dir: str) -> list[str]:
+def check_rollback(ha_cf: str, configuration: Configuration, machine: Machine, config_dir: str) -> list[str]:
     """Return what Linux-HA heartbeat 3.0.6 would refuse or misread in files that our daemon runs."""
     errors = []
     if config_dir != "/etc/ha.d":
@@ -86,11 +86,11 @@ def check_way_back(ha_cf: str, configuration: Configuration, machine: Machine, c
         where = f"{config_dir}/ha.cf:{number}: Linux-HA"
         if words[0] in OWN_DIRECTIVES:
             errors.append(f"{where} does not know '{words[0]}'. Remove the line")
-        elif words[0] in ("crm", "pacemaker") and crm(configuration.settings.parameters[words[0]]):
+        elif words[0] in ("crm", "pacemaker") and parse_crm(configuration.settings.parameters[words[0]]):
             errors.append(f"{where} ignores haresources with this line. Remove the line")
         elif words[0] in ("respawn", "failfast") and words[2:] and not machine.is_executable(words[2]):
             errors.append(f"{where} needs the program {words[2]}, which is not there. Correct the path")
-        elif words[0] not in _SHOWN and any(word.startswith("//") for word in words[2:]):
+        elif words[0] not in _SHOWN_WORD_COUNTS and any(word.startswith("//") for word in words[2:]):
             errors.append(f"{where} does not take '//' as a comment. Write '#'")
     errors += [
         f"{config_dir}/ha.cf: Linux-HA cannot run the fence agent {device.type}. Use a plugin of cluster-glue"

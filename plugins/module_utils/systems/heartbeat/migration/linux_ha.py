@@ -22,7 +22,7 @@ _FIFO = "/var/lib/heartbeat/fifo"
 OUR_STATE = ("/var/lib/heartbeat/memory.json", "/var/lib/heartbeat/services.json")
 _UNITS = ("/usr/lib/systemd/system/heartbeat.service", "/lib/systemd/system/heartbeat.service")
 #: lines of a unit that are right for one of the two daemons only
-_HOW_TO_RUN = re.compile(r"(?m)^\s*(ExecStart|ExecStop|ExecReload|Type|PIDFile)\s*=")
+_DAEMON_SPECIFIC_SETTING = re.compile(r"(?m)^\s*(ExecStart|ExecStop|ExecReload|Type|PIDFile)\s*=")
 
 
 def is_installed() -> bool:
@@ -30,7 +30,7 @@ def is_installed() -> bool:
     return any(os.path.exists(path) for path in _UNITS)
 
 
-def find_edited(config_dir: str) -> list[str]:
+def find_edited_files(config_dir: str) -> list[str]:
     """Return the files that were written after the running daemon has read them."""
     if not os.path.exists(_SOCKET):
         return []
@@ -43,7 +43,7 @@ def check_unit(unit_path: str, drop_ins: Sequence[str]) -> list[str]:
     errors = [
         f"{path} sets {line[1]}, which would apply to the other daemon too. Remove that line"
         for path in drop_ins
-        for line in _HOW_TO_RUN.finditer(read_text(path))
+        for line in _DAEMON_SPECIFIC_SETTING.finditer(read_text(path))
     ]
     if os.path.exists(unit_path) and MARK not in read_text(unit_path):
         errors.append(
@@ -67,7 +67,7 @@ def read_holdings(run: Run, configuration: Configuration, node: str) -> Mapping[
     """Return group key -> whether this node holds it; None while that is not clear."""
     rscstatus = run_cl_status(run, "rscstatus")
     machine = ThisMachine()
-    present = {vip.ip for group in configuration.groups for vip in group.addresses() if machine.label_of(vip)}
+    present = {vip.ip for group in configuration.groups for vip in group.addresses() if machine.find_vip_label(vip)}
     is_legacy = configuration.settings.auto_failback is Failback.LEGACY
     return {group.key: is_held(group, node, rscstatus, present, is_legacy) for group in configuration.groups}
 

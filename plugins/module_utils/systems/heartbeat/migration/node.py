@@ -19,8 +19,8 @@ from . import linux_ha
 
 OURS, LINUX_HA = "steadfast", "Linux-HA"
 _INTERVAL_S = 0.25
-#: Linux-HA loses an order now and then, and ignores one while its peer is busy. So it is repeated after this time.
-_ORDER_S, _ORDERS = 5.0, 3
+#: Linux-HA sometimes loses a request, and ignores one while its peer is busy. So it is repeated after this time.
+_RETRY_S, _STANDBY_ATTEMPTS = 5.0, 3
 #: a failback that has not begun after this time does not come
 _FAILBACK_S = 10.0
 
@@ -89,7 +89,7 @@ class Node:
         Linux-HA can lose the report of its own takeover script. It then stays in transition, and would never stop.
         A second report does no harm: the daemon still waits for scripts that run.
         """
-        deadline = self.clock() + _ORDER_S
+        deadline = self.clock() + _RETRY_S
         view = self._wait_until(lambda view: view.find_problems() if self.clock() < deadline else [])
         if view.daemon == LINUX_HA and view.find_problems() and not self._is_legacy():
             linux_ha.report_takeover()
@@ -118,12 +118,14 @@ class Node:
         if not before.list_held():
             return []
         if self._is_legacy() or not before.sees_peer:
-            self.stop()  # no order can reach the peer
+            self.stop()  # no request can reach the peer
             return before.list_held()
         # Not "all": each address would be down until Linux-HA has stopped the groups of both classes.
         for scope in ("foreign", "local"):
             keys = [key for key in before.list_held() if (key in self._list_preferred()) == (scope == "local")]
-            if keys and not any(self._order_standby(before.daemon, scope, keys) for _attempt in range(_ORDERS)):
+            if keys and not any(
+                self._request_standby(before.daemon, scope, keys) for _attempt in range(_STANDBY_ATTEMPTS)
+            ):
                 raise TimeoutError(f"the peer did not take {', '.join(keys)}, or gave it back. This node still serves")
         return before.list_held()
 
@@ -133,13 +135,13 @@ class Node:
     def _list_preferred(self) -> list[str]:
         return [group.key for group in self.configuration.groups if group.preferred == self.node]
 
-    def _order_standby(self, daemon: str, scope: str, keys: list[str]) -> bool:
-        """Give one order; tell whether the groups have left."""
+    def _request_standby(self, daemon: str, scope: str, keys: list[str]) -> bool:
+        """Send one standby request. Return whether the groups have left."""
         if daemon == LINUX_HA:
             self.run(["timeout", "10", "/usr/share/heartbeat/hb_standby", scope])
         else:
             self.ask({"command": "standby", "scope": scope})
-        deadline = self.clock() + _ORDER_S
+        deadline = self.clock() + _RETRY_S
         after = self._wait_until(lambda view: view.find_problems(lacks=keys if self.clock() < deadline else ()))
         return not after.find_problems(lacks=keys)
 

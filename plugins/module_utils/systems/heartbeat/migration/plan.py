@@ -45,7 +45,7 @@ def plan_migration(cluster: HeartbeatCluster) -> Plan:
     raise_errors(_check_pair(nodes))
     raise_errors(_check_health(nodes, is_rollback=is_back and len(pending) == 1))
     if pending and not cluster.shared_params["allow_unsafe_change"]:
-        raise_errors(_check_edited(nodes))
+        raise_errors(_check_edited_files(nodes))
     summary = _summarize(nodes)
     cleanup = [Step(host, f"remove {OURS} heartbeat", "migration") for host, node in nodes.items() if node["leftovers"]]
     if not pending and not cleanup:
@@ -75,7 +75,7 @@ def plan_migration(cluster: HeartbeatCluster) -> Plan:
 
 
 def _get_nodes(cluster: HeartbeatCluster) -> Nodes:
-    """A validation lacks ``migration`` only if it has errors, and these have stopped the run before the plan."""
+    """Return the migration state of each host. It is missing only after errors, which stop the run before the plan."""
     return {host: node for host, validation in cluster.validations.items() if (node := validation["migration"])}
 
 
@@ -122,8 +122,8 @@ def _check_health(nodes: Nodes, is_rollback: bool) -> list[str]:
     return [f"{problem}. {advice}" for problem in problems]
 
 
-def _check_edited(nodes: Nodes) -> list[str]:
-    """With another key or port than the running daemon, the new one would hear nothing and take the addresses."""
+def _check_edited_files(nodes: Nodes) -> list[str]:
+    """Return an error for files that a daemon has not loaded. With another key or port, both nodes take the VIPs."""
     return [
         f"{host}: {', '.join(node['edited'])} changed after heartbeat had read it, so the two daemons might not hear "
         f"each other. Run '{_RELOAD_COMMANDS[node['daemon']]}' there. If keys, ports, links and timers are still the "

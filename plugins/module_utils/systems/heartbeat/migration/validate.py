@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import os
 
-from ....daemon.config.fingerprint import configuration_hash, file_hashes
+from ....daemon.config.fingerprint import hash_configuration, hash_files
 from ....daemon.config.load import load_directory
 from ....daemon.config.model import Configuration, Failback
 from ....daemon.config.this_machine import ThisMachine
@@ -35,7 +35,7 @@ def add_migration(validation: Validation, run: Run, ask: Ask, config: Config, un
         "daemon": view.daemon,
         "node": config["node_name"],
         "nodes": list(configuration.settings.nodes),
-        "file_hashes": file_hashes(configuration),
+        "file_hashes": hash_files(configuration),
         "fails_back": configuration.settings.auto_failback is not Failback.OFF,
         "groups": [
             {
@@ -49,7 +49,7 @@ def add_migration(validation: Validation, run: Run, ask: Ask, config: Config, un
         "sees_peer": view.sees_peer,
         "held": view.list_held(),
         "problems": view.find_problems() if view.daemon else [],
-        "edited": _find_edited(ask, view, configuration, config_dir),
+        "edited": _find_edited_files(ask, view, configuration, config_dir),
         "units": [os.path.basename(path) for path in units],
         "unit_files": [*sorted(parse_metrics_files(read_text(config["metrics_unit"]["path"][0]))), *units],
         "leftovers": _list_leftovers(config),
@@ -59,7 +59,7 @@ def add_migration(validation: Validation, run: Run, ask: Ask, config: Config, un
     if not is_back:
         return {**validation, "errors": validation["errors"] + errors, "migration": node}
     if linux_ha.is_installed():
-        errors += compatibility.check_way_back(ha_cf, configuration, machine, config_dir)
+        errors += compatibility.check_rollback(ha_cf, configuration, machine, config_dir)
     else:
         errors.append("the package heartbeat is not installed. Install it first, on one node at a time")
     # On the way back nothing is installed, and what only our daemon refuses must not be in the way.
@@ -92,10 +92,10 @@ def _check_node(config: Config, unit: Unit, view: View, configuration: Configura
     return errors
 
 
-def _find_edited(ask: Ask, view: View, configuration: Configuration, config_dir: str) -> list[str]:
+def _find_edited_files(ask: Ask, view: View, configuration: Configuration, config_dir: str) -> list[str]:
     if view.daemon == LINUX_HA:
-        return linux_ha.find_edited(config_dir)
-    if view.daemon == OURS and read_status(ask)["configuration_hash"] != configuration_hash(configuration):
+        return linux_ha.find_edited_files(config_dir)
+    if view.daemon == OURS and read_status(ask)["configuration_hash"] != hash_configuration(configuration):
         return [config_dir]
     return []
 

@@ -28,7 +28,7 @@ OTHER_DAEMONS = ("systemd-timesyncd.service", "ntpsec.service", "ntp.service", "
 #: Also sources.d: while a server with NTS there cannot be reached, chrony selects no server without NTS
 #: (chrony.conf(5), authselectmode).
 _SOURCES = ("pool", "server", "sourcedir /etc/")
-_APART_S = 1.0
+_MAX_CLOCK_DIFFERENCE_S = 1.0
 
 
 def find_daemon(state: State) -> str:
@@ -67,7 +67,7 @@ def plan_time(wanted: TimeWanted, state: State) -> Change:
 
 
 def _list_stop_commands(unit: str) -> list[Command]:
-    """Not 'disable --now': that leaves a daemon running whose package apt has just removed."""
+    """Return the commands that stop and disable a unit. 'disable --now' does not stop one whose package is removed."""
     return [[MAY_FAIL, "systemctl", verb, unit] for verb in ("stop", "disable")]
 
 
@@ -97,7 +97,7 @@ def check_server_names(wanted: TimeWanted, state: State, new_names: Collection[s
     ]
 
 
-def observe(wanted: TimeWanted, state: State) -> Observation:
+def describe_status(wanted: TimeWanted, state: State) -> Observation:
     """Return source and offset of the time, and what is wrong with them."""
     time = state["time"]
     if not time["source"]:
@@ -122,6 +122,6 @@ def compare_clocks(states: Mapping[str, State]) -> list[str]:
     most_ahead = {host: state["now"] - state["read_between"][0] for host, state in states.items()}
     fast, slow = max(states, key=least_ahead.__getitem__), min(states, key=most_ahead.__getitem__)
     seconds = least_ahead[fast] - most_ahead[slow]
-    if seconds <= _APART_S:
+    if seconds <= _MAX_CLOCK_DIFFERENCE_S:
         return []
     return [f"the clock of {fast} is {seconds:.0f} s ahead of {slow}. Give all members the same node_time_servers"]

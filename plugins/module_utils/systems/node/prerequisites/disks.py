@@ -64,25 +64,29 @@ def plan_iscsi(wanted: IscsiWanted, state: State) -> Change:
     commands += [["systemctl", "enable", LOGIN[state["os_family"]]]] if sessions else []
     missing = [session for session in sessions if session not in present["sessions"]]
     for session in sessions:
-        commands += [] if session in present["records"] else [_iscsiadm(session, "--op=new")]
-        commands.append(_iscsiadm(session, "--op=update", "--name=node.startup", "--value=automatic"))
-        commands += [_iscsiadm(session, "--login")] if session in missing else []
+        commands += [] if session in present["records"] else [_build_iscsiadm_command(session, "--op=new")]
+        commands.append(_build_iscsiadm_command(session, "--op=update", "--name=node.startup", "--value=automatic"))
+        commands += [_build_iscsiadm_command(session, "--login")] if session in missing else []
     lines = remove_block(state["files"].get(INITIATOR, ""))
     lines = [DISABLED + line if name and line.startswith(("InitiatorName", "GenerateName")) else line for line in lines]
     return Change(
         "log in to iSCSI targets" if sessions else "log out of iSCSI targets",
         [f"no session with {session}" for session in missing],
         packages=list_packages(state, "iscsiadm", "open-iscsi", "iscsi-initiator-utils"),
-        first=[[MAY_FAIL, *_iscsiadm(session, verb)] for session in leaving for verb in ("--logout", "--op=delete")],
+        first=[
+            [MAY_FAIL, *_build_iscsiadm_command(session, verb)]
+            for session in leaving
+            for verb in ("--logout", "--op=delete")
+        ],
         files={INITIATOR: append_block(lines, [f"InitiatorName={name}"] if name else [])},
         # a login returns before the disks are there; a rescan does not
-        commands=[*commands, *(_iscsiadm(session, "--rescan") for session in missing), _SETTLE],
+        commands=[*commands, *(_build_iscsiadm_command(session, "--rescan") for session in missing), _SETTLE],
         before={session: was_there[session] for session in sessions},
         is_early=bool(missing),
     )
 
 
-def _iscsiadm(session: str, *words: str) -> list[str]:
+def _build_iscsiadm_command(session: str, *words: str) -> list[str]:
     target, portal = session.split()
     return ["iscsiadm", "--mode=node", f"--targetname={target}", f"--portal={portal}", *words]
 
@@ -158,14 +162,14 @@ def _refuse_removal(wanted: DisksWanted, state: State) -> None:
             )
 
 
-def observe(wanted: DisksWanted, state: State) -> Observation:
+def describe_status(wanted: DisksWanted, state: State) -> Observation:
     """Return the paths of each disk, and those that are down."""
     notes, problems = [], []
     for name, wwid in wanted["names"].items():
         paths = state["disks"][wwid]["paths"] if wwid in state["disks"] else {}
         notes.append(f"disk {name} by {', '.join(paths) or 'no path'}")
         problems += [
-            f"path {path} of the disk {name} is {word}. Check the way to the storage"
+            f"path {path} of the disk {name} is {word}. Check the connection to the storage"
             for path, word in paths.items()
             if word not in ("running", "live")
         ]

@@ -72,7 +72,7 @@ def set_rows(text: str, rows: Sequence[str]) -> str:
 
 
 def _put_full_name_first(names: list[str], text: str) -> list[str]:
-    """``hostname -f`` prints the first name of a line, so the domain in the operator's line has to stay."""
+    """Put the full name from the operator's line first, because ``hostname -f`` prints the first name of a line."""
     first_names = [line.split()[1] for line in remove_block(text) if names[0].lower() in _parse_names(line)]
     full_names = [name for name in first_names if name.lower().startswith(f"{names[0].lower()}.")]
     return list(dict.fromkeys([*full_names[:1], *names]))

@@ -65,7 +65,7 @@ def has_stanza(device: str, texts: Mapping[str, str]) -> bool:
     return any(line.split()[:2] == ["iface", device] for line in lines)
 
 
-def _format_set(form: str, *values: object) -> list[str]:
+def _format_non_empty(form: str, *values: object) -> list[str]:
     return [form.format(value) for value in values if value]
 
 
@@ -80,12 +80,14 @@ def _format_networkd(network: Network) -> dict[str, list[str]]:
         f"Name={name}",
         "[Link]",
         "RequiredForOnline=no-carrier",
-        *_format_set("MTUBytes={}", network["mtu"]),
+        *_format_non_empty("MTUBytes={}", network["mtu"]),
     ]
     # Daemons bind to the address while a cable is out, and a restart of networkd must not remove a VIP.
     lines += ["[Network]", "ConfigureWithoutCarrier=yes", "KeepConfiguration=static", "IPv6AcceptRA=no"]
-    lines += _format_set("Address={}", *network["addresses"]) + _format_set("Gateway={}", network["gateway"])
-    files = {f"{name}.network": lines + _format_set("DNS={}", *network["dns"])}
+    lines += _format_non_empty("Address={}", *network["addresses"]) + _format_non_empty(
+        "Gateway={}", network["gateway"]
+    )
+    files = {f"{name}.network": lines + _format_non_empty("DNS={}", *network["dns"])}
     if network["ports"]:
         bond = ["[Bond]", f"Mode={network['mode']}", f"MIIMonitorSec={MIIMON_MS}ms"]
         files[f"{name}.netdev"] = ["[NetDev]", f"Name={name}", "Kind=bond", *bond]
@@ -110,13 +112,13 @@ def _format_keyfiles(network: Network) -> dict[str, list[str]]:
     name = network["name"]
     lines = _format_connection(name, "bond" if network["ports"] else "ethernet")
     lines += ["[bond]", f"mode={network['mode']}", f"miimon={MIIMON_MS}"] if network["ports"] else []
-    lines += _format_set("[ethernet]\nmtu={}", network["mtu"])
+    lines += _format_non_empty("[ethernet]\nmtu={}", network["mtu"])
     for version, without in ((4, "disabled"), (6, "link-local")):
         addresses = _select_version(version, *network["addresses"])
         lines += [f"[ipv{version}]", f"method={'manual' if addresses else without}"]
         lines += [f"address{number}={address}" for number, address in enumerate(addresses, 1)]
-        lines += _format_set("gateway={}", *_select_version(version, network["gateway"]))
-        lines += _format_set("dns={};", ";".join(_select_version(version, *network["dns"])))
+        lines += _format_non_empty("gateway={}", *_select_version(version, network["gateway"]))
+        lines += _format_non_empty("dns={};", ";".join(_select_version(version, *network["dns"])))
     ports = {
         port: [*_format_connection(port, "ethernet"), f"master={name}", "slave-type=bond"] for port in network["ports"]
     }
@@ -124,9 +126,11 @@ def _format_keyfiles(network: Network) -> dict[str, list[str]]:
 
 
 def _format_stanzas(network: Network) -> list[str]:
-    """A bond is made with ip, so that the package ifenslave is not needed."""
+    """Return the ifupdown lines of a network. A bond is made with ip, so the package ifenslave is not needed."""
     name = network["name"]
-    once = _format_set("mtu {}", network["mtu"]) + _format_set("dns-nameservers {}", " ".join(network["dns"]))
+    once = _format_non_empty("mtu {}", network["mtu"]) + _format_non_empty(
+        "dns-nameservers {}", " ".join(network["dns"])
+    )
     if network["ports"]:
         once.append(f"pre-up ip link add {name} type bond mode {network['mode']} miimon {MIIMON_MS}")
         # a broken card must not keep the bond down
@@ -136,9 +140,12 @@ def _format_stanzas(network: Network) -> list[str]:
         once.append(f"post-down ip link delete {name}")
     lines = [f"auto {name}"]
     for version, family in ((4, "inet"), (6, "inet6")):
-        gateway = _format_set("gateway {}", *_select_version(version, network["gateway"]))
+        gateway = _format_non_empty("gateway {}", *_select_version(version, network["gateway"]))
         for address in _select_version(version, *network["addresses"]):
-            lines += [f"iface {name} {family} static", *_format_set("    {}", f"address {address}", *gateway, *once)]
+            lines += [
+                f"iface {name} {family} static",
+                *_format_non_empty("    {}", f"address {address}", *gateway, *once),
+            ]
             gateway, once = [], []
     return lines
 

@@ -179,7 +179,7 @@ def check_change(params: Params, guard: Guard, state: State) -> list[str]:
             if name not in links:
                 errors.append(f"{where}: there is no interface {suggest(name, links)}")
             elif name not in list_devices(going):
-                errors += [f"{where}: {reason}" for reason in _check_free(name, params, state)]
+                errors += [f"{where}: {reason}" for reason in _check_interface_unused(name, params, state)]
     used = _list_in_use([*going, *coming], links)
     errors += [
         f"{unit} uses {name}; without it two nodes could take one VIP. Stop the service on this node first"
@@ -214,7 +214,7 @@ def check_change(params: Params, guard: Guard, state: State) -> list[str]:
     return errors
 
 
-def _check_free(name: str, params: Params, state: State) -> list[str]:
+def _check_interface_unused(name: str, params: Params, state: State) -> list[str]:
     link = state["links"][name]
     if link["master"]:
         return [f"{name} is a port of {link['master']}. Choose a free interface"]
@@ -226,7 +226,7 @@ def _check_free(name: str, params: Params, state: State) -> list[str]:
     ]
 
 
-def observe(wanted: NetworkWanted, state: State) -> Observation:
+def describe_status(wanted: NetworkWanted, state: State) -> Observation:
     """Return the networks, the cables that are out, and a manager that would not bring them back after a boot."""
     links = state["links"]
     unplugged = [name for name in list_devices(wanted["networks"]) if name in links and not links[name]["has_carrier"]]

@@ -23,7 +23,7 @@ from ..types import (
     State,
 )
 
-_BELOW = "(/.*)?"
+_SUBTREE_PATTERN = "(/.*)?"
 
 
 def parse_labels(output: str) -> dict[str, str]:
@@ -31,7 +31,7 @@ def parse_labels(output: str) -> dict[str, str]:
     labels = {}
     for kind, protocol, numbers in re.findall(r"(?m)^(\w+) +(tcp|udp) +(.*)$", output):
         labels.update({f"port {protocol}/{number.strip()}": kind for number in numbers.split(",")})
-    for pattern, kind in re.findall(rf"(?m)^(/\S+){re.escape(_BELOW)} +all files +\w+:\w+:(\w+)", output):
+    for pattern, kind in re.findall(rf"(?m)^(/\S+){re.escape(_SUBTREE_PATTERN)} +all files +\w+:\w+:(\w+)", output):
         labels["fcontext " + pattern.replace("\\", "")] = kind
     return labels
 
@@ -69,5 +69,5 @@ def _format_import_line(setting: str, value: str, has_entry: bool) -> str:
     kind, name = setting.split()
     if kind == "boolean":
         return f"boolean -m --{value} {name}"
-    target = f"-p {name.replace('/', ' ')}" if kind == "port" else name.replace(".", "\\.") + _BELOW
+    target = f"-p {name.replace('/', ' ')}" if kind == "port" else name.replace(".", "\\.") + _SUBTREE_PATTERN
     return f"{kind} {'-m' if has_entry else '-a'} -t {value} {target}" if value else f"{kind} -d {target}"

@@ -58,7 +58,7 @@ def list_recorded(state: State) -> list[str]:
     return [*state["record"], *(["firewall"] if members.FIREWALL_TOOL in state["files"] else [])]
 
 
-def compare(name: str, wanted: object, state: State) -> Change:
+def compute_change(name: str, wanted: object, state: State) -> Change:
     """Return a change with only the files that differ. It has no reasons if there is nothing to do.
 
     Raises ValidationError.

@@ -63,7 +63,7 @@ def plan_updates(wanted: UpdatesWanted, state: State) -> Change:
     )
 
 
-def observe(wanted: UpdatesWanted, state: State) -> Observation:
+def describe_status(wanted: UpdatesWanted, state: State) -> Observation:
     """Return the hour. Updates that are off are no problem."""
     is_on = any(timer in state["active"] for timer in TIMERS[state["os_family"]])
     return Observation([f"updates at {wanted['at']}{'' if is_on else ' (their timer is off)'}"])
