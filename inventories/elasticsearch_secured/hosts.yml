@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Three nodes that speak TLS with each other by an authority of their own, with clients by certificates that are brought, and know users.
+# Three nodes with TLS and users. Between the nodes, the certificates come from the cluster's own CA. For clients, you provide them.
 #
 #   ansible-playbook -i inventories/elasticsearch_secured playbooks/elasticsearch.yml --ask-vault-pass
 all:

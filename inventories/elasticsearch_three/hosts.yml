@@ -5,8 +5,8 @@
 # Three nodes that may vote and hold data, each in a zone of its own: copies of a shard are never in one zone.
 #
 #   ansible-playbook -i inventories/elasticsearch_three playbooks/elasticsearch.yml --check --diff    # what would happen
-#   ansible-playbook -i inventories/elasticsearch_three playbooks/elasticsearch.yml                   # make it so
-#   ansible-playbook -i inventories/elasticsearch_three playbooks/elasticsearch_verify.yml            # is all well?
+#   ansible-playbook -i inventories/elasticsearch_three playbooks/elasticsearch.yml                   # apply it
+#   ansible-playbook -i inventories/elasticsearch_three playbooks/elasticsearch_verify.yml            # check the health
 all:
   vars:
     # one SSH call for a task instead of several
@@ -16,7 +16,7 @@ all:
       hosts:
         es1: {ansible_host: 192.0.2.21, elasticsearch_zone: rack1}
         es2: {ansible_host: 192.0.2.22, elasticsearch_zone: rack2}
-        # without a way out: the archive lies on the controller
+        # no internet access: the archive is on the controller
         es3:
           ansible_host: 192.0.2.23
           elasticsearch_zone: rack3

@@ -5,8 +5,8 @@
 # Two web servers and one address that one of them always answers at.
 #
 #   ansible-playbook -i inventories/heartbeat_pair playbooks/heartbeat.yml --check --diff    # what would happen
-#   ansible-playbook -i inventories/heartbeat_pair playbooks/heartbeat.yml                   # make it so
-#   ansible-playbook -i inventories/heartbeat_pair playbooks/heartbeat_verify.yml            # is all well?
+#   ansible-playbook -i inventories/heartbeat_pair playbooks/heartbeat.yml                   # apply it
+#   ansible-playbook -i inventories/heartbeat_pair playbooks/heartbeat_verify.yml            # check the health
 #
 # The names are those by which the cluster knows its nodes; the machines keep theirs. Put the addresses at which Ansible reaches them here.
 all:

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Two balancers with HAProxy, which the operator brings, and two addresses, one at home on each; either has both when the
-# other is away.
+# Two balancers with HAProxy, which you install, and two addresses. Each balancer prefers one address, and takes both if the
+# other balancer is down.
 all:
   vars:
     # one SSH call for a task instead of several

@@ -5,8 +5,8 @@
 # Two web servers with one IPv4 and one IPv6 address that one of them always answers at.
 #
 #   ansible-playbook -i inventories/keepalived_pair playbooks/keepalived.yml --check --diff    # what would happen
-#   ansible-playbook -i inventories/keepalived_pair playbooks/keepalived.yml                   # make it so
-#   ansible-playbook -i inventories/keepalived_pair playbooks/keepalived_verify.yml            # is all well?
+#   ansible-playbook -i inventories/keepalived_pair playbooks/keepalived.yml                   # apply it
+#   ansible-playbook -i inventories/keepalived_pair playbooks/keepalived_verify.yml            # check the health
 #   ansible-playbook -i inventories/keepalived_pair playbooks/keepalived_drain.yml -e node=web1
 all:
   vars:

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Three servers, of which one exports a disk that all reach to the machines beside them, as an iSCSI target behind a virtual address.
+# Three servers with a shared disk. One of them exports it as an iSCSI target behind a virtual address.
 #
 #   ansible-playbook -i inventories/pacemaker_iscsi playbooks/pacemaker.yml
 all:

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Two servers, and a third host that only votes: it tells which of them goes on when they do not hear each other.
+# Two servers, and a third host that only votes: it decides which server keeps the quorum when they do not hear each other.
 #
 #   ansible -i inventories/pacemaker_pair_qnetd pacemaker --become -m ansible.builtin.file -a "path=/srv/share state=directory"
 #   ansible-playbook -i inventories/pacemaker_pair_qnetd playbooks/pacemaker.yml

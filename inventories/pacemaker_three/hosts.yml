@@ -5,8 +5,8 @@
 # Three servers with a web server that one of them runs, two networks between them, and their management boards to fence by.
 #
 #   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker.yml --check --diff    # what would happen
-#   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker.yml                   # make it so
-#   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker_verify.yml            # is all well?
+#   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker.yml                   # apply it
+#   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker_verify.yml            # check the health
 #   ansible-playbook -i inventories/pacemaker_three playbooks/pacemaker_standby.yml -e node=web1
 all:
   vars:

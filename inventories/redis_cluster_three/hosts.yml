@@ -5,8 +5,8 @@
 # Three machines with two instances each: three shards, each with a replica on another machine.
 #
 #   ansible-playbook -i inventories/redis_cluster_three playbooks/redis_cluster.yml --check --diff    # what would happen
-#   ansible-playbook -i inventories/redis_cluster_three playbooks/redis_cluster.yml                   # make it so
-#   ansible-playbook -i inventories/redis_cluster_three playbooks/redis_cluster_verify.yml            # is all well?
+#   ansible-playbook -i inventories/redis_cluster_three playbooks/redis_cluster.yml                   # apply it
+#   ansible-playbook -i inventories/redis_cluster_three playbooks/redis_cluster_verify.yml            # check the health
 #   ansible-playbook -i inventories/redis_cluster_three playbooks/redis_cluster_failover.yml -e instance=cache2:7001
 all:
   vars:

@@ -7,7 +7,7 @@
 #   ansible-playbook -i inventories/tomcat_mod_jk playbooks/tomcat.yml --check       # what would happen
 #   ansible-playbook -i inventories/tomcat_mod_jk playbooks/tomcat.yml               # workers and balancers
 #   ansible-playbook -i inventories/tomcat_mod_jk playbooks/keepalived.yml           # the shared address
-#   ansible-playbook -i inventories/tomcat_mod_jk playbooks/tomcat_verify.yml        # is all well?
+#   ansible-playbook -i inventories/tomcat_mod_jk playbooks/tomcat_verify.yml        # check the health
 #   ansible-playbook -i inventories/tomcat_mod_jk playbooks/tomcat_rolling_deploy.yml -e app=shop -e war=/builds/shop-2.war
 all:
   vars:

@@ -2,121 +2,75 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What an operator has switched stays so, and verify asks from another node.
+# The role keeps the manual changes of an operator. Verify checks each node from another node.
 
-- name: Close the port of a node to the others
-  hosts: node2
-  gather_facts: false
-  tasks:
-    - name: Drop the requests before the chains that the role node looks at
-      ansible.builtin.command:
-        argv:
-          - nft
-          - add table inet scenario; add chain inet scenario first { type filter hook prerouting priority 0; };
-            add rule inet scenario first iifname != lo tcp dport 9200 drop
-      changed_when: true
-
-    - name: Expect that verify fails
-      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
-      vars:
-        scenario_arguments: [steadfast.ha.elasticsearch_verify]
-        scenario_passes: false
-        scenario_once: "clients are not served: node3 does not reach port 9200 of node2"
-
-    - name: Let them in again
-      ansible.builtin.command: nft delete table inet scenario
-      changed_when: true
-
-- name: Ask for data in RAM, and damage a file
-  hosts: node1
-  gather_facts: false
-  tasks:
-    - name: Expect that a data directory in RAM is refused
-      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
-      vars:
-        scenario_arguments: [steadfast.ha.elasticsearch, --extra-vars=elasticsearch_data_dir=/run/esdata]
-        scenario_passes: false
-        scenario_once: /run/esdata is in RAM
-
-    - name: Damage the file of the settings
-      ansible.builtin.shell: "echo 'bad: [' >> /etc/elasticsearch/elasticsearch.yml"
-      changed_when: true
-
-    - name: Expect that verify warns of that file
-      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
-      vars:
-        scenario_arguments: [steadfast.ha.elasticsearch_verify]
-        scenario_passes: true
-        scenario_once: is damaged, so the node may not start again
-
-    - name: Repair the file
-      ansible.builtin.lineinfile:
-        path: /etc/elasticsearch/elasticsearch.yml
-        line: "bad: ["
-        state: absent
-
-- name: Stop a node by hand
+- name: Change nodes by hand
   hosts: node3
   gather_facts: false
   tasks:
-    - name: Stop it
-      ansible.builtin.systemd_service:
-        name: elasticsearch.service
-        state: stopped
+    - name: Run the steps
+      ansible.builtin.include_tasks: ../lab/tasks/step.yml
+      loop_control: {loop_var: step, label: "{{ step.name }}"}
+      loop:
+        - name: Close the HTTP port in a chain that the role node does not check
+          at: node2
+          shell: nft 'table inet scenario { chain first { type filter hook prerouting priority 0; iifname != lo tcp dport 9200 drop; }; }'
+        - name: Verify with the port closed
+          playbook: elasticsearch_verify
+          fails: true
+          prints_once: "clients are not served: node3 does not reach port 9200 of node2"
+        - {name: Open the port, at: node2, shell: nft delete table inet scenario}
 
-    - name: Expect that verify warns
-      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
-      vars:
-        scenario_arguments: [steadfast.ha.elasticsearch_verify]
-        scenario_passes: true
-        scenario_once: "node3: elasticsearch.service was stopped by hand and stays stopped"
+        - name: Try a data directory in RAM
+          playbook: elasticsearch
+          with: {elasticsearch_data_dir: /run/esdata}
+          fails: true
+          prints_once: /run/esdata is in RAM
 
-- name: Change its files
-  ansible.builtin.import_playbook: steadfast.ha.elasticsearch
-  vars:
-    elasticsearch_limit_nproc: "{{ 5000 if inventory_hostname == 'node3' else 4096 }}"
+        - {name: Damage elasticsearch.yml, at: node1, shell: "echo 'bad: [' >> /etc/elasticsearch/elasticsearch.yml"}
+        - {name: Verify with the damaged file, playbook: elasticsearch_verify, prints_once: "is damaged, so the node may not start again"}
+        - {name: Repair the file, at: node1, shell: "sed -i /^bad:/d /etc/elasticsearch/elasticsearch.yml"}
 
-- name: Start the node by hand
-  hosts: node3
-  gather_facts: false
-  tasks:
-    - name: Start it, and fail if it ran or lacks the change
-      ansible.builtin.systemd_service:
-        name: elasticsearch.service
-        state: started
-      register: scenario_start
-      failed_when: scenario_start is failed or scenario_start.status.ActiveState != 'inactive' or scenario_start.status.LimitNPROC != '5000'
+        - {name: Stop a node, at: node3, shell: systemctl stop elasticsearch}
+        - name: Verify with the stopped node
+          playbook: elasticsearch_verify
+          prints_once: "node3: elasticsearch.service was stopped by hand and stays stopped"
+        - name: Change the unit of the stopped node
+          playbook: elasticsearch
+          with: {elasticsearch_limit_nproc: "{% raw %}{{ 5000 if inventory_hostname == 'node3' else 4096 }}{% endraw %}"}
+        - name: Check that the node has the new unit and is still stopped, then start it
+          at: node3
+          shell: |
+            test "$(systemctl show --value --property=ActiveState elasticsearch)" = inactive
+            test "$(systemctl show --value --property=LimitNPROC elasticsearch)" = 5000
+            systemctl start elasticsearch
 
-    - name: Wait until it is back
+    - name: Wait until the node is healthy
       steadfast.ha.elasticsearch_info:
         wait: 180
         fail_on_problems: true
 
-- name: Take a vote, keep shards off a node, and block an index
-  ansible.builtin.import_playbook: ask.yml
-  vars:
-    scenario_calls:
-      - {method: POST, path: "_cluster/voting_config_exclusions?node_names=node2"}
-      - {method: PUT, path: _cluster/settings, body: {transient: {cluster.routing.allocation.exclude._name: node4}}}
-      - {method: PUT, path: archive, body: {settings: {index.blocks.write: true}}}
-
-- name: Remove another node
-  ansible.builtin.import_playbook: steadfast.ha.elasticsearch
-  vars:
-    elasticsearch_leaving: [node3]
-    elasticsearch_allow_data_move: true
-
-- name: Bring it back
-  ansible.builtin.import_playbook: steadfast.ha.elasticsearch
-
-- name: Find all three, and take them back
-  ansible.builtin.import_playbook: ask.yml
-  vars:
-    scenario_calls:
-      - {path: "_cluster/state/metadata?filter_path=**.voting_config_exclusions", pattern: node2}
-      - {path: _cluster/settings, pattern: node4}
-      - {path: "archive/_settings?flat_settings=true", pattern: index.blocks.write}
-      - {path: _cat/nodes, pattern: node3}
-      - {method: DELETE, path: "_cluster/voting_config_exclusions?wait_for_removal=false"}
-      - {method: PUT, path: _cluster/settings, body: {persistent: {cluster.routing.allocation.exclude._name: null}}}
-      - {method: DELETE, path: archive}
+- name: Change cluster settings by hand
+  hosts: node1
+  gather_facts: false
+  tasks:
+    - name: Run the steps
+      ansible.builtin.include_tasks: ../lab/tasks/step.yml
+      loop_control: {loop_var: step, label: "{{ step.name }}"}
+      loop:
+        - name: Exclude one node from voting and one from allocation, and block an index
+          requests:
+            - {method: POST, path: "_cluster/voting_config_exclusions?node_names=node2"}
+            - {method: PUT, path: _cluster/settings, body: {transient: {cluster.routing.allocation.exclude._name: node4}}}
+            - {method: PUT, path: archive, body: {settings: {index.blocks.write: true}}}
+        - {name: Remove node3, playbook: elasticsearch, with: {elasticsearch_leaving: [node3], elasticsearch_allow_data_move: true}}
+        - {name: Add node3 again, playbook: elasticsearch}
+        - name: Check that the three settings were kept, then remove them
+          requests:
+            - {path: "_cluster/state/metadata?filter_path=**.voting_config_exclusions", pattern: node2}
+            - {path: _cluster/settings, pattern: node4}
+            - {path: "archive/_settings?flat_settings=true", pattern: index.blocks.write}
+            - {path: _cat/nodes, pattern: node3}
+            - {method: DELETE, path: "_cluster/voting_config_exclusions?wait_for_removal=false"}
+            - {method: PUT, path: _cluster/settings, body: {persistent: {cluster.routing.allocation.exclude._name: null}}}
+            - {method: DELETE, path: archive}

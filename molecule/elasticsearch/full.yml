@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What make test leaves out.
+# The parts that `make test` leaves out.
 
 - name: Watch a rolling restart
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
@@ -11,7 +11,7 @@
 - name: Restart every node under writes
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch_rolling_restart
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: restart
@@ -19,19 +19,19 @@
     watch_text: One node after the other, the elected master last
     watch_budgets: "{{ scenario_planned }}"
 
-- name: Ask for what can't work
+- name: Try invalid variables
   ansible.builtin.import_playbook: refusals.yml
 
 - name: Watch a change of settings
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: settings}
 
-- name: Change what only a start brings
+- name: Change a setting that needs a restart
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch
   vars:
     elasticsearch_config: &changed {indices.recovery.max_bytes_per_sec: 60mb}
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: settings
@@ -43,21 +43,21 @@
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: scale}
 
-- name: Let a fourth node join, for data alone
+- name: Add a fourth node, only for data
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch
   vars: &grown
     target: elasticsearch:elasticsearch_spare
     elasticsearch_members: "{{ groups.elasticsearch + groups.elasticsearch_spare }}"
     elasticsearch_config: *changed
 
-- name: Let it go again
+- name: Remove the fourth node
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch
   vars:
     <<: *grown
     elasticsearch_leaving: [node4]
     elasticsearch_allow_data_move: true
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: scale
@@ -65,20 +65,20 @@
     watch_text: Shards moved onto a fourth node and off it again
     watch_budgets: "{{ scenario_planned }}"
 
-- name: Watch a node leave that votes, and come back
+- name: Watch a master-eligible node leave and return
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: voter}
 
-- name: Let it go
+- name: Remove node3
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch
   vars:
     elasticsearch_leaving: [node3]
     elasticsearch_allow_data_move: true
 
-- name: Put the settings back, and have it in the cluster again
+- name: Restore the settings, and add node3 again
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: voter
@@ -92,22 +92,22 @@
 - name: Keep a replica unassigned
   ansible.builtin.import_playbook: pinned.yml
 
-- name: Switch things by hand, and close a port
+- name: Change nodes and settings by hand
   ansible.builtin.import_playbook: by_hand.yml
 
 - name: Take a snapshot and restore it
   ansible.builtin.import_playbook: snapshot.yml
 
-- name: Make a copy of a machine
+- name: Clone a node
   ansible.builtin.import_playbook: clone.yml
 
 - name: Run the game day
   ansible.builtin.import_playbook: ../lab/gameday.yml
 
-- name: Take the way back, and start a stopped cluster
-  ansible.builtin.import_playbook: way_back.yml
+- name: Roll back a failed change, and start a stopped cluster
+  ansible.builtin.import_playbook: rollback.yml
 
-- name: Go to the next version
+- name: Upgrade to the next version
   ansible.builtin.import_playbook: upgrade.yml
 
 - name: Rename, secure and shrink the cluster

@@ -9,28 +9,28 @@
   vars:
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   tasks:
-    - name: Build it
+    - name: Build the archive
       ansible.builtin.command:
         argv: ["{{ lab_driver }}", archive, elasticsearch]
-      register: built
+      register: archive_build
       changed_when: false
 
-    - name: Tell the inventory where it is
+    - name: Save the path of the archive for the inventory
       ansible.builtin.copy:
-        content: "{{ built.stdout }}\n"
+        content: "{{ archive_build.stdout }}\n"
         dest: "{{ scenario_archive_file }}"
         mode: "0644"
 
-    - name: Build what an upgrade brings
+    - name: Build the archive of the next version
       ansible.builtin.command:
         argv: ["{{ lab_driver }}", archive, elasticsearch, --version, 7.17.29]
-      register: next
+      register: next_archive_build
       changed_when: false
       when: scenario_is_full | bool
 
-    - name: Tell the inventory where that is
+    - name: Save the path of the next archive for the inventory
       ansible.builtin.copy:
-        content: "{{ next.stdout }}\n"
+        content: "{{ next_archive_build.stdout }}\n"
         dest: "{{ scenario_next_file }}"
         mode: "0644"
       when: scenario_is_full | bool

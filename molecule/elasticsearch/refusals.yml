@@ -2,85 +2,54 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What can't work is refused before anything is touched, whatever is wrong.
+# Invalid variables are refused before any node changes.
 
-- name: Occupy a port
-  hosts: node2
-  gather_facts: false
+- name: Try invalid variables
+  hosts: elasticsearch
   tasks:
-    # on loopback alone would not do: a node listens on its address
-    - name: Listen where a node would
+    # Loopback is not enough: a node listens on its own address.
+    - name: Occupy a port on node2
       ansible.builtin.command:
         argv: [systemd-run, --unit=scenario-occupant, python3, -m, http.server, --bind, 0.0.0.0, "9205"]
       changed_when: false
+      when: inventory_hostname == 'node2'
 
-- name: Ask for what can't work
-  hosts: elasticsearch
-  gather_facts: true
-  tasks:
-    - name: Look at what is there
-      ansible.builtin.include_tasks: tasks/fingerprint.yml
-
-    - name: Remember it
-      ansible.builtin.set_fact:
-        scenario_before: "{{ scenario_fingerprint }}"
-
-    - name: Ask for it
-      ansible.builtin.include_tasks: tasks/expect_refusal.yml
-      loop:
-        - {words: "heap is 4194304 MiB, but 50 %", heap: 4096g}
-        - {words: "port 9205 is used by another program", http_port: 9205}
-        - {words: has the checksum, source: {checksum: "sha256:{{ 'another file' | hash('sha256') }}"}}
-        - {words: from version 7 on the cluster manages its voting nodes, config: {discovery.zen.minimum_master_nodes: 2}}
-        - {words: "never again", config: {cluster.initial_master_nodes: [node1]}}
-        - {words: "did you mean 'indices'", config: {indicies.recovery.max_bytes_per_sec: 60mb}}
-        - {words: "unknown role 'mastre'; did you mean 'master'", roles: [mastre, data]}
-        - {words: a node cannot go back, version: 7.17.1}
-        - {words: "has no member 'hots3'", wipe: "lose the data of hots3, L3sifBCNTGqskMuYma9cGw"}
-        - {words: "changes from imooc-es-cluster to search-prod.*elasticsearch_allow_unsafe_change", name: search-prod}
-        - {words: "No node was stopped.*unknown setting .indices.recovery.max_byte", config: {indices.recovery.max_byte: 60mb}}
-      loop_control:
-        loop_var: asked
-        label: "{{ asked.words }}"
-
-    - name: Look again
-      ansible.builtin.include_tasks: tasks/fingerprint.yml
-
-    - name: Fail if anything was touched
-      ansible.builtin.assert:
-        that: scenario_fingerprint == scenario_before
-        fail_msg: "A request that was refused changed something: {{ scenario_before }} became {{ scenario_fingerprint }}"
-        quiet: true
-
-- name: Free the port
-  hosts: node2
-  gather_facts: false
-  tasks:
-    - name: Stop listening
-      ansible.builtin.systemd_service:
-        name: scenario-occupant.service
-        state: stopped
-
-- name: See that the test node refuses a setting before the role node changes a machine
-  hosts: elasticsearch
-  gather_facts: false
-  tasks:
-    - name: Run the playbook with a new kernel setting, and a setting that only Elasticsearch refuses
-      ansible.builtin.command:
-        argv: "{{ ['ansible-playbook', 'steadfast.ha.elasticsearch', '--extra-vars', wrong | to_json] + inventory_options }}"
+    - name: Expect a refusal that changes nothing
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
+      loop_control: {loop_var: case, label: "{{ case.refusal }}"}
       vars:
-        wrong: {node_sysctl: {net.core.somaxconn: 2345}, elasticsearch_config: {indices.recovery.max_byte: 60mb}}
-        inventory_options: "{{ ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}"
-      delegate_to: localhost
-      become: false
-      environment: {ANSIBLE_FORCE_COLOR: "0", ANSIBLE_NOCOLOR: "1"}
-      run_once: true
-      changed_when: true
-      register: refused
-      failed_when: (refused.stdout ~ refused.stderr).split() | join(' ') is not search('unknown setting.*No configuration was changed on any node')
+        step: {refusal: "{{ case.refusal }}", unchanged: true}
+        elasticsearch_heap: "{{ case.heap | default('256m') }}"
+        elasticsearch_http_port: "{{ case.http_port | default(9200) }}"
+        elasticsearch_config: "{{ case.config | default({}) }}"
+        elasticsearch_node_roles: "{{ case.roles | default(['master', 'data', 'ingest']) }}"
+        elasticsearch_source: "{{ scenario_source | combine(case.source | default({})) }}"
+        elasticsearch_version: "{{ case.version | default(scenario_archive.version) }}"
+        elasticsearch_cluster_name: "{{ case.name | default('imooc-es-cluster') }}"
+        elasticsearch_wipe_data: "{{ case.wipe | default('') }}"
+      loop:
+        - {refusal: "heap is 4194304 MiB, but 50 %", heap: 4096g}
+        - {refusal: "port 9205 is used by another program", http_port: 9205}
+        - {refusal: has the checksum, source: {checksum: "sha256:{{ 'another file' | hash('sha256') }}"}}
+        - {refusal: from version 7 on the cluster manages its voting nodes, config: {discovery.zen.minimum_master_nodes: 2}}
+        - {refusal: "never again", config: {cluster.initial_master_nodes: [node1]}}
+        - {refusal: "did you mean 'indices'", config: {indicies.recovery.max_bytes_per_sec: 60mb}}
+        - {refusal: "unknown role 'mastre'; did you mean 'master'", roles: [mastre, data]}
+        - {refusal: a node cannot go back, version: 7.17.1}
+        - {refusal: "has no member 'hots3'", wipe: "lose the data of hots3, L3sifBCNTGqskMuYma9cGw"}
+        - {refusal: "changes from imooc-es-cluster to search-prod.*elasticsearch_allow_unsafe_change", name: search-prod}
+        - {refusal: "No node was stopped.*unknown setting .indices.recovery.max_byte", config: {indices.recovery.max_byte: 60mb}}
 
-    - name: Fail if the kernel setting has changed
-      ansible.builtin.command: cat /proc/sys/net/core/somaxconn
-      changed_when: false
-      register: somaxconn
-      failed_when: somaxconn.stdout == '2345'
+    - name: Run the steps
+      ansible.builtin.include_tasks: ../lab/tasks/step.yml
+      loop_control: {loop_var: step, label: "{{ step.name }}"}
+      loop:
+        - {name: Free the port, at: node2, shell: systemctl stop scenario-occupant}
+        - name: Try a new kernel setting together with a setting that only the test node refuses
+          playbook: elasticsearch
+          with: {node_sysctl: {net.core.somaxconn: 2345}, elasticsearch_config: {indices.recovery.max_byte: 60mb}}
+          fails: true
+          prints: unknown setting.*No configuration was changed on any node
+        - name: Check that the kernel setting has not changed
+          at: "{{ groups.elasticsearch }}"
+          shell: grep -vx 2345 /proc/sys/net/core/somaxconn

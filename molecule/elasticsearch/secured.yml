@@ -13,7 +13,7 @@
       elasticsearch_cluster_name: search-prod
       elasticsearch_security_enabled: true
       elasticsearch_ca_dir: "{{ scenario_proof }}/authority"
-      # a part of every path, which Ansible would hide in results
+      # This word is part of every path, and Ansible would mask it in results.
       elasticsearch_password: elastic
       elasticsearch_keystore: {bootstrap.password: elastic}
     elasticsearch_allow_unsafe_change: true
@@ -24,45 +24,45 @@
     <<: *secured
     elasticsearch_certificate_names: [search.example.test]
 
-- name: Use that name
+- name: Connect with the new name
   hosts: node1
   gather_facts: false
   module_defaults:
     ansible.builtin.uri: {ca_path: /etc/elasticsearch/certs/ca.crt, force_basic_auth: true, url_username: elastic, url_password: elastic}
   tasks:
-    - name: Resolve it
+    - name: Add the name to /etc/hosts
       ansible.builtin.lineinfile:
         path: /etc/hosts
         line: 127.0.0.1 search.example.test
         unsafe_writes: true
 
-    - name: Read a document of the former cluster name
+    - name: Read a document that was written before the rename
       ansible.builtin.uri:
         url: https://search.example.test:9200/prices/_doc/1
-      register: scenario_read
-      until: scenario_read.status == 200
+      register: scenario_response
+      until: scenario_response.status == 200
       retries: 60
       delay: 1
 
-    - name: Give up the replicas
+    - name: Remove the replicas
       ansible.builtin.uri:
         url: https://search.example.test:9200/*,-.*/_settings?allow_no_indices=true
         method: PUT
         body: {number_of_replicas: 0}
         body_format: json
 
-- name: Let two of three nodes go
+- name: Remove two of three nodes
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch
   vars:
     <<: *named
     elasticsearch_leaving: [node2, node3]
     elasticsearch_allow_data_move: true
 
-- name: Make an ordinary index on the single node
+- name: Create an index on the single node
   hosts: node1
   gather_facts: false
   tasks:
-    - name: Make it, with the default of one replica
+    - name: Create the index with the default of one replica
       ansible.builtin.uri:
         url: https://elastic:elastic@localhost:9200/orders
         method: PUT
@@ -76,7 +76,7 @@
     elasticsearch_members: [node1]
     elasticsearch_heap: 300m
 
-- name: Verify it
+- name: Verify the single node
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch_verify
   vars: *single
 

@@ -2,24 +2,24 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Break it on purpose, run the playbook again. What the drills ask and how they switch power is in the demo's drill set,
-# which the inventory brings along.
+# Runs the drills, and runs the playbook again. The inventory links to the drill set of the demo, which defines the probes and the power
+# commands.
 
-- name: Break the cluster on purpose
+- name: Run the drills
   ansible.builtin.import_playbook: steadfast.ha.drill
   vars:
     drill_confirm: true
     drill_report_dir: "{{ scenario_proof }}"
 
-- name: See that a minority refuses to write
+- name: Check that a minority refuses writes
   ansible.builtin.import_playbook: minority.yml
 
-# A run after elections changes nothing and moves nothing; the verify that follows looks at what it changed.
-- name: Note who leads
+# A run after elections must change nothing and move nothing. The tests check that.
+- name: Read the state after the elections
   hosts: elasticsearch
   gather_facts: false
   tasks:
-    - name: Ask the cluster
+    - name: Read the cluster state
       steadfast.ha.elasticsearch_info:
       register: before
       run_once: true
@@ -27,21 +27,18 @@
 - name: Run the playbook again
   ansible.builtin.import_playbook: steadfast.ha.elasticsearch
 
-- name: Compare
+- name: Record the states before and after the run
   hosts: elasticsearch
   gather_facts: false
   tasks:
-    - name: Ask the cluster again
+    - name: Read the cluster state again
       steadfast.ha.elasticsearch_info:
       register: after
       run_once: true
 
-    - name: Fail if anything moved
-      ansible.builtin.assert:
-        that: after.master == before.master and after.cluster_uuid == before.cluster_uuid
-        fail_msg: "{{ before.master }} in {{ before.cluster_uuid }} became {{ after.master }} in {{ after.cluster_uuid }}"
-        quiet: true
-      run_once: true
+    - name: Save both states for the tests
+      ansible.builtin.import_tasks: ../lab/tasks/record.yml
+      vars: {record_name: rerun, record_data: {before: "{{ before }}", after: "{{ after }}"}}
 
-- name: Change a cluster that is yellow by nature
+- name: Change a cluster that is always yellow
   ansible.builtin.import_playbook: yellow.yml

@@ -5,6 +5,6 @@
 - name: Form the cluster with the collection's own playbook
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
 
-- name: Ask the cluster whether all is well
+- name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_verify
   when: not ansible_check_mode

@@ -2,11 +2,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Work beside an operator
+- name: Run the playbooks after manual changes
   ansible.builtin.import_playbook: operators.yml
 
-# What make test leaves out: each change of what all members share, and of who is a member, on a running cluster. The
-# client goes on asking, and each node writes down which addresses it has: tests_after/test_holders.py looks at that.
+# The parts that `make test` leaves out: changes of shared settings and of the members, on a running cluster. The client keeps probing, and
+# each node logs its addresses. tests_after/test_holders.py checks these logs.
 
 - name: Watch the client
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
@@ -17,16 +17,16 @@
   hosts: heartbeat:heartbeat_spare
   gather_facts: false
   tasks:
-    - name: Write down each address that comes and goes
+    - name: Log each address that is added or removed
       ansible.builtin.command:
         argv: [systemd-run, --unit=scenario-addresses, sh, -c, ip -o address; exec ip -ts -o monitor address]
       changed_when: true
 
-    - name: Note when it begins
+    - name: Record the start time
       ansible.builtin.set_fact:
         scenario_since: "{{ now(utc=true).strftime('%Y-%m-%d %H:%M:%S UTC') }}"
 
-# First a longer dead time: a machine that is busy with Ansible must not be taken for dead.
+# The dead time gets longer first, so that a node that is busy with Ansible is not declared dead.
 - name: Change mask, order, number and device of addresses
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars:
@@ -44,14 +44,14 @@
         addresses: [{ip: "{{ lab_networks.service.vips[1] }}", prefix: 25, device: "{{ lab_interfaces.service }}"}]
         services: [steadfast-page]
 
-- name: Change the preferred nodes, and back what was changed before
+- name: Swap the preferred nodes, and restore the addresses
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars:
     scenario_has_third_address: false
     heartbeat_unit_extra: Environment=STEADFAST_SCENARIO=changed
     heartbeat_auto_failback: true
     heartbeat_deadtime: "5"
-    scenario_homes: [node2, node1]
+    scenario_preferred_nodes: [node2, node1]
 
 - name: Add a third node
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
@@ -63,7 +63,7 @@
     target: heartbeat:heartbeat_spare
     heartbeat_members: "{{ groups.heartbeat + groups.heartbeat_spare }}"
 
-- name: Restart all three, those that hold something, too
+- name: Restart all three nodes, including the holders
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars:
     scenario_has_third_address: false
@@ -73,12 +73,12 @@
     target: heartbeat:heartbeat_spare
     heartbeat_members: "{{ groups.heartbeat + groups.heartbeat_spare }}"
 
-- name: Let the third node hold everything
+- name: Move all groups to the third node
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_switch
   vars:
     node: node3
 
-- name: Remove it
+- name: Remove the third node
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars: &two
     scenario_has_third_address: false
@@ -86,7 +86,7 @@
     heartbeat_auto_failback: true
     heartbeat_deadtime: "5"
 
-- name: Read the key, as docs/roles/heartbeat.md says
+- name: Read the key as documented
   hosts: heartbeat
   gather_facts: false
   tasks:
@@ -97,23 +97,23 @@
       changed_when: false
       no_log: true
 
-    - name: See that the node that left is stopped for good
+    - name: Check that the daemon of the removed node is disabled
       ansible.builtin.command:
         argv: [systemctl, is-enabled, heartbeat.service]
       delegate_to: "{{ groups.heartbeat_spare[0] }}"
       run_once: true
-      register: scenario_left
+      register: scenario_unit_state
       changed_when: false
-      failed_when: scenario_left.stdout != 'disabled'
+      failed_when: scenario_unit_state.stdout != 'disabled'
 
-- name: Let all nodes know a new key
+- name: Add a new key on all nodes
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars:
     <<: *two
     scenario_new_key: "{{ 'not secret' | hash('sha256') }}"
     heartbeat_extra_keys: [{id: 2, secret: "{{ scenario_new_key }}"}]
 
-- name: Sign with it
+- name: Sign with the new key
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars:
     <<: *two
@@ -121,7 +121,7 @@
     heartbeat_key_id: 2
     heartbeat_extra_keys: [{id: 1, secret: "{{ scenario_old_key.stdout }}"}]
 
-- name: Forget the old key
+- name: Remove the old key
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars: &last
     <<: *two
@@ -132,37 +132,37 @@
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars: *last
 
-- name: Keep what the machines have written down
+- name: Collect the logs of the nodes
   hosts: heartbeat:heartbeat_spare
   gather_facts: false
   tasks:
-    - name: Read which addresses came and went
+    - name: Read the address log
       ansible.builtin.command:
         argv: [journalctl, --unit=scenario-addresses, --output=cat, --no-pager]
-      register: scenario_seen
+      register: scenario_address_log
       changed_when: false
 
-    - name: Read what the daemon decided
+    - name: Read the log of the daemon
       ansible.builtin.command:
         argv: [journalctl, --unit=heartbeat, "--since={{ scenario_since }}", --output=cat, --no-pager]
-      register: scenario_decided
+      register: scenario_daemon_log
       changed_when: false
 
-    - name: Write it beside the records of the scenario
+    - name: Save both logs for the tests
       ansible.builtin.copy:
         content: "{{ item.value }}\n"
         dest: "{{ scenario_proof }}/{{ inventory_hostname }}.{{ item.key }}"
         mode: "0644"
-      loop: "{{ {'addresses': scenario_seen.stdout, 'events': scenario_decided.stdout} | dict2items }}"
+      loop: "{{ {'addresses': scenario_address_log.stdout, 'events': scenario_daemon_log.stdout} | dict2items }}"
       loop_control:
         label: "{{ item.key }}"
       delegate_to: localhost
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: members
     watch_title: Members, addresses and keys changed
     watch_text: Nine changes, one after the other
-    # addresses are handed over ten times and more, and a busy machine does not run the probes all the time
+    # The addresses move ten times or more, and a busy machine delays the probes.
     watch_budgets: {"*": 3000}

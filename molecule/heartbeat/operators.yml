@@ -2,12 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Work beside an operator
+- name: Run the playbooks after manual changes
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Play one step after the other
-      ansible.builtin.include_tasks: ../pacemaker/tasks/step.yml
+    - name: Run the steps
+      ansible.builtin.include_tasks: ../lab/tasks/step.yml
       loop_control: {loop_var: step, label: "{{ step.name }}"}
       vars:
         on_all: for node in node1 node2; do env STEADFAST_LAB={{ hostvars.node1.lab_name }} {{ hostvars.node1.lab_driver }} exec $node -- sh -ec
@@ -24,14 +24,14 @@
           options: [--limit=node1]
           with: {heartbeat_group: unknown}
           fails: true
-          says: it is unknown which members --limit leaves out
+          prints: it is unknown which members --limit leaves out
         - {name: Stop a node, at: node2, shell: systemctl stop heartbeat}
         - name: Change the cluster meanwhile
           playbook: heartbeat
           with: {<<: *running, heartbeat_deadtime: "6"}
-          says: node2 write nothing.*node2. heartbeat.service was stopped by hand and stays stopped
-        - {name: Verify without that node, playbook: heartbeat_verify, with: *running, says: no node can take over if node1 fails}
-        - name: See that it has the file and stays stopped, and start it
+          prints: node2 write nothing.*node2. heartbeat.service was stopped by hand and stays stopped
+        - {name: Verify without that node, playbook: heartbeat_verify, with: *running, prints: no node can take over if node1 fails}
+        - name: Check that the node has the new file and is still stopped, then start it
           at: node2
           shell: |
             grep -q '^deadtime 6' /etc/ha.d/ha.cf
@@ -47,7 +47,7 @@
             heartbeat_vip_groups:
               - "{{ hostvars.node1.heartbeat_vip_groups[0] }}"
               - "{{ hostvars.node1.heartbeat_vip_groups[1] | combine({'services': []}) }}"
-          says: node. reload steadfast-page(.service)? ends
+          prints: node. reload steadfast-page(.service)? ends
 
         - name: Plan to name the service in another way
           playbook: heartbeat
@@ -58,28 +58,28 @@
             heartbeat_vip_groups:
               - "{{ hostvars.node1.heartbeat_vip_groups[0] }}"
               - "{{ hostvars.node1.heartbeat_vip_groups[1] | combine({'services': ['systemd:steadfast-page']}) }}"
-          says: node. reload restart of [^ ]*steadfast-page
+          prints: node. reload restart of [^ ]*steadfast-page
 
         - name: Let a timer start the service on its standby
           at: node1
           shell: |
             printf '[Timer]\nOnCalendar=2100-01-01\n[Install]\nWantedBy=timers.target\n' > /etc/systemd/system/steadfast-page.timer
             systemctl enable steadfast-page.timer
-        - {name: Verify with the timer, playbook: heartbeat_verify, with: *running, fails: true, says: "node1: steadfast-page.timer starts at boot"}
-        - {name: Let the role disable it, playbook: heartbeat, with: {<<: *running, heartbeat_deadtime: "6"}}
-        - name: See that it is disabled, and remove it
+        - {name: Verify with the timer, playbook: heartbeat_verify, with: *running, fails: true, prints: "node1: steadfast-page.timer starts at boot"}
+        - {name: Let the role disable the timer, playbook: heartbeat, with: {<<: *running, heartbeat_deadtime: "6"}}
+        - name: Check that the timer is disabled, then remove it
           at: node1
           shell: if systemctl is-enabled steadfast-page.timer; then exit 1; fi; rm /etc/systemd/system/steadfast-page.timer; systemctl daemon-reload
-        - name: Verify with a mistyped address, so that nothing is asked
+        - name: Verify with a mistyped address, so that no port is checked
           playbook: heartbeat_verify
           with: {<<: *running, ha_client_ports: ["192.0.2.99:80"]}
           fails: true
-          says: It is not known whether clients are served.*192.0.2.99
+          prints: It is not known whether clients are served.*192.0.2.99
 
         - name: Install a service that does not start
           shell: |
             {{ on_all }} 'printf "[Service]\nType=oneshot\nExecStart=/bin/false\n" > /etc/systemd/system/broken.service; systemctl daemon-reload'; done
-        - name: Put it before the service of a group
+        - name: Add the broken service to a group, in first place
           playbook: heartbeat
           with:
             <<: *running
@@ -88,28 +88,30 @@
               - "{{ hostvars.node1.heartbeat_vip_groups[0] }}"
               - "{{ hostvars.node1.heartbeat_vip_groups[1] | combine({'services': ['broken.service', 'steadfast-page']}) }}"
           fails: true
-          says: "^(?!(.*failed to start group){2}).*start of broken.service, and a failover if that fails.*failed to start group.*hbctl cleanup"
-        - name: See that clients are served
+          prints: "^(?!(.*failed to start group){2}).*start of broken.service, and a failover if that fails.*failed to start group.*hbctl cleanup"
+        - name: Check that clients are served
           at: client
           shell: timeout 30 bash -c 'until echo > /dev/tcp/{{ hostvars.node1.lab_networks.service.vips[1] }}/8080; do sleep 1; done'
-        - {name: Take it out again, playbook: heartbeat, with: {<<: *running, heartbeat_deadtime: "6"}}
+        - {name: Remove the broken service from the group, playbook: heartbeat, with: {<<: *running, heartbeat_deadtime: "6"}}
 
         - name: Verify with an address and a link that no run has set up
           playbook: heartbeat_verify
           with: {heartbeat_links: [{device: eth9}]}
           fails: true
-          says: "declared, but not in use: .*, the link on eth9"
+          prints: "declared, but not in use: .*, the link on eth9"
         - {name: "Pause the monitoring, and disable the daemon at boot", at: node1, shell: hbctl pause; systemctl disable heartbeat}
-        - {name: Verify with the pause, playbook: heartbeat_verify, with: *running, says: monitoring is paused.*node1. heartbeat does not start at boot}
+        - {name: Verify with the pause, playbook: heartbeat_verify, with: *running, prints: monitoring is paused.*node1. heartbeat does not start at boot}
         - name: End the pause, and mask the service on its standby
           at: node1
           shell: hbctl resume; systemctl enable heartbeat; mv /etc/systemd/system/steadfast-page.service /root; systemctl mask steadfast-page
-        - {name: Verify with the mask, playbook: heartbeat_verify, with: *running, fails: true, says: "node1: it cannot start steadfast-page, which is masked"}
-        - {name: Unmask it, at: node1, shell: systemctl unmask steadfast-page; mv /root/steadfast-page.service /etc/systemd/system; systemctl daemon-reload}
+        - {name: Verify while masked, playbook: heartbeat_verify, with: *running, fails: true, prints: "node1: it cannot start steadfast-page, which is masked"}
+        - name: Unmask the service
+          at: node1
+          shell: systemctl unmask steadfast-page; mv /root/steadfast-page.service /etc/systemd/system; systemctl daemon-reload
 
-        - {name: Send a group away from its home, at: node1, shell: hbctl standby local}
-        - {name: Plan another dead time, playbook: heartbeat, options: [--check], with: *running, says: "^(?!.*moves to).*node2 reload nothing"}
-        - {name: Bring it home, at: node1, shell: hbctl takeover local}
+        - {name: Move a group off its preferred node, at: node1, shell: hbctl standby local}
+        - {name: Plan another dead time, playbook: heartbeat, options: [--check], with: *running, prints: "^(?!.*moves to).*node2 reload nothing"}
+        - {name: Move the group back, at: node1, shell: hbctl takeover local}
 
         - name: Put both nodes on one machine of Hyper-V, and let them install updates
           shell: |
@@ -120,27 +122,27 @@
           playbook: heartbeat
           options: [--check]
           with: {<<: *running, target: "heartbeat:heartbeat_spare", heartbeat_members: [node1, node2, node3]}
-          says: "^(?!.*(not healthy|systemctl start))(?=.*node3 is new).*node1, node2 are on one physical machine.*node1, node2 install updates"
-        - name: Undo both
+          prints: "^(?!.*(not healthy|systemctl start))(?=.*node3 is new).*node1, node2 are on one physical machine.*node1, node2 install updates"
+        - name: Remove the Hyper-V data and the automatic updates
           shell: |
             {{ on_all }} 'rm -r /var/lib/hyperv /usr/bin/unattended-upgrade /etc/apt/apt.conf.d/99scenario
               systemctl mask --now apt-daily-upgrade.timer'; done
 
-        - name: Plan to let the name of a node lead to a VIP
+        - name: Plan to resolve the name of a node to a VIP
           playbook: heartbeat
           options: [--check]
           with:
             <<: *running
             node_addresses: ["{% raw %}{{ lab_networks.service.vips[0] if inventory_hostname == 'node1' else lab_addresses.service }}{% endraw %}"]
-          says: is a VIP, so the name of node1 would move with it
+          prints: is a VIP, so the name of node1 would move with it
 
         - name: Name a time server that does not exist
           playbook: heartbeat
           with: {<<: *running, node_time_servers: [ntp.invalid]}
           fails: true
-          says: "finds no address for ntp.invalid.*node1 : ok=[0-9]+ changed=0"
+          prints: "finds no address for ntp.invalid.*node1 : ok=[0-9]+ changed=0"
 
-        - name: Convert a script of resource.d for Pacemaker, and see that it is not taken for a unit
+        - name: Convert a script of resource.d for Pacemaker, and check that it is not treated as a unit
           at: node1
           shell: |
             cd "$(mktemp -d)"

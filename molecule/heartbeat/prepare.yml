@@ -5,7 +5,7 @@
 - name: Prepare the machines as every scenario does
   ansible.builtin.import_playbook: ../lab/prepare.yml
 
-- name: Bring what the cluster serves
+- name: Install the services of the cluster
   hosts: heartbeat:heartbeat_spare
   gather_facts: false
   tasks:
@@ -26,8 +26,8 @@
         state: started
         enabled: true
 
-    # for the group that has its service inside; it says when it is up, so that its start can be measured
-    - name: Bring a service for the cluster to start
+    # For the group that includes its service. It notifies systemd when it is ready, so that its start can be measured.
+    - name: Install a web server that the cluster starts
       ansible.builtin.copy:
         dest: /usr/local/lib/steadfast-page.py
         content: |
@@ -39,7 +39,7 @@
           server.serve_forever()
         mode: "0644"
 
-    - name: Install it
+    - name: Install the unit of that server
       ansible.builtin.copy:
         dest: /etc/systemd/system/steadfast-page.service
         content: |
@@ -54,8 +54,8 @@
           WantedBy=multi-user.target
         mode: "0644"
 
-    # as a package would: the role has to turn it off
-    - name: Let it start at boot
+    # A package would do the same. The role must disable the unit.
+    - name: Enable the unit
       ansible.builtin.systemd_service:
         name: steadfast-page.service
         enabled: true

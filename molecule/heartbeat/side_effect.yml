@@ -2,48 +2,48 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Change it while it serves, break it on purpose, run the playbook again. What the drills ask and how they switch power is
-# in the demo's drill set, which the inventory brings along.
+# Changes the cluster while it serves, runs the drills, and runs the playbook again. The inventory links to the drill set of the demo, which
+# defines the probes and the power commands.
 
-- name: Change the configuration under the eyes of the client
+- name: Watch a change of the configuration
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars:
     watch_id: change
 
-- name: Take one address away, and change what only a restart brings
+- name: Remove one address, and make a change that needs a restart
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars:
     scenario_has_third_address: false
     heartbeat_unit_extra: Environment=STEADFAST_SCENARIO=changed
 
-- name: Judge the change like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: change
     watch_title: A change of the configuration, node by node
     watch_text: One address taken away, daemons restarted
-    # every group is handed over twice, before its holder restarts: twice the room that a clean stop has
+    # Each group moves twice, each time before its holder restarts. So this is twice the budget of a clean stop.
     watch_budgets: {"*": 300}
 
-- name: Look for the address that was taken away
+- name: Check that the removed address is gone
   hosts: heartbeat
   gather_facts: false
   tasks:
-    - name: Ask the kernel
+    - name: Fail if the kernel still has the address
       ansible.builtin.command:
         argv: [ip, -o, address, show, to, "{{ lab_networks.service.vips[2] }}"]
       register: scenario_removed
       changed_when: false
       failed_when: scenario_removed.stdout | length > 0
 
-- name: Break the cluster on purpose
+- name: Run the drills
   ansible.builtin.import_playbook: steadfast.ha.drill
   vars:
     drill_confirm: true
     drill_report_dir: "{{ scenario_proof }}"
 
-# As in the classic tutorial: ICMP dropped on the holder. It does not reach the ping node any more, the other one does.
-- name: Take the holder's ping node away
+# As in the classic tutorial: the holder drops ICMP. Then only the other node reaches the ping node.
+- name: Cut the holder off from the ping node
   ansible.builtin.import_playbook: steadfast.ha.drill
   vars:
     drill_confirm: true
@@ -52,13 +52,13 @@
       - title: ICMP dropped on the holder
         fault: icmp_drop
         target: holder
-        # deadping and two rounds of messages; who asks by TCP or HTTP is answered all the time
+        # deadping plus two rounds of messages. TCP and HTTP clients are served all the time.
         budgets: {"*": 150, icmp: 3450}
         settled_command: >-
           hbctl status --json | python3 -c 'import json, os, sys; s = json.load(sys.stdin);
           sys.exit(any(g["holder"] in (None, os.environ["TARGET"]) for g in s["groups"]))'
 
-- name: Stop the holder of the group that has its service inside
+- name: Stop the holder of the group that includes its service
   ansible.builtin.import_playbook: steadfast.ha.drill
   vars:
     drill_confirm: true
@@ -68,14 +68,14 @@
       - {name: ping, kind: icmp, target: "{{ drill_vip }}", interval_ms: 5, timeout_ms: 1000}
       - {name: service, kind: http, target: "{{ drill_vip }}", port: 8080, interval_ms: 5, timeout_ms: 300, expect_body: "served by"}
     drill_series:
-      # the service's own stop and start are looked up afterwards, and the outage compared with them
+      # A test compares the outage with the stop time and start time of the service.
       - title: Clean stop of the holder, service inside the group
         fault: service_stop
         target: holder
         heal: true
         budgets: {ping: 150, service: 5000}
 
-- name: Go through the full list
+- name: Run the game day
   ansible.builtin.import_playbook: ../lab/gameday.yml
   when: scenario_is_full | bool
 
@@ -92,7 +92,7 @@
             heartbeat_config_template: my-ha.cf.j2
             scenario_deadtime: "{{ '700ms' if inventory_hostname == 'node2' else '500ms' }}"
       rescue:
-        - name: Note the refusal
+        - name: Record the error message
           ansible.builtin.set_fact:
             scenario_refusal: "{{ ansible_failed_result.msg }}"
 
@@ -101,10 +101,9 @@
         that: "'node2: ha.cf:3 (rendered from my-ha.cf.j2): differs' in hostvars.node1.scenario_refusal | default('')"
         quiet: true
 
-# From here on, ha.cf comes from the user's own template.
-# Until here a node that came back got nothing back. From here on groups go home: a reload that moves nothing, then a stop
-# of the node whose home it is, and its return, which costs the client nothing either.
-- name: Let groups go home
+# From here on, ha.cf comes from the user's template, and failback is on. The reload moves nothing. Then the preferred node stops and
+# returns. Clients must notice neither.
+- name: Enable failback
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars: &changed
     scenario_has_third_address: false
@@ -112,7 +111,7 @@
     heartbeat_auto_failback: true
     heartbeat_config_template: my-ha.cf.j2
 
-- name: Bring the first group home
+- name: Move the first group to its preferred node
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_switch
   vars:
     node: node1
@@ -132,12 +131,12 @@
           hbctl status --json | python3 -c 'import json, sys; s = json.load(sys.stdin);
           sys.exit(s["groups"][0]["holder"] != "node1")'
 
-# A run after failovers changes nothing and moves nothing; the verify that follows looks at what it changed.
-- name: Note who holds what
+# A run after failovers must change nothing and move nothing. The tests check its changes.
+- name: Record the holders
   hosts: heartbeat
   gather_facts: false
   tasks:
-    - name: Ask every node
+    - name: Read the cluster state
       steadfast.ha.heartbeat_info:
       register: before
 
@@ -145,11 +144,11 @@
   ansible.builtin.import_playbook: steadfast.ha.heartbeat
   vars: *changed
 
-- name: Compare
+- name: Compare the holders
   hosts: heartbeat
   gather_facts: false
   tasks:
-    - name: Ask every node again
+    - name: Read the cluster state again
       steadfast.ha.heartbeat_info:
       register: after
 

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Nodes with Linux-HA heartbeat
+- name: Install Linux-HA heartbeat
   hosts: heartbeat
   gather_facts: false
   tasks:

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The tests play all steps themselves, the playbooks too: as tasks of Ansible they would take ten times as long.
+# The tests run all steps, including the playbooks. As Ansible tasks, the steps would take ten times as long.
 scenario:
   test_sequence: [destroy, create, converge, verify, destroy]
 verifier:

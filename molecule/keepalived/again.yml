@@ -2,32 +2,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A run after failovers changes nothing and moves nothing; the verify that follows looks at what it changed.
-- name: Note who holds what
-  hosts: keepalived
-  gather_facts: false
-  tasks:
-    - name: Ask every node
-      steadfast.ha.keepalived_info:
-      register: before
+# A run after failovers must change nothing and move nothing. The tests check that. Variable: rerun_id.
+- name: Record the state before the run
+  ansible.builtin.import_playbook: record.yml
+  vars: {record_name: "{{ rerun_id }}_before"}
 
 - name: Run the playbook again
   ansible.builtin.import_playbook: steadfast.ha.keepalived
-  vars:
-    scenario_haproxy_interval: 1
 
-- name: Compare
-  hosts: keepalived
-  gather_facts: false
-  tasks:
-    - name: Ask every node again
-      steadfast.ha.keepalived_info:
-      register: after
-
-    - name: Fail if anything moved
-      ansible.builtin.assert:
-        that:
-          - after.held_here == before.held_here
-          - after.pid == before.pid
-        fail_msg: "{{ before.held_here }} became {{ after.held_here }}, or a daemon was restarted"
-        quiet: true
+- name: Record the state after the run
+  ansible.builtin.import_playbook: record.yml
+  vars: {record_name: "{{ rerun_id }}_after"}

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The second address, for which a node with a higher priority comes back: VRRP version 2 with an advert per second.
+# Drills for the second VIP. It uses preemption, and VRRP version 2 with one advert per second.
 
 - name: Drill the balancers
   ansible.builtin.import_playbook: steadfast.ha.drill
@@ -29,7 +29,7 @@
           "*": "{{ drill_room * drill_promised.balancer.clean_stop }}"
           page: "{{ drill_room * drill_promised.balancer.check_fault }}"
           who: {outage_ms: "{{ drill_room * drill_promised.balancer.clean_stop }}", moves: 1}
-      # a higher priority comes back, and takes the address
+      # The node with the higher priority returns and takes the VIP.
       - title: HAProxy can start again
         fault: heal
         target: last

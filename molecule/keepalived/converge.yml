@@ -6,7 +6,9 @@
   ansible.builtin.import_playbook: steadfast.ha.keepalived
   vars:
     keepalived_config_template: own-keepalived.conf.j2
+    # side_effect.yml changes this to the value of the inventory.
+    scenario_haproxy_interval: 2
 
-- name: Ask the group whether all is well
+- name: Verify the group
   ansible.builtin.import_playbook: steadfast.ha.keepalived_verify
   when: not ansible_check_mode

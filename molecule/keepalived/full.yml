@@ -2,39 +2,39 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What make test leaves out. Each part leaves the group as it found it.
+# The parts that `make test` leaves out. Each part restores the group at its end.
 
-- name: Ask for what can't work
+- name: Try invalid variables
   ansible.builtin.import_playbook: refusals.yml
 
-- name: Ask for virtual servers
+- name: Validate virtual servers
   ansible.builtin.import_playbook: lvs.yml
 
-- name: Change what needs a restart
+- name: Make a change that needs a restart
   ansible.builtin.import_playbook: restart.yml
 
-- name: Drain the master and end that
+- name: Drain the master, and end the drain
   ansible.builtin.import_playbook: drain.yml
 
 - name: Track a check with a weight
   ansible.builtin.import_playbook: weight.yml
 
-- name: Keep clients from being served
+- name: Break the service for clients
   ansible.builtin.import_playbook: clients.yml
 
-- name: Work beside an operator
+- name: Run the playbooks after manual changes
   ansible.builtin.import_playbook: operators.yml
 
-- name: Take over a node that somebody has set up by hand
+- name: Take over a node that was set up by hand
   ansible.builtin.import_playbook: by_hand.yml
 
-- name: Have ufw and firewalld beside it
+- name: Run the group with ufw and firewalld
   ansible.builtin.import_playbook: firewalls.yml
 
-- name: Change what all nodes have to agree on
+- name: Make a change that all nodes must load at the same time
   ansible.builtin.import_playbook: synchronized_reload.yml
 
-- name: Break what is behind HAProxy's address
+- name: Drill the VIP of HAProxy
   ansible.builtin.import_playbook: balancer.yml
 
 - name: Run the game day
@@ -42,3 +42,4 @@
 
 - name: Run the playbook again
   ansible.builtin.import_playbook: again.yml
+  vars: {rerun_id: gameday_rerun}

@@ -2,14 +2,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Virtual servers need a kernel with ip_vs, which the lab's machines lack; that keepalived understands what is written for
-# them, and for sections that the group has no use for, and would have said so if it did not, can be seen all the same.
-- name: Have keepalived test what is written for LVS and for rarer sections
+# Virtual servers need ip_vs, which the kernel of the lab lacks. So keepalived only validates their configuration. The same holds for other
+# sections that the group does not use.
+- name: Validate the configuration of LVS and of rarely used sections
   hosts: keepalived
   gather_facts: false
   vars:
     keepalived_listen_seconds: 0
-    # The only word that keepalived may object to: what is refused for it alone is right in all other words.
+    # This must be the only error. It proves that keepalived has validated the file.
     keepalived_extra: no_such_keyword yes
     keepalived_instances:
       - name: rare
@@ -24,7 +24,7 @@
         track_files: [{name: load, weight: -1}]
         track_processes: [{name: resolver, weight: 5}]
         track_bfds: [gate]
-        # longer than VRRP takes
+        # longer than VRRP allows
         auth: {password: ninecharsx}
         notify: {master: /bin/true, any: /bin/true}
         smtp_alert: false
@@ -64,7 +64,7 @@
         protocol: UDP
         real_servers:
           - {ip: 2001:db8::1, port: 53, checks: [{type: MISC_CHECK, options: {misc_path: /bin/true}}]}
-      # a mark stands for protocols and ports
+      # a firewall mark replaces protocol and port
       - fwmark: 7
         scheduler: rr
         method: TUN
@@ -77,27 +77,11 @@
         real_servers:
           - {ip: 192.0.2.4, port: 25, checks: [{type: SMTP_CHECK, options: {helo_name: lb.example}}]}
   tasks:
-    - name: Ask for all of them
-      block:
-        - name: Ask
-          ansible.builtin.include_role:
-            name: steadfast.ha.keepalived
-
-        - name: Note that nobody objected
-          ansible.builtin.set_fact:
-            scenario_objection: ""
-      rescue:
-        - name: Note what was said
-          ansible.builtin.set_fact:
-            scenario_objection: "{{ ansible_failed_result.msg | default('') }}"
-          run_once: true
-
-    - name: Fail unless it objects to that word, and to nothing else
-      ansible.builtin.assert:
-        that:
-          - scenario_told | length > 0
-          - scenario_told | reject('search', "does not accept this. Unknown keyword 'no_such_keyword'.$") | list | length == 0
-        fail_msg: "{{ scenario_objection }}"
-        quiet: true
+    - name: Expect a refusal
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
-        scenario_told: "{{ scenario_objection.splitlines() | select('match', '- ') | list }}"
+        step: {refusal: no_such_keyword}
+
+    - name: Save the error message for the tests
+      ansible.builtin.import_tasks: ../lab/tasks/record.yml
+      vars: {record_name: lvs_error, record_data: "{{ refusal_message }}"}

@@ -5,7 +5,7 @@
 - name: Prepare the machines as every scenario does
   ansible.builtin.import_playbook: ../lab/prepare.yml
 
-- name: Bring what the group serves
+- name: Install the services of the group
   hosts: keepalived
   gather_facts: false
   tasks:
@@ -20,7 +20,7 @@
         content: "served by {{ inventory_hostname }}\n"
         mode: "0644"
 
-    # Each balancer prefers its own node's page, so that nobody waits for a node that is off.
+    # Each balancer prefers its local web server, so that no request waits for a node that is off.
     - name: Balance on port 8080
       ansible.builtin.copy:
         dest: /etc/haproxy/haproxy.cfg
@@ -42,14 +42,14 @@
         mode: "0644"
       register: prepare_haproxy
 
-    - name: Run both on every node
+    - name: Start nginx and HAProxy
       ansible.builtin.systemd_service:
         name: "{{ item }}"
         state: started
         enabled: true
       loop: [nginx.service, haproxy.service]
 
-    - name: Let HAProxy read its configuration
+    - name: Reload HAProxy
       ansible.builtin.systemd_service:
         name: haproxy.service
         state: reloaded

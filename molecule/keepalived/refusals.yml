@@ -2,14 +2,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What can't work is refused on every node, and no node is touched, not even those where it would do no harm.
+# Invalid variables are refused. No node changes, not even one on which they would do no harm.
 
-- name: Let a stranger speak VRRP on the segment
+- name: Send VRRP adverts from a foreign host
   hosts: lab_clients
   gather_facts: false
   tasks:
-    # an advert of virtual router 77 five times a second, for as long as the refusals take at most
-    - name: Advertise
+    # Five adverts per second. They must last until the step that expects them.
+    - name: Advertise virtual router 77
       ansible.builtin.command:
         argv:
           - python3
@@ -27,63 +27,41 @@
       poll: 0
       changed_when: false
 
-- name: Ask for what can't work
+- name: Record the state before the refusals
+  ansible.builtin.import_playbook: record.yml
+  vars: {record_name: refusals_before}
+
+- name: Try invalid variables
   hosts: keepalived
   gather_facts: false
   tasks:
-    - name: Look at the configuration
-      ansible.builtin.stat:
-        path: /etc/keepalived/keepalived.conf
-        checksum_algorithm: sha256
-      register: conf_before
-
-    - name: Look at the daemon
-      steadfast.ha.keepalived_info:
-      register: daemon_before
-
-    - name: Ask for it
-      ansible.builtin.include_tasks: tasks/refused.yml
-      loop:
-        - words: "node2: keepalived.conf:[0-9]+ .*keepalived does not accept this: .*no_such_keyword"
-          instances: "{{ keepalived_instances }}"
-          spoiled: node2
-        - words: same virtual_router_id 51 on one segment
-          instances: "{{ keepalived_instances + [scenario_third | combine({'virtual_router_id': 51})] }}"
-        - words: "{{ hostvars.client.lab_addresses.service }}, which is not in this group, advertises virtual_router_id 77"
-          instances: "{{ keepalived_instances + [scenario_third | combine({'virtual_router_id': 77})] }}"
-        - words: "do not hear each other.* web changes virtual_router_id"
-          instances: "{{ [keepalived_instances[0] | combine({'virtual_router_id': 53})] + keepalived_instances[1:] }}"
-        - words: "{{ hostvars.node1.lab_addresses.service }} is on eth0 of node1 already, and keepalived did not put it there"
-          instances: "{{ keepalived_instances + [scenario_third | combine({'addresses': [{'ip': hostvars.node1.lab_addresses.service}]})] }}"
-        - words: has no interface 'eth7'; did you mean 'eth
-          instances: "{{ keepalived_instances + [scenario_third | combine({'interface': 'eth7'})] }}"
-      loop_control:
-        loop_var: asked
-        label: "{{ asked.words }}"
+    - name: Expect a refusal that changes nothing
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
+      loop_control: {loop_var: case, label: "{{ case.refusal }}"}
       vars:
+        step: {refusal: "{{ case.refusal }}", unchanged: true}
+        keepalived_instances: "{{ case.instances | default(scenario_instances) }}"
+        keepalived_host_extra: "{{ case.host_extra[inventory_hostname] | default('') }}"
+        scenario_instances: "{{ hostvars.node1.keepalived_instances }}"
         scenario_third:
           name: third
           virtual_router_id: 78
           network: "{{ lab_networks.service.ipv4 }}"
           addresses: [{ip: "{{ lab_networks.service.vips[2] }}", prefix: "{{ lab_networks.service.prefix }}"}]
+      loop:
+        - refusal: "(?s)node2: keepalived.conf:[0-9]+ .*keepalived does not accept this: .*no_such_keyword"
+          host_extra: {node2: no_such_keyword yes}
+        - refusal: same virtual_router_id 51 on one segment
+          instances: "{{ scenario_instances + [scenario_third | combine({'virtual_router_id': 51})] }}"
+        - refusal: "{{ hostvars.client.lab_addresses.service }}, which is not in this group, advertises virtual_router_id 77"
+          instances: "{{ scenario_instances + [scenario_third | combine({'virtual_router_id': 77})] }}"
+        - refusal: "(?s)do not hear each other.* web changes virtual_router_id"
+          instances: "{{ [scenario_instances[0] | combine({'virtual_router_id': 53})] + scenario_instances[1:] }}"
+        - refusal: "{{ hostvars.node1.lab_addresses.service }} is on eth0 of node1 already, and keepalived did not put it there"
+          instances: "{{ scenario_instances + [scenario_third | combine({'addresses': [{'ip': hostvars.node1.lab_addresses.service}]})] }}"
+        - refusal: has no interface 'eth7'; did you mean 'eth
+          instances: "{{ scenario_instances + [scenario_third | combine({'interface': 'eth7'})] }}"
 
-    - name: Look at the configuration again
-      ansible.builtin.stat:
-        path: /etc/keepalived/keepalived.conf
-        checksum_algorithm: sha256
-      register: conf_after
-
-    - name: Look at the daemon again
-      steadfast.ha.keepalived_info:
-      register: daemon_after
-
-    - name: Fail if anything was touched
-      ansible.builtin.assert:
-        that:
-          - conf_after.stat.checksum == conf_before.stat.checksum
-          - conf_after.stat.mtime == conf_before.stat.mtime
-          - daemon_after.pid == daemon_before.pid
-          - daemon_after.held_here == daemon_before.held_here
-          - daemon_after.instances.web.last_transition == daemon_before.instances.web.last_transition
-        fail_msg: A request that was refused changed something.
-        quiet: true
+- name: Record the state after the refusals
+  ansible.builtin.import_playbook: record.yml
+  vars: {record_name: refusals_after}

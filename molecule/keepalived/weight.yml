@@ -49,5 +49,3 @@
 
 - name: Remove the weight
   ansible.builtin.import_playbook: steadfast.ha.keepalived
-  vars:
-    scenario_haproxy_interval: 1

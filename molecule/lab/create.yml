@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Bring the scenario's lab up
+- name: Create the lab of the scenario
   hosts: localhost
   connection: local
   gather_facts: false
@@ -10,12 +10,12 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
     create_scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}"
   tasks:
-    - name: Forget what an earlier run of the scenario has proven
+    - name: Remove the records of an earlier run
       ansible.builtin.file:
         path: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/{{ create_scenario | basename }}"
         state: absent
 
-    - name: Build what is missing, boot the nodes, wait until they are ready
+    - name: Build missing images, boot the nodes, and wait until they are ready
       ansible.builtin.command:
         argv:
           - "{{ playbook_dir }}/lab"

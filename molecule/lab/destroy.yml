@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Take the scenario's lab down
+- name: Remove the lab of the scenario
   hosts: localhost
   connection: local
   gather_facts: false

@@ -4,7 +4,7 @@
 #
 # The package lists of a node are as old as its image. Old lists name packages that the archive no longer has.
 
-- name: Let the nodes know what packages there are
+- name: Update the package lists
   hosts: all
   gather_facts: false
   tasks:

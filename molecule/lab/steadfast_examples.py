@@ -44,7 +44,7 @@ class Example:
     """One example in a lab of its own."""
 
     name: str
-    #: the folder in ``build``, and a part of the lab's name
+    #: the directory in ``build``, and a part of the lab's name
     purpose: str = "example"
     #: Variables beside those of the page. The lab's addresses can be used as in any inventory of the lab.
     variables: Mapping[str, object] = field(default_factory=dict)
@@ -187,8 +187,8 @@ class Example:
         variables = {**lab["vars"], "ansible_connection": "steadfast_lab", "ansible_pipelining": True}
         variables["ansible_become"] = False  # The lab connects as root.
         hosts = {
-            name: {key: own[key] for key in ("ansible_host", "lab_addresses")}
-            for name, own in lab["hosts"].items()
+            name: {key: host_vars[key] for key in ("ansible_host", "lab_addresses")}
+            for name, host_vars in lab["hosts"].items()
             if name != "client"
         }
         if self.name == "readme":
@@ -212,12 +212,12 @@ def read_example(name: str) -> str:
 
 def _replace_addresses(text: str, lab: Any) -> str:
     service = lab["vars"]["lab_networks"]["service"]
-    own = [host["lab_addresses"]["service"] for host in lab["hosts"].values()]
+    node_addresses = [host["lab_addresses"]["service"] for host in lab["hosts"].values()]
     addresses = {
         "192.0.2.0/24": service["ipv4"],
         "192.0.2.10": service["vips"][0],
-        "192.0.2.11": own[0],
-        "192.0.2.12": own[1],
+        "192.0.2.11": node_addresses[0],
+        "192.0.2.12": node_addresses[1],
         "2001:db8::10": service["vips6"][0],
     }
     return re.sub("|".join(map(re.escape, addresses)), lambda match: addresses[match[0]], text)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who had an address when, by what the kernels of the nodes said, and whether two had it without an agreement.
+"""Finds out from the nodes' logs when each had an address, and whether two had it without a hand-over.
 
 A node's log is what `ip -o address` prints, and then `ip -ts -o monitor address`.
 """
@@ -18,9 +18,9 @@ if TYPE_CHECKING:
 LINE = re.compile(
     r"(?:\[(?P<time>\S+)\] )?(?P<gone>Deleted )?\d+: (?!lo )(?P<device>\S+) +inet6? (?P<address>[^/ ]+)(?P<mask>\S*)"
 )
-HANDED = re.compile(r"event=handed .*?peer=(\S+)")
-#: what daemons say when an address came or went without an agreement
-ALONE = re.compile(r"event=(?:conflict-\w+|deaf-peer|peer-silent|nobody-holds|swept) .*")
+HANDOVER_EVENT = re.compile(r"event=handed .*?peer=(\S+)")
+#: log events for an address that was added or removed without a hand-over
+UNILATERAL_EVENT = re.compile(r"event=(?:conflict-\w+|deaf-peer|peer-silent|nobody-holds|swept) .*")
 
 
 @dataclass(frozen=True)
@@ -34,20 +34,22 @@ class Holding:
 
 
 def holdings(node: str, log: str) -> list[Holding]:
-    """Return what a node had. What it has at the end of its log, it has for good."""
-    # with another mask it is another address to the kernel: that one comes, and then the old one goes
-    here: dict[tuple[str, str, str], float] = {}
-    found = []
+    """Return the periods in which a node had each address. A period that has not ended lasts until infinity."""
+    # For the kernel, a new mask makes a new address. It is added before the old one is removed.
+    held_since: dict[tuple[str, str, str], float] = {}
+    periods = []
     for line in log.splitlines():
         if not (event := LINE.match(line)):
             continue
-        place = (event["address"], event["mask"], event["device"])
+        key = (event["address"], event["mask"], event["device"])
         time = datetime.fromisoformat(event["time"]).timestamp() if event["time"] else 0.0
         if event["gone"]:
-            found.append(Holding(event["address"], node, here.pop(place, 0.0), time))
+            periods.append(Holding(event["address"], node, held_since.pop(key, 0.0), time))
         else:
-            here.setdefault(place, time)
-    return found + [Holding(address, node, since, float("inf")) for (address, _mask, _device), since in here.items()]
+            held_since.setdefault(key, time)
+    return periods + [
+        Holding(address, node, since, float("inf")) for (address, _mask, _device), since in held_since.items()
+    ]
 
 
 def held_by_two(logs: Mapping[str, str]) -> list[tuple[Holding, Holding]]:
@@ -58,22 +60,24 @@ def held_by_two(logs: Mapping[str, str]) -> list[tuple[Holding, Holding]]:
             by_address.setdefault(holding.address, []).append(holding)
     return [
         (first, second)
-        for found in by_address.values()
-        for first in found
-        for second in found
+        for periods in by_address.values()
+        for first in periods
+        for second in periods
         if first.node != second.node and first.since <= second.since < first.until
     ]
 
 
 def not_agreed(logs: Mapping[str, str], events: Mapping[str, str]) -> list[str]:
-    """Return a sentence per address that two nodes had although neither had handed it over, and per such a decision.
+    """Return a message for each overlap without a hand-over, and for each decision that a daemon made alone.
 
     `events`: node -> what its daemon logged meanwhile.
     """
-    handed = {(node, peer) for node, said in events.items() for peer in HANDED.findall(said)}
-    found = [
+    handovers = {(node, peer) for node, daemon_log in events.items() for peer in HANDOVER_EVENT.findall(daemon_log)}
+    errors = [
         f"{first.address} was on {first.node} and on {second.node}, which had not been handed it"
         for first, second in held_by_two(logs)
-        if (second.node, first.node) not in handed
+        if (second.node, first.node) not in handovers
     ]
-    return found + [f"{node}: {line}" for node, said in events.items() for line in ALONE.findall(said)]
+    return errors + [
+        f"{node}: {line}" for node, daemon_log in events.items() for line in UNILATERAL_EVENT.findall(daemon_log)
+    ]

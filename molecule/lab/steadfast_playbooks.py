@@ -35,8 +35,8 @@ def ansible_playbook(lab: Lab, *arguments: str | Path, fails: bool = False, **va
         "ANSIBLE_NOCOLOR": "1",
     }
     command = [Path(sys.executable).with_name("ansible-playbook"), *arguments, "-e", json.dumps(variables)]
-    done = subprocess.run(command, env=environment, input="", capture_output=True, text=True, check=False)
-    print(done.stdout, done.stderr)
-    if bool(done.returncode) != fails:
-        raise AssertionError(f"ansible-playbook ended with {done.returncode}")
-    return " ".join((done.stdout + done.stderr).split())
+    result = subprocess.run(command, env=environment, input="", capture_output=True, text=True, check=False)
+    print(result.stdout, result.stderr)
+    if bool(result.returncode) != fails:
+        raise AssertionError(f"ansible-playbook ended with {result.returncode}")
+    return " ".join((result.stdout + result.stderr).split())

@@ -15,10 +15,10 @@ if TYPE_CHECKING:
 
 #: (host, task as Ansible names it: "role : task")
 Change = tuple[str, str]
-#: title -> the drill, as the report tells it
+#: title -> the drill's entry in the report
 Drills = dict[str, dict[str, Any]]
 #: Roles that end check mode after their plan, in which each host says once whether it would change.
-PLANNED = (
+PLANNING_ROLES = (
     "steadfast.ha.node",
     "steadfast.ha.cluster",
     "steadfast.ha.elasticsearch",
@@ -50,35 +50,35 @@ class Runs:
 
     @classmethod
     def read(cls, directory: Path, playbooks: tuple[str, ...] = ("side_effect",)) -> Runs:
-        """Read the records in `directory`. A playbook without a record is missed by whoever asks for it."""
-        found = []
+        """Read the records in `directory`. A missing record is an error only when it is requested."""
+        runs = []
         for path in sorted(directory.glob("*.json")):
             plays = (
                 Play(play["play"], tuple((host, task) for host, task in play["changed"]))
                 for play in json.loads(path.read_text())
             )
-            found.append((path.stem.split("-", 1)[1], tuple(plays)))
-        return cls(tuple(found), playbooks)
+            runs.append((path.stem.split("-", 1)[1], tuple(plays)))
+        return cls(tuple(runs), playbooks)
 
     def first(self, name: str) -> tuple[Play, ...]:
         """Return the plays of the first run of this name. Raises LookupError if there is none."""
-        for found, plays in self.runs:
-            if found == name:
+        for run_name, plays in self.runs:
+            if run_name == name:
                 return plays
         playbook = name.removesuffix("-check") + ".yml" + (" in check mode" if name.endswith("-check") else "")
-        found = ", ".join(found for found, _ in self.runs) or "nothing"
-        raise LookupError(f"{playbook} has left no record of its run. On record: {found}")
+        run_names = ", ".join(run_name for run_name, _ in self.runs) or "nothing"
+        raise LookupError(f"{playbook} has left no record of its run. On record: {run_names}")
 
     def side_effects(self, *names: str) -> tuple[Play, ...]:
-        """Return the plays that have changed and broken the scenario, or of them only those of these names.
+        """Return the plays of the side effects, or only those with these names.
 
         Raises LookupError if a playbook has left no record, or if there is no such play.
         """
         plays = tuple(play for playbook in self.playbooks for play in self.first(playbook))
-        found = tuple(play for play in plays if not names or play.name in names)
-        if not found:
+        matches = tuple(play for play in plays if not names or play.name in names)
+        if not matches:
             raise LookupError(f"no play {' or '.join(names) or 'at all'} in {'.yml, '.join(self.playbooks)}.yml")
-        return found
+        return matches
 
     def behind(self, mark: str, name: str) -> Play:
         """Return the first play of a name that follows a play called `mark`, among the side effects.
@@ -86,8 +86,8 @@ class Runs:
         Raises LookupError if there is none.
         """
         plays = self.side_effects()
-        places = [place for place, play in enumerate(plays) if play.name == mark]
-        for play in plays[places[0] :] if places else ():
+        positions = [position for position, play in enumerate(plays) if play.name == mark]
+        for play in plays[positions[0] :] if positions else ():
             if play.name == name:
                 return play
         raise LookupError(f"no play {name!r} behind {mark!r}")
@@ -99,34 +99,41 @@ def drills_of(report: Path, playbook: str) -> Drills:
         raise LookupError(f"{report} is missing: the drills of {playbook} have to write it")
     drills = {run["title"]: run for run in json.loads(report.read_text())["runs"]}
     if not drills:
-        raise LookupError(f"{report} tells of no drill: {playbook} has to run some")
+        raise LookupError(f"{report} contains no drill: {playbook} has to run some")
     return drills
 
 
-def _counted(plays: tuple[Play, ...]) -> Counter[Change]:
-    """How often each task changed a host. A role that plans counts as one task, which says that the host changes."""
+def _count_changes(plays: tuple[Play, ...]) -> Counter[Change]:
+    """Count how often each task changed a host. All tasks of the roles that make a plan count as one."""
     planned = {
-        (host, "the plan") for play in plays for host, task in play.changed if task.partition(" : ")[0] in PLANNED
+        (host, "the plan")
+        for play in plays
+        for host, task in play.changed
+        if task.partition(" : ")[0] in PLANNING_ROLES
     }
-    others = (one for play in plays for one in play.changed if one[1].partition(" : ")[0] not in PLANNED)
+    others = (
+        change for play in plays for change in play.changed if change[1].partition(" : ")[0] not in PLANNING_ROLES
+    )
     return Counter([*planned, *others])
 
 
-def differences(foretold: tuple[Play, ...], done: tuple[Play, ...], exceptions: Mapping[str, str]) -> list[str]:
-    """Return a sentence per task that check mode did not foretell, or foretold in vain, on a host.
+def differences(predicted: tuple[Play, ...], actual: tuple[Play, ...], exceptions: Mapping[str, str]) -> list[str]:
+    """Return a message for each task and host where check mode and the real run differ.
 
-    `exceptions` maps a task to the reason why it may differ. One that does not differ any more is told as well, so that
-    the list cannot grow old.
+    `exceptions` maps a task to the reason why it may differ. An exception that is no longer needed is reported too.
     """
-    before, after = _counted(foretold), _counted(done)
-    found = []
-    excused = set()
+    before, after = _count_changes(predicted), _count_changes(actual)
+    messages = []
+    used_exceptions = set()
     for host, task in sorted(before.keys() | after.keys()):
         times = before[host, task], after[host, task]
         if times[0] == times[1]:
             continue
         if task in exceptions:
-            excused.add(task)
+            used_exceptions.add(task)
             continue
-        found.append(f"{host}: {task!r} changes {times[1]} time(s), check mode said {times[0]}")
-    return found + [f"{task!r} is no exception any more" for task in sorted(exceptions.keys() - excused)]
+        messages.append(f"{host}: {task!r} changes {times[1]} time(s), check mode predicted {times[0]}")
+    return messages + [
+        f"{task!r} no longer differs: remove it from the exceptions"
+        for task in sorted(exceptions.keys() - used_exceptions)
+    ]

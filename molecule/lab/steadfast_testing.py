@@ -9,9 +9,9 @@ Testinfra reaches the machines as Ansible does in scenarios, by entering them.
 * `node`: the test runs once per machine of the groups named by `@pytest.mark.groups("heartbeat")`, and without that
   mark once per machine that is not in the group `lab_clients`.
 * `client`: the first machine of the group `lab_clients`.
-* `proof`: the folder where the scenario's runs and drills leave their records.
+* `proof`: the directory where the scenario's runs and drills leave their records.
 * `runs`: what each playbook run of the scenario changed, see `steadfast_runs.py`.
-* `drills`, `gameday`: the scenario's drills and those of its game day, by title, as their reports tell them.
+* `drills`, `gameday`: the scenario's drills and those of its game day, by title, from their reports.
 * `is_full`: whether the scenario runs its full list of drills (`STEADFAST_FULL`), not only its core. A test that only
   makes sense then has the mark `@pytest.mark.full_list`. This is the only reason to skip a test of a scenario.
 
@@ -41,12 +41,12 @@ def lab_name() -> str:
     """Return the name of the lab under test: `STEADFAST_LAB`, else the Molecule scenario's name."""
     name = os.environ.get("STEADFAST_LAB") or os.environ.get("MOLECULE_SCENARIO_NAME")
     if not name:
-        raise pytest.UsageError("say which lab to test: STEADFAST_LAB=NAME")
+        raise pytest.UsageError("no lab is chosen: set STEADFAST_LAB=NAME")
     return name
 
 
 def runs_full_list() -> bool:
-    """Whether the scenario runs its full list: `STEADFAST_FULL`, read as Ansible reads a boolean."""
+    """Return whether the scenario runs its full list: `STEADFAST_FULL`, read as Ansible reads a boolean."""
     return os.environ.get("STEADFAST_FULL", "").lower() in ("1", "true", "yes", "on", "y", "t")
 
 
@@ -56,9 +56,9 @@ def side_effects() -> tuple[str, ...]:
 
 
 def proof_directory() -> Path:
-    """Return the folder of the scenario's records: `STEADFAST_PROOF`, which Molecule sets."""
+    """Return the directory of the scenario's records: `STEADFAST_PROOF`, which Molecule sets."""
     if not os.environ.get("STEADFAST_PROOF"):
-        raise pytest.UsageError("say where the records of the scenario are: STEADFAST_PROOF=build/molecule/NAME")
+        raise pytest.UsageError("set the directory of the scenario's records: STEADFAST_PROOF=build/molecule/NAME")
     return Path(os.environ["STEADFAST_PROOF"])
 
 
@@ -95,12 +95,12 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @pytest.fixture(scope="session")
 def lab() -> Lab:
-    """The running lab."""
+    """Return the running lab."""
     return Lab.open(lab_name())
 
 
-class Entered(BaseBackend):
-    """Testinfra's way into a machine of the lab."""
+class LabBackend(BaseBackend):
+    """A testinfra backend that enters the namespaces of a machine."""
 
     NAME = "steadfast_lab"
 
@@ -112,32 +112,32 @@ class Entered(BaseBackend):
     def run(self, command: str, *args: str, **_kwargs: Any) -> CommandResult:
         """Run a command line; `args` are quoted into it. The machine may have been switched off and on since."""
         line = self.get_command(command, *args)
-        known = Lab.open(self.lab.identity.lab).state.nodes[self.name]
-        if not is_alive(known.pid, known.started):
-            raise LabError(f"{self.name} is off: nothing can be asked there")
-        code, out, err = run_in(known.pid, ["/bin/sh", "-c", line])
+        node_state = Lab.open(self.lab.identity.lab).state.nodes[self.name]
+        if not is_alive(node_state.pid, node_state.started):
+            raise LabError(f"{self.name} is off: cannot run a command on it")
+        code, out, err = run_in(node_state.pid, ["/bin/sh", "-c", line])
         return self.result(code, self.encode(line), out, err)
 
 
 def _connect(lab: Lab, name: str) -> Host:
-    return Host(Entered(lab, name))
+    return Host(LabBackend(lab, name))
 
 
 @pytest.fixture(scope="session")
 def hosts(lab: Lab) -> dict[str, Host]:
-    """All machines by name."""
+    """Return all machines by name."""
     return {node.name: _connect(lab, node.name) for node in lab.state.plan.nodes}
 
 
 @pytest.fixture(scope="session")
 def node(request: pytest.FixtureRequest, hosts: dict[str, Host]) -> Host:
-    """One machine after the other."""
+    """Return the machine that this run of the test is for."""
     return hosts[request.param]
 
 
 @pytest.fixture(scope="session")
 def client(lab: Lab, hosts: dict[str, Host]) -> Host:
-    """The machine that stands for the users."""
+    """Return the machine that stands for the users."""
     for plan in lab.state.plan.nodes:
         if CLIENTS in plan.groups:
             return hosts[plan.name]
@@ -146,29 +146,29 @@ def client(lab: Lab, hosts: dict[str, Host]) -> Host:
 
 @pytest.fixture(scope="session")
 def proof() -> Path:
-    """Where the scenario's records are."""
+    """Return the directory of the scenario's records."""
     return proof_directory()
 
 
 @pytest.fixture(scope="session")
 def is_full() -> bool:
-    """Whether the scenario runs its full list."""
+    """Return whether the scenario runs its full list."""
     return runs_full_list()
 
 
 @pytest.fixture(scope="session")
 def runs(proof: Path) -> Runs:
-    """What the playbook runs changed."""
+    """Return what the playbook runs changed."""
     return Runs.read(proof / "runs", side_effects())
 
 
 @pytest.fixture(scope="session")
 def drills(proof: Path) -> Drills:
-    """The drills of the scenario's report, by title."""
+    """Return the drills of the scenario's report, by title."""
     return drills_of(proof / "report.json", "side_effect.yml")
 
 
 @pytest.fixture(scope="session")
 def gameday(proof: Path) -> Drills:
-    """The drills of the scenario's game day, by title."""
+    """Return the drills of the scenario's game day, by title."""
     return drills_of(proof / "gameday" / "latest" / "report.json", "full.yml")

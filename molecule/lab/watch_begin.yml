@@ -2,8 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Before a change by a playbook that is to be judged like a drill. Variable: watch_id.
-- name: Watch the service from the client
+# Starts the probes before a planned change. watch_end.yml evaluates them like a drill. Variable: watch_id.
+# Tests use the name of this play to find the change that follows it.
+- name: "Start watching: {{ watch_id }}"
   hosts: lab_clients
   gather_facts: false
   tasks:
@@ -11,10 +12,10 @@
       steadfast.ha.drill_probe:
         run_id: "{{ watch_id }}"
         probes: "{{ drill_probes }}"
-        # a cluster that grows and shrinks on a busy machine takes longer than any drill
+        # Growing and shrinking a cluster on a busy machine takes longer than any drill.
         max_seconds: 1200
         steady_ms: "{{ drill_baseline_ms }}"
 
-    - name: Note when it begins
+    - name: Record the start time
       ansible.builtin.set_fact:
         watch_at_ns: "{{ (now().timestamp() * 1000000000) | int }}"

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# After it. Variables: watch_id, watch_title, watch_text, watch_budgets.
-- name: Judge what the client saw
+# Evaluates the probes that watch_begin.yml started. Variables: watch_id, watch_title, watch_text, watch_budgets.
+- name: Evaluate the probes of the client
   hosts: lab_clients
   gather_facts: false
   tasks:
@@ -12,16 +12,16 @@
         run_id: "{{ watch_id }}"
         state: collected
         steady_ms: "{{ drill_steady_ms }}"
-      register: watch_seen
-      failed_when: watch_seen.problems | default(['failed']) | length > 0
+      register: watch_probes
+      failed_when: watch_probes.problems | default(['failed']) | length > 0
 
-    - name: Judge
+    - name: Write the report
       steadfast.ha.drill_report:
         report_dir: "{{ scenario_proof }}"
         title: "{{ drill_title }}"
         run_id: "{{ watch_id }}"
         run_title: "{{ watch_title }}"
-        samples: "{{ watch_seen.samples }}"
+        samples: "{{ watch_probes.samples }}"
         fault:
           kind: config_change
           target: "{{ [drill_nodes] | flatten | join(', ') }}"
@@ -29,10 +29,10 @@
           text: "{{ watch_text }}"
         budgets: "{{ drill_budgets | default({}) | combine(watch_budgets) }}"
       delegate_to: localhost
-      register: watch_judged
+      register: watch_report
 
-    - name: Fail unless it was within its budget
+    - name: Fail unless the change met its budgets
       ansible.builtin.assert:
-        that: watch_judged.verdict == 'pass'
-        fail_msg: "{{ watch_title }} came out as {{ watch_judged.verdict }}. {{ watch_judged.result | default('') }}"
+        that: watch_report.verdict == 'pass'
+        fail_msg: "{{ watch_title }} has the verdict {{ watch_report.verdict }}. {{ watch_report.result | default('') }}"
         quiet: true

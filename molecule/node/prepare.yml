@@ -14,11 +14,11 @@
         cmd: machine {{ inventory_hostname }} {{ lab_addresses.service }}/24
         creates: /etc/lab-prepared
 
-- name: See that keepalived refuses its file before the network, the name or the time server change
+- name: Check that keepalived refuses its file before the network, the name or the time server change
   hosts: keepalived
   gather_facts: false
   pre_tasks:
-    - name: Read the machine
+    - name: Take a fingerprint of the machine
       ansible.builtin.shell: &read ip -4 -brief address; uname -n; cat /etc/hosts; command -v chronyc || true
       changed_when: false
       register: before
@@ -32,9 +32,9 @@
       delegate_to: localhost
       run_once: true
       changed_when: true
-      register: refused
+      register: playbook_run
       failed_when: >-
-        (refused.stdout ~ refused.stderr).split() | join(' ') is not search('has done only this.( [a-z]+. install keepalived[;.])+ - .*nonsense')
+        (playbook_run.stdout ~ playbook_run.stderr).split() | join(' ') is not search('has done only this.( [a-z]+. install keepalived[;.])+ - .*nonsense')
 
     - name: Fail if the machine has changed
       ansible.builtin.shell: *read

@@ -11,22 +11,22 @@
     second: "{{ lab_networks.service.vips[20] }}"
     usual: "{{ hostvars.node2.lab_addresses.cluster }}"
     steps:
-      - name: Ask for an address that the node does not have
+      - name: Try an address that the node does not have
         with: &second {scenario_addresses: {node2: ["{{ usual }}", "{{ second }}"]}}
         fails: true
-        says: node2 does not have {{ second }}
+        prints: node2 does not have {{ second }}
       - name: Add two addresses
         at: node2
         shell: ip address add {{ first }}/{{ lab_networks.cluster.prefix }} dev eth1; ip address add {{ second }}/{{ lab_networks.service.prefix }} dev eth0
-      - {name: Change the address on one of two links, with: *second, says: "link 1 of node2 is .*, will be {{ second }}"}
-      - {name: Remove that link, with: &one {scenario_links: 1, pacemaker_links: []}, says: reload corosync on all nodes}
+      - {name: Change the address on one of two links, with: *second, prints: "link 1 of node2 is .*, will be {{ second }}"}
+      - {name: Remove that link, with: &one {scenario_links: 1, pacemaker_links: []}, prints: reload corosync on all nodes}
       - name: Change the address on the only link, and a timer
         with: {<<: *one, scenario_addresses: {node2: ["{{ first }}"]}, pacemaker_totem: {token: 2500}}
-      - name: See that corosync runs with both
+      - name: Check that corosync uses the new address and timer
         at: node1
         shell: corosync-cfgtool -n | grep '{{ first }}.* connected'; corosync-cmapctl -g totem.token | grep 2500
-      - {name: Change both back, with: *one}
-      - {name: Add the second link again, says: reload corosync on all nodes}
+      - {name: Restore the address and the timer, with: *one}
+      - {name: Add the second link again, prints: reload corosync on all nodes}
       - name: Remove the two addresses
         at: node2
         shell: ip address flush to {{ first }}; ip address flush to {{ second }}; [ "$(corosync-cfgtool -s | grep -c '^LINK')" = 2 ]

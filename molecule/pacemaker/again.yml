@@ -2,23 +2,23 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A run after failovers changes nothing and moves nothing; the verify that follows looks at what it changed.
-- name: Note who runs what
+# A run after failovers must change nothing and move nothing. The tests check its changes.
+- name: Record where the resources run
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask
+    - name: Read the cluster state
       steadfast.ha.pacemaker_info:
       register: before
 
 - name: Run the playbook again
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
 
-- name: Compare
+- name: Compare where the resources run
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask again
+    - name: Read the cluster state again
       steadfast.ha.pacemaker_info:
       register: after
 

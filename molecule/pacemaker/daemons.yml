@@ -2,19 +2,19 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Each daemon of the cluster is killed on the node that serves. What became of it is found out, not predicted; the tests hold it against what
-# is written down, and the table daemons.md tells it to people.
+# Kills each cluster daemon on the serving node, and records the outcome. The tests compare it with the expected one. daemons.md shows the
+# outcomes as a table.
 - name: Kill each daemon
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Kill one after the other
+    - name: Kill the daemons one at a time
       ansible.builtin.include_tasks: tasks/daemon_killed.yml
       loop: [pacemaker-attrd, pacemaker-schedulerd, pacemaker-fenced, pacemaker-execd, pacemaker-based, pacemaker-controld, pacemakerd, corosync]
       loop_control:
         loop_var: daemon
 
-    - name: Ask for versions
+    - name: Read the package versions
       ansible.builtin.shell:
         cmd: >-
           . /etc/os-release; pacemaker=$(dpkg-query --show --showformat='${Version}' pacemaker); corosync=$(dpkg-query --show
@@ -23,7 +23,7 @@
       register: daemons_versions
       changed_when: false
 
-    - name: Write down what became of each
+    - name: Write the table of outcomes
       ansible.builtin.template:
         src: tasks/daemons.md.j2
         dest: "{{ scenario_proof }}/daemons.md"

@@ -2,21 +2,20 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# One of each thing that a cluster's configuration may have: brought, looked at, exported, declared from its export, and taken away, while
-# the service stays where it is.
+# Declares one CIB object of each kind, checks them, exports them, applies the export, and removes them. The service must not move.
 
-- name: Have what the configuration speaks of
+- name: Create the user and the files that the configuration needs
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Have a user of the cluster who is not root
+    - name: Create an unprivileged cluster user
       ansible.builtin.user:
         name: watcher
         groups: [haclient]
         append: true
         system: true
 
-    - name: Have a program for alerts
+    - name: Install an alert agent
       ansible.builtin.copy:
         content: |
           #!/bin/sh
@@ -24,10 +23,10 @@
         dest: /usr/local/bin/scenario-alert
         mode: "0755"
 
-    - name: Have a file for them
+    - name: Create the log file of the alerts
       ansible.builtin.copy:
         content: ""
-        dest: /var/log/scenario-told
+        dest: /var/log/scenario-alerts
         owner: hacluster
         group: haclient
         mode: "0640"
@@ -37,7 +36,7 @@
   vars:
     watch_id: everything
 
-- name: Bring one of each
+- name: Declare one object of each kind
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars: &everything
     pacemaker_properties:
@@ -75,16 +74,16 @@
       - {sets: [{resources: [set-one, set-two], sequential: false}, {resources: [set-three]}]}
       - {first: everywhere, then: chain, kind: Optional, symmetrical: false}
     pacemaker_node_attributes: {node1: {site: north}, node2: {site: south}, node3: {site: south}}
-    # either of the two, not both
+    # a node has room for only one of `large` and `larger`
     pacemaker_node_utilization: {node1: {memory: 1000}, node2: {memory: 1000}, node3: {memory: 1000}}
     pacemaker_fence_devices:
       - name: power
         agent: fence_steadfast_lab
         nodes: "{{ pacemaker_members }}"
         parameters: &power {ip: "{{ lab_networks.service.router }}", token_file: /etc/steadfast-lab.token}
-        operations: &look [{action: monitor, interval: 30s, timeout: 20s}]
-      # asked to switch off what the lab does not have, it fails
-      - {name: power-first, agent: fence_steadfast_lab, ports: {node1: nobody, node2: nobody, node3: nobody}, parameters: *power, operations: *look}
+        operations: &monitor [{action: monitor, interval: 30s, timeout: 20s}]
+      # This device fails, because the lab has no such machine.
+      - {name: power-first, agent: fence_steadfast_lab, ports: {node1: nobody, node2: nobody, node3: nobody}, parameters: *power, operations: *monitor}
     pacemaker_fence_levels:
       - {node: node1, level: 1, devices: [power-first]}
       - {node: node1, level: 2, devices: [power]}
@@ -93,7 +92,7 @@
       - {node: node3, level: 1, devices: [power-first]}
       - {node: node3, level: 2, devices: [power]}
     pacemaker_alerts:
-      - {name: told, path: /usr/local/bin/scenario-alert, select: [resources], recipients: [{value: /var/log/scenario-told}]}
+      - {name: log-alert, path: /usr/local/bin/scenario-alert, select: [resources], recipients: [{value: /var/log/scenario-alerts}]}
     pacemaker_acl_roles:
       - {name: reader, permissions: [{kind: read, xpath: /cib}]}
     pacemaker_acl_users:
@@ -101,11 +100,11 @@
     pacemaker_tags:
       - {name: all-of-the-set, members: [set-one, set-two, set-three]}
 
-- name: Look at all of it
+- name: Check the declared objects
   hosts: pacemaker[0]
   gather_facts: false
   tasks:
-    - name: Wait until it is as it was declared
+    - name: Wait until the resources run as declared
       steadfast.ha.pacemaker_info:
       register: everything
       until:
@@ -119,24 +118,24 @@
       retries: 60
       delay: 1
 
-    - name: Read what the alert was told
+    - name: Read the log of the alerts
       ansible.builtin.command:
-        argv: [cat, /var/log/scenario-told]
+        argv: [cat, /var/log/scenario-alerts]
       delegate_to: "{{ everything.resources.large.nodes | first }}"
-      register: everything_told
-      until: everything_told.stdout is search('resource large start')
+      register: everything_alert_log
+      until: everything_alert_log.stdout is search('resource large start')
       retries: 20
       delay: 1
       changed_when: false
 
-    - name: Read as the user who may read
+    - name: Read the CIB as the read-only user
       ansible.builtin.command:
         argv: [runuser, -u, watcher, --, cibadmin, --query, --scope=configuration]
       register: everything_read
       changed_when: false
       failed_when: "'at-the-promoted' not in everything_read.stdout"
 
-    - name: Write as the same
+    - name: Fail if the read-only user can write
       ansible.builtin.command:
         argv: [runuser, -u, watcher, --, crm_attribute, --type=crm_config, --name=stop-all-resources, --update=true]
       register: everything_written
@@ -147,22 +146,22 @@
   hosts: localhost
   gather_facts: false
   vars:
-    # any but the one that serves, and the one that is asked
-    idle: "{{ groups.pacemaker | reject('in', everything_seen.resources['web-server'].nodes) | last }}"
-    asked: "{{ groups.pacemaker | reject('equalto', idle) | first }}"
+    # Fence a node that does not serve. Another node sends the request.
+    idle: "{{ groups.pacemaker | reject('in', everything_state.resources['web-server'].nodes) | last }}"
+    requester: "{{ groups.pacemaker | reject('equalto', idle) | first }}"
   tasks:
-    - name: Ask who serves
+    - name: Find the serving node
       steadfast.ha.pacemaker_info:
-      register: everything_seen
+      register: everything_state
       delegate_to: "{{ groups.pacemaker | first }}"
 
-    - name: Have it fenced
+    - name: Fence the idle node
       ansible.builtin.command:
         argv: [stonith_admin, "--fence={{ idle }}", --timeout=60]
-      delegate_to: "{{ asked }}"
+      delegate_to: "{{ requester }}"
       changed_when: true
 
-    - name: Read what the fencers said
+    - name: Read the logs of the fencers
       ansible.builtin.command:
         argv: [journalctl, --unit=pacemaker.service, --output=cat, --since=-2min, "--grep=targeting {{ idle }} using power"]
       delegate_to: "{{ item }}"
@@ -171,34 +170,34 @@
       changed_when: false
       failed_when: everything_fenced.rc not in [0, 1]
 
-    - name: Fail unless the first device could not, and the second did
+    - name: Fail unless the first device failed and the second succeeded
       ansible.builtin.assert:
         that:
-          - said is search('using power-first returned (?!0)')
-          - said is search('using power returned 0')
-        fail_msg: "{{ said }}"
+          - fencer_log is search('using power-first returned (?!0)')
+          - fencer_log is search('using power returned 0')
+        fail_msg: "{{ fencer_log }}"
         quiet: true
       vars:
-        said: "{{ everything_fenced.results | map(attribute='stdout') | join(' ') }}"
+        fencer_log: "{{ everything_fenced.results | map(attribute='stdout') | join(' ') }}"
 
-    - name: Give it power again
+    - name: Power the node on
       ansible.builtin.command:
         argv: ["{{ lab_driver }}", power, "on", "{{ idle }}", --lab, "{{ lab_name }}"]
       changed_when: true
 
-    - name: Wait until all is well
+    - name: Wait until the cluster is healthy
       steadfast.ha.pacemaker_info:
         expected_nodes: "{{ groups.pacemaker }}"
         wait: 120
-      register: everything_well
-      failed_when: everything_well.problems | length > 0
-      delegate_to: "{{ asked }}"
+      register: everything_health
+      failed_when: everything_health.problems | length > 0
+      delegate_to: "{{ requester }}"
 
-- name: Bring the same again
+- name: Declare the same objects again
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars: *everything
 
-- name: Declare what an export says
+- name: Apply an export of the cluster
   hosts: localhost
   gather_facts: false
   tasks:
@@ -208,15 +207,15 @@
       register: everything_exported
       delegate_to: "{{ groups.pacemaker | first }}"
 
-    - name: Write it down
+    - name: Save the export
       ansible.builtin.copy:
-        # what the inventory declares by web servers is in the export as resources and a group
+        # The export has the web servers of the inventory as resources and a group.
         content: "{{ {'pacemaker_web_servers': []} | combine(everything_exported.variables) | to_nice_yaml(sort_keys=false) }}"
         dest: "{{ scenario_proof }}/exported.yml"
         mode: "0600"
       changed_when: false
 
-    - name: Run the playbook with it, where nothing may differ
+    - name: Run the playbook with the export, and expect no change
       ansible.builtin.command:
         argv: >-
           {{ [ansible_playbook_python | dirname ~ '/ansible-playbook'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=')
@@ -228,12 +227,12 @@
         everything_declared.rc != 0 or everything_exported.not_expressible | length > 0
         or everything_declared.stdout | regex_findall('changed=(\d+)') | unique != ['0']
 
-- name: Take it all away
+- name: Remove the objects
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars:
     pacemaker_scope: full
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: everything
@@ -241,18 +240,18 @@
     watch_text: Clones, roles, sets, rules, levels, an alert, a user who may only read; brought, exported, declared again, taken away
     watch_budgets: "{{ drill_allowed.untouched }}"
 
-- name: See that it is gone, and all else is there
+- name: Check that only these objects were removed
   hosts: pacemaker[0]
   gather_facts: false
   tasks:
-    - name: Ask
+    - name: Read the cluster state
       steadfast.ha.pacemaker_info:
-      register: everything_gone
+      register: everything_final_state
 
     - name: Fail unless only what the inventory declares is left
       ansible.builtin.assert:
         that:
-          - everything_gone.resources.keys() | sort == ['power', 'steadfast-link-eth0', 'web-server', 'web-vip']
-          - everything_gone.problems | length == 0
-        fail_msg: "{{ everything_gone.resources.keys() | list }}; {{ everything_gone.problems }}"
+          - everything_final_state.resources.keys() | sort == ['power', 'steadfast-link-eth0', 'web-server', 'web-vip']
+          - everything_final_state.problems | length == 0
+        fail_msg: "{{ everything_final_state.resources.keys() | list }}; {{ everything_final_state.problems }}"
         quiet: true

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The journals tell when the cluster asked for fencing and when it was done; the tests compare that with the outages.
-- name: Keep what the fencers said
+# The journals show when each fencing started and ended. The tests compare that with the outages.
+- name: Collect the logs of the fencers
   hosts: pacemaker
   gather_facts: false
   tasks:
@@ -20,7 +20,7 @@
       changed_when: false
       failed_when: fencing_journal.rc not in [0, 1]
 
-    - name: Keep it
+    - name: Save the journal for the tests
       ansible.builtin.copy:
         content: "{{ fencing_journal.stdout }}\n"
         dest: "{{ scenario_proof }}/fencing-{{ inventory_hostname }}.jsonl"

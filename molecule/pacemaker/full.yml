@@ -2,15 +2,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What make test leaves out. Each part leaves the cluster as it found it.
+# The parts that `make test` leaves out. Each part restores the cluster at its end.
 
-- name: Ask for what can't be, and for what somebody made by hand
+- name: Try invalid resources, and each scope with an undeclared resource
   ansible.builtin.import_playbook: scopes.yml
 
-- name: Bring one of each thing that there may be
+- name: Declare one CIB object of each kind
   ansible.builtin.import_playbook: everything.yml
 
-- name: Change it while somebody else does
+- name: Change the CIB while another writer does
   ansible.builtin.import_playbook: race.yml
 
 - name: Put the serving node on standby and back
@@ -19,16 +19,16 @@
 - name: Renew the key
   ansible.builtin.import_playbook: rotate.yml
 
-- name: Change what all have to share
+- name: Change settings that must be equal on all nodes
   ansible.builtin.import_playbook: together.yml
 
-- name: Change what restarts pacemaker, one node at a time
+- name: Make a change that restarts Pacemaker
   ansible.builtin.import_playbook: environment.yml
 
-- name: Bring newer packages
+- name: Upgrade the packages
   ansible.builtin.import_playbook: upgrade.yml
 
-- name: Work on nodes
+- name: Remove, add and replace a node
   ansible.builtin.import_playbook: members.yml
 
 - name: Rename a host
@@ -40,7 +40,7 @@
 - name: Add machines with leftovers
   ansible.builtin.import_playbook: leftovers.yml
 
-- name: Work beside an operator
+- name: Run the playbooks after manual changes
   ansible.builtin.import_playbook: operators.yml
 
 - name: Leave alone what an operator has stopped
@@ -61,7 +61,7 @@
 - name: Change a timer
   ansible.builtin.import_playbook: reload.yml
 
-- name: Run the playbook with that again
+- name: Run the playbook again with that timer
   ansible.builtin.import_playbook: again.yml
   vars:
     scenario_totem: {token: 1500, token_coefficient: 500, token_retransmits_before_loss_const: 8}

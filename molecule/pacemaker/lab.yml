@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 lab: pacemaker
-# make test runs on this one, make test-all on all
+# `make test` uses this release. `make test-all` uses all releases.
 release: trixie
 nodes:
   node1: {groups: [pacemaker]}

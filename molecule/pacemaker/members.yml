@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Work on nodes, as playbooks of day two do it: a planned move, maintenance, a node that goes, comes, and is replaced.
+# Day-two operations: a planned move, maintenance mode, and the removal, return and replacement of a node.
 
 - name: Watch a planned move
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
@@ -13,7 +13,7 @@
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_move
   vars: {resource: web, node: node1}
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: move
@@ -27,99 +27,99 @@
   vars:
     watch_id: members
 
-- name: Leave resources alone
+- name: Enable maintenance mode
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_maintenance
 
-- name: See that it does
+- name: Check that maintenance mode is on
   hosts: pacemaker[0]
   gather_facts: false
   tasks:
-    - name: Ask
+    - name: Read the cluster state
       steadfast.ha.pacemaker_info:
-      register: members_held
+      register: members_state
 
     - name: Fail unless the cluster is in maintenance
       ansible.builtin.assert:
-        that: members_held.maintenance_mode and not members_held.resources['web-server'].managed
+        that: members_state.maintenance_mode and not members_state.resources['web-server'].managed
         quiet: true
 
-- name: Have it as a run that was interrupted leaves it
+- name: Simulate an interrupted run
   hosts: pacemaker[0]
   gather_facts: false
   tasks:
-    - name: Leave the mark of a run
+    - name: Set maintenance mode with the id that the role uses
       ansible.builtin.command:
         argv: [crm_attribute, --type=crm_config, --name=maintenance-mode, --id=steadfast-maintenance-mode, --update=true]
       changed_when: true
 
-- name: Ask for it once more
+- name: Enable maintenance mode again
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_maintenance
 
-- name: See that it is the operator's now
+- name: Check that maintenance mode now belongs to the operator
   hosts: pacemaker[0]
   gather_facts: false
   tasks:
-    - name: Look for the mark of a run
+    - name: Fail if the id of the role is still set
       ansible.builtin.command:
         argv: [crm_attribute, --type=crm_config, --name=maintenance-mode, --id=steadfast-maintenance-mode, --query, --quiet, --default=unset]
       register: members_mark
       changed_when: false
       failed_when: members_mark.stdout != 'unset'
 
-    - name: Ask the cluster
+    - name: Read the cluster state
       steadfast.ha.pacemaker_info:
-      register: members_held
-      failed_when: not members_held.maintenance_mode
+      register: members_state
+      failed_when: not members_state.maintenance_mode
 
-- name: End it
+- name: Disable maintenance mode
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_maintenance
   vars: {maintenance: false}
 
-- name: Take a node out
+- name: Remove node3
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars: {target: "node1,node2", pacemaker_members: [node1, node2], pacemaker_removed_members: [node3]}
 
-- name: See that the others have forgotten it
+- name: Check that node3 has left the cluster
   hosts: pacemaker:!node3
   gather_facts: false
   tasks:
-    - name: Ask
+    - name: Read the cluster state
       steadfast.ha.pacemaker_info:
         expected_nodes: [node1, node2]
         wait: 60
-      register: members_left
+      register: members_remaining
 
-    - name: Fail unless only they are left
+    - name: Fail unless only node1 and node2 are members
       ansible.builtin.assert:
         that:
-          - members_left.nodes.keys() | sort == ['node1', 'node2']
-          - members_left.problems | length == 0
-        fail_msg: "{{ members_left.nodes.keys() | list }}; {{ members_left.problems }}"
+          - members_remaining.nodes.keys() | sort == ['node1', 'node2']
+          - members_remaining.problems | length == 0
+        fail_msg: "{{ members_remaining.nodes.keys() | list }}; {{ members_remaining.problems }}"
         quiet: true
 
-- name: Let it join again
+- name: Add node3 again
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
 
-- name: Lose a machine for good
+- name: Simulate the permanent loss of node3
   hosts: node3
   gather_facts: false
   tasks:
-    - name: Stop it
+    - name: Stop the cluster daemons
       ansible.builtin.systemd_service:
         name: "{{ item }}"
         state: stopped
       loop: [pacemaker.service, corosync.service, pcsd.service]
 
-    # what a new machine has: packages at most, and nothing of the cluster
-    - name: Forget the cluster
+    # A new machine may have the packages, but has no cluster files.
+    - name: Delete the cluster files
       ansible.builtin.shell:
         cmd: rm -rf /etc/corosync/corosync.conf /etc/corosync/authkey /var/lib/corosync/* /var/lib/pacemaker/cib/* /var/lib/pcsd/*
       changed_when: true
 
-- name: Replace it
+- name: Replace node3
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: members

@@ -2,15 +2,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The serving node is cut off on all links from all others that vote; the client and the power service still reach it. It has lost quorum and
-# has to stop what it runs; the others have quorum and fence it before they start the same.
+# The serving node is cut off from all other voters, on all links. The client and the power service still reach it. It loses quorum and must
+# stop its resources. The others fence it before they start these resources.
 
 - name: Drill a partition
   ansible.builtin.import_playbook: steadfast.ha.drill
   vars:
     drill_confirm: true
     drill_report_dir: "{{ scenario_proof }}"
-    # a fault of the network, and what ends it is power too, since the node has been fenced
+    # The fault is a partition. Healing must also power the node on, because it has been fenced.
     drill_power_off_command: >-
       {{ lab_driver }} partition {{ node }} {{ (groups.pacemaker + groups.pacemaker_qnetd | default([])) | reject('in', [node]) | join(',') }}
       --lab {{ lab_name }}
@@ -19,7 +19,7 @@
       - title: Partition, the serving node alone
         fault: power_off
         target: holder
-        # for as long as it has not noticed, the minority serves on: what counts comes after that
+        # The minority keeps serving until it detects the partition. So wait for the failover.
         settled_command: >-
           crm_mon --one-shot --output-as=xml > /run/steadfast-drill.xml
           && grep -q "<node name=\"$TARGET\" .*online=\"false\".* unclean=\"false\"" /run/steadfast-drill.xml

@@ -5,10 +5,10 @@
 - name: Prepare the machines as every scenario does
   ansible.builtin.import_playbook: ../lab/prepare.yml
 
-- name: Bring the lab's fence agent
+- name: Install the fence agent of the lab
   ansible.builtin.import_playbook: ../lab/fence_agent.yml
 
-- name: Bring what the cluster serves
+- name: Install the service of the cluster
   hosts: pacemaker
   gather_facts: false
   tasks:

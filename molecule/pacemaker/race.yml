@@ -2,14 +2,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Somebody else changes the configuration all the time. A patch that was made of an older one is not taken, and made again; nobody's change is lost.
-- name: Change the configuration while somebody else does
+# Another writer keeps changing the CIB. A patch for an outdated CIB is rejected and computed again. No change may be lost.
+- name: Change the CIB while another writer does
   hosts: pacemaker[0]
   gather_facts: false
   tasks:
-    - name: Have somebody write again and again
+    - name: Start a writer in the background
       ansible.builtin.shell:
-        cmd: for number in $(seq 25); do crm_attribute --type nodes --node {{ inventory_hostname }} --name somebody --update $number; sleep 0.1; done
+        cmd: for number in $(seq 25); do crm_attribute --type nodes --node {{ inventory_hostname }} --name background --update $number; sleep 0.1; done
       async: 120
       poll: 0
       register: race_writer
@@ -18,35 +18,35 @@
     - name: Make a change
       steadfast.ha.pacemaker_cib:
         configuration:
-          node_attributes: "{{ {inventory_hostname: {'mine': '1'}} }}"
+          node_attributes: "{{ {inventory_hostname: {'foreground': '1'}} }}"
         attempts: 40
       register: race_change
 
-    - name: Wait until the other one is through
+    - name: Wait until the writer has finished
       ansible.builtin.async_status:
         jid: "{{ race_writer.ansible_job_id }}"
-      register: race_written
-      until: race_written.finished
+      register: race_job
+      until: race_job.finished
       retries: 60
       delay: 1
 
-    - name: Ask for both
+    - name: Read both attributes
       ansible.builtin.command:
         argv: [crm_attribute, --type, nodes, --node, "{{ inventory_hostname }}", --name, "{{ item }}", --query, --quiet]
-      loop: [somebody, mine]
-      register: race_found
+      loop: [background, foreground]
+      register: race_values
       changed_when: false
 
-    - name: Fail unless there was a race, and both are there
+    - name: Fail unless there was a retry and both changes were kept
       ansible.builtin.assert:
         that:
           - race_change.attempts > 1
-          - race_found.results | map(attribute='stdout') | list == ['25', '1']
-        fail_msg: "{{ race_change.attempts }} attempt(s); {{ race_found.results | map(attribute='stdout') | list }}"
+          - race_values.results | map(attribute='stdout') | list == ['25', '1']
+        fail_msg: "{{ race_change.attempts }} attempt(s); {{ race_values.results | map(attribute='stdout') | list }}"
         quiet: true
 
-    - name: Forget both
+    - name: Delete both attributes
       ansible.builtin.command:
         argv: [crm_attribute, --type, nodes, --node, "{{ inventory_hostname }}", --name, "{{ item }}", --delete]
-      loop: [somebody, mine]
+      loop: [background, foreground]
       changed_when: true

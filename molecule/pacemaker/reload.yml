@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A timer of corosync is changed while the cluster serves: it goes out by one reload.
-- name: Watch a change that a reload carries out
+# Changes a timer of corosync while the cluster serves. One reload applies it.
+- name: Watch a change that needs a reload
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars:
     watch_id: reload
@@ -13,7 +13,7 @@
   vars:
     scenario_totem: {token: 1500, token_coefficient: 500, token_retransmits_before_loss_const: 8}
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: reload

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Let the node serve that is renamed
+- name: Move the service to the node that will be renamed
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_move
   vars: {resource: web, node: node2}
 
@@ -20,14 +20,14 @@
         shell: umask 077; sed -E 's/^( *"?)node2("?:)/\1node2new\2/' {{ scenario_inventory }} > {{ renamed }}
       - name: Rename the node
         inventory: "{{ renamed }}"
-        says: name of node 2 is node2, will be node2new.*node2new holds web-vip
-      - name: See that the constraint has followed
+        prints: name of node 2 is node2, will be node2new.*node2new holds web-vip
+      - name: Check that the constraint has followed
         at: node1
         shell: cibadmin --query --xpath '//rsc_location[@node="node2new"]'; if crm_node --list | grep -w node2; then exit 1; fi
       - name: Give the machine that name, too
         inventory: "{{ renamed }}"
         with: {node_manage_hostname: true}
-        says: "Nothing to do.*Not declared, and left alone: .*by-hand"
+        prints: "Nothing to do.*Not declared, and left alone: .*by-hand"
       - name: Rename node and machine back
         with: {node_manage_hostname: true, pacemaker_absent: [by-hand]}
-        says: node2 holds web-vip
+        prints: node2 holds web-vip

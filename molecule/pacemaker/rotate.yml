@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Corosync restarts on all nodes at once, while resources run on.
-- name: Note what there is
+# Corosync restarts on all nodes at once, while the resources keep running.
+- name: Record the hashes of the secrets
   hosts: pacemaker
   gather_facts: false
   tasks:
@@ -27,7 +27,7 @@
 - name: Make a new key, new tokens and a new password
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_rotate
 
-- name: See that all is another one
+- name: Check that all secrets have changed
   hosts: pacemaker
   gather_facts: false
   tasks:
@@ -36,7 +36,7 @@
       register: rotate_after
       changed_when: false
 
-    - name: Fail unless key, tokens and password are others, and the key is the same everywhere
+    - name: Fail unless key, tokens and password are new, and all nodes have the same key
       ansible.builtin.assert:
         that:
           - rotate_after.stdout_lines | length == 3
@@ -45,14 +45,14 @@
         fail_msg: "{{ rotate_before.stdout_lines }} became {{ rotate_after.stdout_lines }}"
         quiet: true
 
-    - name: Ask pcs whether the new tokens let it in
+    - name: Check that pcs can log in with the new tokens
       ansible.builtin.command:
         argv: "{{ ['pcs', 'pcsd', 'status'] + groups.pacemaker }}"
-      register: rotate_let_in
+      register: rotate_pcsd_status
       changed_when: false
-      failed_when: "rotate_let_in.stdout | regex_findall(': Online') | length != groups.pacemaker | length"
+      failed_when: "rotate_pcsd_status.stdout | regex_findall(': Online') | length != groups.pacemaker | length"
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: rotate

@@ -2,19 +2,19 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What can't work is refused before anything is pushed; what somebody made by hand stays, is refused, or goes, as the scope says. In all
-# of it, the service stays where it is.
+# An invalid resource is refused before the CIB changes. The scope decides whether an undeclared resource is kept, refused or removed. The
+# service must not move.
 
 - name: Watch the scopes
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars:
     watch_id: scopes
 
-- name: Ask for what can't be
+- name: Try an invalid resource
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Note the version of the configuration
+    - name: Read the configuration
       ansible.builtin.command: &version
         argv: [cibadmin, --query, --scope=configuration]
       register: scopes_before
@@ -23,12 +23,12 @@
     - name: Name a parameter that the agent does not have
       ansible.builtin.include_tasks: tasks/expect_refusal.yml
       vars:
-        asked:
-          words: did you mean 'cidr_netmask'
+        case:
+          refusal: did you mean 'cidr_netmask'
           resources:
             - {name: wrong, agent: "ocf:heartbeat:IPaddr2", parameters: {ip: "{{ lab_networks.service.vips[3] }}", cidr_netmaks: 24}}
 
-    - name: Note it again
+    - name: Read the configuration again
       ansible.builtin.command: *version
       register: scopes_after
       changed_when: false
@@ -43,59 +43,59 @@
   hosts: pacemaker[0]
   gather_facts: false
   tasks:
-    - name: Have pcs make it
+    - name: Create the resource with pcs
       ansible.builtin.command:
         argv: [pcs, resource, create, by-hand, "ocf:pacemaker:Dummy"]
       changed_when: true
 
-    - name: Wait until it runs
+    - name: Wait until the resource runs
       steadfast.ha.pacemaker_info:
-      register: scopes_made
-      until: scopes_made.resources['by-hand'].active | default(false)
+      register: scopes_state
+      until: scopes_state.resources['by-hand'].active | default(false)
       retries: 60
       delay: 1
 
-- name: Leave it alone
+- name: Run the playbook with the default scope
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
 
-- name: Refuse it
+- name: Refuse the undeclared resource
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Name the scope that allows nothing else
+    - name: Expect a refusal with refuse_on_drift
       ansible.builtin.include_tasks: tasks/expect_refusal.yml
       vars:
-        asked:
-          words: by-hand is not declared
+        case:
+          refusal: by-hand is not declared
           scope: refuse_on_drift
 
-    - name: Look for it
+    - name: Read the cluster state
       steadfast.ha.pacemaker_info:
-      register: scopes_kept
+      register: scopes_state
 
-    - name: Fail unless it still runs
+    - name: Fail unless the undeclared resource still runs
       ansible.builtin.assert:
-        that: scopes_kept.resources['by-hand'].active
+        that: scopes_state.resources['by-hand'].active
         quiet: true
 
-- name: Bring what can't run
+- name: Declare a resource that cannot start
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Mount what there is not
+    - name: Try to mount a device that does not exist
       ansible.builtin.include_tasks: tasks/expect_refusal.yml
       vars:
-        asked:
-          words: nothing does not run
+        case:
+          refusal: nothing does not run
           resources:
             - {name: nothing, filesystem: {device: /dev/scenario, directory: /srv, type: ext4}}
 
-- name: Take both away
+- name: Remove both resources with the full scope
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars:
     pacemaker_scope: full
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: scopes
@@ -103,18 +103,18 @@
     watch_text: A bad parameter was refused, a resource was made by hand, kept, refused and removed, and so was one that can't run
     watch_budgets: "{{ drill_allowed.untouched }}"
 
-- name: See that it is gone, and all else is there
+- name: Check that only these resources were removed
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask
+    - name: Read the cluster state
       steadfast.ha.pacemaker_info:
-      register: scopes_gone
+      register: scopes_state
 
     - name: Fail unless only the declared resources are left
       ansible.builtin.assert:
         that:
-          - scopes_gone.resources.keys() | sort == ['power', 'steadfast-link-eth0', 'web-server', 'web-vip']
-          - scopes_gone.problems | length == 0
-        fail_msg: "{{ scopes_gone.resources.keys() | list }}; {{ scopes_gone.problems }}"
+          - scopes_state.resources.keys() | sort == ['power', 'steadfast-link-eth0', 'web-server', 'web-vip']
+          - scopes_state.problems | length == 0
+        fail_msg: "{{ scopes_state.resources.keys() | list }}; {{ scopes_state.problems }}"
         quiet: true

@@ -8,13 +8,13 @@
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask
+    - name: Read the cluster state
       steadfast.ha.pacemaker_info:
-      register: told
+      register: standby_state
 
-    - name: Put it into a group of its own
+    - name: Put the serving node into a group of its own
       ansible.builtin.group_by:
-        key: "{{ 'scenario_serving' if inventory_hostname in told.resources['web-vip'].nodes else 'scenario_waiting' }}"
+        key: "{{ 'scenario_serving' if inventory_hostname in standby_state.resources['web-vip'].nodes else 'scenario_waiting' }}"
       changed_when: false
 
 - name: Watch the standby
@@ -22,12 +22,12 @@
   vars:
     watch_id: standby
 
-- name: Empty the node
+- name: Put the node on standby
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_standby
   vars:
     node: scenario_serving
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: standby
@@ -41,13 +41,13 @@
   vars:
     watch_id: unstandby
 
-- name: End it
+- name: End the standby
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_standby
   vars:
     node: scenario_serving
     standby: false
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: unstandby

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Let a node serve that stays
+- name: Move the service to node1
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_move
   vars: {resource: web, node: node1}
 
@@ -15,11 +15,11 @@
       - {name: Stop a node and ban another one, at: node3, shell: pcs constraint location web avoids node2; pcs cluster stop}
       - name: Change the cluster meanwhile
         with: {pacemaker_scope: full, pacemaker_corosync_logging: {syslog_priority: info}}
-        says: "left alone: location constraint location-web-node2--INFINITY.*node3. corosync.service was stopped by hand and stays stopped"
-      - {name: Try to restart the whole cluster, with: {pacemaker_cluster_name: other}, fails: true, says: would fence node3}
-      - {name: Verify without these nodes, playbook: pacemaker_verify, says: "keep these resources off node2.*if node1 fails, no other node may run web"}
-      - {name: Clean up without these nodes, playbook: pacemaker_cleanup, with: {node: node1}, says: "node3 is offline, and cannot take over"}
-      - name: See that it has the file and stays stopped, and follow the advice
+        prints: "left alone: location constraint location-web-node2--INFINITY.*node3. corosync.service was stopped by hand and stays stopped"
+      - {name: Try to restart the whole cluster, with: {pacemaker_cluster_name: other}, fails: true, prints: would fence node3}
+      - {name: Verify without these nodes, playbook: pacemaker_verify, prints: "keep these resources off node2.*if node1 fails, no other node may run web"}
+      - {name: Clean up without these nodes, playbook: pacemaker_cleanup, with: {node: node1}, prints: "node3 is offline, and cannot take over"}
+      - name: Check that the node has the new file and is still stopped, then start it
         at: node3
         shell: |
           grep -q 'syslog_priority: info' /etc/corosync/corosync.conf
@@ -32,5 +32,5 @@
           attrd_updater --name uplink --update 1
           pcs constraint location web rule constraint-id=uplink score=-INFINITY not_defined uplink
           pcs constraint remove location-web-node2--INFINITY
-      - {name: Verify with that rule, playbook: pacemaker_verify, fails: true, says: "node1: if node1 fails, no other node may run web"}
-      - {name: Remove the rule, with: {pacemaker_absent: [uplink]}, says: "node2, node3 are ready to take over"}
+      - {name: Verify with that rule, playbook: pacemaker_verify, fails: true, prints: "node1: if node1 fails, no other node may run web"}
+      - {name: Remove the rule, with: {pacemaker_absent: [uplink]}, prints: "node2, node3 are ready to take over"}

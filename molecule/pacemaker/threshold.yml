@@ -2,18 +2,18 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A service that fails is started again where it is, and moves when it has failed as often as its migration-threshold says. After its
-# failure-timeout all is forgotten, and what has moved stays.
+# A failed service restarts on its node. It moves when it reaches its migration-threshold. After the failure-timeout, the failures expire
+# and the service stays on the new node.
 - name: Watch a service that fails again and again
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars:
     watch_id: threshold
 
-- name: Kill it twice
+- name: Kill the service twice
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Ask who serves
+    - name: Find the serving node
       steadfast.ha.pacemaker_info:
       register: threshold_before
       delegate_to: "{{ groups.pacemaker | first }}"
@@ -24,8 +24,8 @@
       delegate_to: "{{ threshold_before.resources['web-server'].nodes | first }}"
       changed_when: true
 
-    # the monitor looks every 10 s
-    - name: Wait until it has failed and runs again
+    # the monitor runs every 10 s
+    - name: Wait until the service has failed and runs again
       steadfast.ha.pacemaker_info:
       register: threshold_once
       until:
@@ -36,18 +36,18 @@
       delay: 1
       delegate_to: "{{ groups.pacemaker | first }}"
 
-    - name: Fail unless it was started where it was
+    - name: Fail unless the service restarted on the same node
       ansible.builtin.assert:
         that: threshold_once.resources['web-server'].nodes == threshold_before.resources['web-server'].nodes
         fail_msg: "{{ threshold_before.resources['web-server'].nodes }} became {{ threshold_once.resources['web-server'].nodes }}"
         quiet: true
 
-    - name: Kill it again
+    - name: Kill the service again
       ansible.builtin.command: *kill
       delegate_to: "{{ threshold_before.resources['web-server'].nodes | first }}"
       changed_when: true
 
-    - name: Wait until it has moved
+    - name: Wait until the service has moved
       steadfast.ha.pacemaker_info:
       register: threshold_twice
       until:
@@ -57,22 +57,22 @@
       delay: 1
       delegate_to: "{{ groups.pacemaker | first }}"
 
-    - name: Wait until the failures are forgotten
+    - name: Wait until the failures have expired
       steadfast.ha.pacemaker_info:
         wait: 120
-      register: threshold_forgotten
-      failed_when: threshold_forgotten.problems | length > 0
+      register: threshold_after_expiry
+      failed_when: threshold_after_expiry.problems | length > 0
       delegate_to: "{{ groups.pacemaker | first }}"
 
-    - name: Fail unless it stayed where it moved to, with its address
+    - name: Fail unless service and VIP stayed on the new node
       ansible.builtin.assert:
         that:
-          - threshold_forgotten.resources['web-server'].nodes == threshold_twice.resources['web-server'].nodes
-          - threshold_forgotten.resources['web-vip'].nodes == threshold_twice.resources['web-server'].nodes
-        fail_msg: "{{ threshold_twice.resources['web-server'].nodes }} became {{ threshold_forgotten.resources }}"
+          - threshold_after_expiry.resources['web-server'].nodes == threshold_twice.resources['web-server'].nodes
+          - threshold_after_expiry.resources['web-vip'].nodes == threshold_twice.resources['web-server'].nodes
+        fail_msg: "{{ threshold_twice.resources['web-server'].nodes }} became {{ threshold_after_expiry.resources }}"
         quiet: true
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: threshold

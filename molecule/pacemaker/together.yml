@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What all members have to share, their cluster's name and how they hear each other, is changed and changed back: corosync restarts on all nodes at once,
-# while resources run on. Between the two, somebody stops a node's pacemaker, and a run that has nothing else to do brings it back.
+# Changes the cluster name and the transport, and restores them. Each time corosync restarts on all nodes at once, while the resources keep
+# running. In between, an operator stops and starts Pacemaker on one node.
 - name: Watch restarts of all nodes at once
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars:
@@ -20,11 +20,11 @@
     pacemaker_crypto_cipher: none
     pacemaker_crypto_hash: none
 
-- name: See that corosync runs with both
+- name: Check the new name and transport, and stop a node
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask corosync
+    - name: Read the runtime settings of corosync
       ansible.builtin.command: &keys
         argv: [corosync-cmapctl]
       register: together_keys
@@ -33,24 +33,24 @@
         'totem.cluster_name (str) = other' not in together_keys.stdout_lines
         or 'totem.transport (str) = udpu' not in together_keys.stdout_lines
 
-    - name: Ask who serves
+    - name: Find the serving node
       steadfast.ha.pacemaker_info:
-      register: together_seen
+      register: together_state
 
-    # the first of them, which would speak for the cluster
-    - name: Stop pacemaker by hand where it serves nothing
+    # The first idle node, which the role would otherwise use to change the cluster.
+    - name: Stop Pacemaker by hand on an idle node
       ansible.builtin.systemd_service:
         name: pacemaker.service
         state: stopped
         enabled: false
       register: together_stopped
-      when: inventory_hostname == groups.pacemaker | reject('in', together_seen.resources['web-server'].nodes) | first
+      when: inventory_hostname == groups.pacemaker | reject('in', together_state.resources['web-server'].nodes) | first
 
 - name: Run without that node
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars: *other
 
-- name: Start it by hand
+- name: Start the node by hand
   hosts: pacemaker
   gather_facts: false
   tasks:
@@ -62,34 +62,34 @@
       failed_when: together_started is not changed
       when: together_stopped is not skipped
 
-- name: Let it start at boot again
+- name: Let the role enable Pacemaker at boot
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars: *other
 
-- name: See that it is back
+- name: Check that the node has joined again
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask the cluster
+    - name: Read the cluster state
       steadfast.ha.pacemaker_info:
         expected_nodes: "{{ groups.pacemaker }}"
         wait: 60
-      register: together_whole
-      failed_when: together_whole.problems | length > 0
+      register: together_health
+      failed_when: together_health.problems | length > 0
 
-    - name: Ask systemd whether it starts at boot
+    - name: Check that Pacemaker starts at boot
       ansible.builtin.command:
         argv: [systemctl, is-enabled, pacemaker.service]
       changed_when: false
 
-- name: Change both back
+- name: Restore the name and the transport
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
 
-- name: See that corosync runs as before
+- name: Check that corosync runs as before
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask corosync again
+    - name: Read the runtime settings of corosync again
       ansible.builtin.command: *keys
       register: together_keys
       changed_when: false
@@ -98,7 +98,7 @@
         or 'totem.transport (str) = knet' not in together_keys.stdout_lines
         or 'totem.crypto_cipher (str) = aes256' not in together_keys.stdout_lines
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: together

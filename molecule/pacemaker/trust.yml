@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Root of each member reaches the others by SSH, and nobody asks whether a host is the one it says it is.
-- name: Bring SSH, which the lab does without
+# Root on each member can log in to the others by SSH, without a prompt for the host key.
+- name: Install SSH
   hosts: pacemaker
   gather_facts: false
   tasks:
@@ -17,7 +17,7 @@
   vars:
     node_manage_ssh_trust: true
 
-- name: See that it works, and only from where it may
+- name: Check that logins work only from the members
   hosts: pacemaker
   gather_facts: false
   tasks:
@@ -25,17 +25,17 @@
       ansible.builtin.command:
         argv: [ssh, -o, BatchMode=yes, -o, StrictHostKeyChecking=yes, -o, ConnectTimeout=10, "{{ item }}", uname, -n]
       loop: "{{ groups.pacemaker | reject('equalto', inventory_hostname) | list + [hostvars[groups.pacemaker | first].lab_addresses.service] }}"
-      register: trust_told
+      register: trust_login
       changed_when: false
-      failed_when: trust_told.rc != 0 or trust_told.stdout not in groups.pacemaker
+      failed_when: trust_login.rc != 0 or trust_login.stdout not in groups.pacemaker
 
-    # the address of the other network is its own too, so loopback stands for an address that nobody has told
-    - name: Try from an address that nobody has told
+    # The addresses of both networks belong to the node, so loopback serves as the undeclared address.
+    - name: Try to log in from an undeclared address
       ansible.builtin.command:
         argv: [ssh, -o, BatchMode=yes, -o, StrictHostKeyChecking=no, -o, UserKnownHostsFile=/dev/null, 127.0.0.1, "true"]
-      register: trust_refused
+      register: trust_foreign_login
       changed_when: false
-      failed_when: trust_refused.rc != 255 or 'Permission denied' not in trust_refused.stderr
+      failed_when: trust_foreign_login.rc != 255 or 'Permission denied' not in trust_foreign_login.stderr
 
 - name: Remove the keys again
   ansible.builtin.import_playbook: steadfast.ha.pacemaker

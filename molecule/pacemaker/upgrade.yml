@@ -2,9 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Newer packages come when they are asked for, node by node, while resources run on. The archive has one version of each, so the newer one is the same
-# under a higher number, in an archive of each node's own.
-- name: Have a newer package
+# Packages are upgraded only on request, one node at a time, while the resources keep running. Debian has only one version, so each node
+# repacks it with a higher number in a local repository.
+- name: Build a newer package
   hosts: pacemaker
   gather_facts: false
   tasks:
@@ -29,26 +29,26 @@
           } > Packages
       changed_when: true
 
-    - name: Let apt know of it, but not yet what is in it
+    - name: Add the repository without updating the package lists
       ansible.builtin.copy:
         dest: /etc/apt/sources.list.d/newer.list
         content: "deb [trusted=yes] file:/srv/newer ./\n"
         mode: "0644"
 
-    - name: Note which processes run
+    - name: Read the process id of pacemakerd
       ansible.builtin.command: &processes
         argv: [pidof, pacemakerd]
       register: upgrade_before
       changed_when: false
 
-- name: Run the playbook without asking for an upgrade
+- name: Run the playbook without pacemaker_upgrade
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
 
-- name: See that nothing came
+- name: Check that nothing was upgraded
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask for the version
+    - name: Read the package version
       ansible.builtin.command: &version
         argv: [dpkg-query, --show, "--showformat=${Version}", pacemaker-cli-utils]
       register: upgrade_version
@@ -60,12 +60,12 @@
   vars:
     watch_id: upgrade
 
-- name: Ask for it
+- name: Upgrade the packages
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars:
     pacemaker_upgrade: true
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: upgrade
@@ -73,44 +73,44 @@
     watch_text: A newer package was brought to each node, resources were unmanaged meanwhile
     watch_budgets: "{{ drill_allowed.untouched }}"
 
-- name: See that it came, and pacemaker was started again for it
+- name: Check that the package is new and Pacemaker has restarted
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask for the version again
+    - name: Read the package version again
       ansible.builtin.command: *version
       register: upgrade_version
       changed_when: false
       failed_when: upgrade_version.stdout is not search('lab1')
 
-    - name: Ask which processes run now
+    - name: Fail unless pacemakerd has a new process id
       ansible.builtin.command: *processes
       register: upgrade_after
       changed_when: false
       failed_when: upgrade_after.rc != 0 or upgrade_after.stdout == upgrade_before.stdout
 
-- name: Ask once more, when there is nothing newer
+- name: Upgrade again, without a newer package
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars:
     pacemaker_upgrade: true
 
-- name: See that nobody was restarted for that
+- name: Check that no node has restarted
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask which processes run at the end
+    - name: Fail if pacemakerd has a new process id
       ansible.builtin.command: *processes
       register: upgrade_later
       changed_when: false
       failed_when: upgrade_later.stdout != upgrade_after.stdout
 
-    - name: Take the archive away
+    - name: Remove the repository
       ansible.builtin.file:
         path: "{{ item }}"
         state: absent
       loop: [/etc/apt/sources.list.d/newer.list, /srv/newer]
 
-    - name: Let apt forget it
+    - name: Update the package lists
       ansible.builtin.apt:
         update_cache: true
       changed_when: false

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The first example of the role's page on two nodes: one fence device for each node, a web server, and no further options.
-- name: Play the common faults
+- name: Inject the common faults
   hosts: localhost
   gather_facts: false
   vars:
@@ -27,14 +27,14 @@
       }
       has_joined() { on "$1" crm_mon -1 | grep -q 'Online: . node1 node2 ' && on "$1" crm_resource --wait; }
   tasks:
-    - name: Play one step after the other
-      ansible.builtin.include_tasks: ../pacemaker/tasks/step.yml
+    - name: Run the steps
+      ansible.builtin.include_tasks: ../lab/tasks/step.yml
       loop_control: {loop_var: step, label: "{{ step.name }}"}
       loop:
         - {name: Declare the pair, with: *pair}
 
         - {name: Let node2 serve, playbook: pacemaker_move, with: {resource: web, node: node2}}
-        - name: Split the pair, and see that node1 alone survives
+        - name: Split the pair, and check that node1 alone survives
           shell: |
             {{ tools }}
             {{ lab }} partition node1 node2
@@ -47,8 +47,8 @@
 
         - name: Pull the service cable of the node that serves
           shell: "{{ tools }} {{ lab }} unplug node1 service; eventually serves node2"
-        - {name: Verify without that cable, playbook: pacemaker_verify, with: *pair, fails: true, says: "node1: eth0 has no carrier"}
-        - name: Pull the other one too, and see that the service is not stopped
+        - {name: Verify without that cable, playbook: pacemaker_verify, with: *pair, fails: true, prints: "node1: eth0 has no carrier"}
+        - name: Pull the other one too, and check that the service is not stopped
           shell: |
             {{ tools }}
             {{ lab }} unplug node2 service
@@ -61,17 +61,17 @@
             {{ lab }} replug node2 service
             eventually has_no_ban
         # The fence devices are reached over that cable, too.
-        - {name: Clean up their failures, playbook: pacemaker_cleanup}
+        - {name: Clean up the failures of the fence devices, playbook: pacemaker_cleanup}
 
         - {name: Enable the unit and start it beside the cluster, at: node2, shell: systemctl enable --now nginx}
-        - name: Verify with it
+        - name: Verify with the second nginx
           playbook: pacemaker_verify
           with: *pair
           fails: true
-          says: "node2: nginx.service starts at boot.*node2: nginx.service is active on this node, but Pacemaker runs web-server on node1"
-        - {name: Follow the advice to stop it, at: node2, shell: systemctl stop nginx.service}
-        - {name: Let the role disable it, with: *pair, says: node2 disable nginx.service at boot nothing}
-        - name: Reboot the idle node, and see that the service is not restarted
+          prints: "node2: nginx.service starts at boot.*node2: nginx.service is active on this node, but Pacemaker runs web-server on node1"
+        - {name: Stop nginx as advised, at: node2, shell: systemctl stop nginx.service}
+        - {name: Let the role disable nginx, with: *pair, prints: node2 disable nginx.service at boot nothing}
+        - name: Reboot the idle node, and check that the service is not restarted
           shell: |
             {{ tools }}
             before=$(on node1 systemctl show --property=MainPID nginx)
@@ -86,15 +86,15 @@
           shell: |
             printf '[Timer]\nOnCalendar=2100-01-01\n[Install]\nWantedBy=timers.target\n' > /etc/systemd/system/nginx.timer
             systemctl enable nginx.timer
-        - {name: Run with the timer, with: *pair, fails: true, says: "nginx.timer is enabled, and can start web-server"}
-        - {name: Follow the advice to disable it, at: node2, shell: systemctl disable --now nginx.timer}
-        - {name: Forget a ban of the idle node, at: node1, shell: crm_resource --ban --resource web --node node2}
-        - {name: Verify with the ban, playbook: pacemaker_verify, with: *pair, fails: true, says: "no other node may run.*pacemaker_clear -e resource=web"}
-        - {name: Follow the advice to clear it, playbook: pacemaker_clear, with: {resource: web}}
+        - {name: Run with the timer, with: *pair, fails: true, prints: "nginx.timer is enabled, and can start web-server"}
+        - {name: Disable the timer as advised, at: node2, shell: systemctl disable --now nginx.timer}
+        - {name: Leave a ban on the idle node, at: node1, shell: crm_resource --ban --resource web --node node2}
+        - {name: Verify with the ban, playbook: pacemaker_verify, with: *pair, fails: true, prints: "no other node may run.*pacemaker_clear -e resource=web"}
+        - {name: Clear the ban as advised, playbook: pacemaker_clear, with: {resource: web}}
 
         - {name: Freeze the web server, at: node1, shell: systemctl kill --signal=STOP nginx}
-        - {name: Verify with the frozen server, playbook: pacemaker_verify, with: *pair, fails: true, says: "clients are not served by nginx"}
-        - {name: Let it go on, at: node1, shell: systemctl kill --signal=CONT nginx}
+        - {name: Verify with the frozen server, playbook: pacemaker_verify, with: *pair, fails: true, prints: "clients are not served by nginx"}
+        - {name: Resume the web server, at: node1, shell: systemctl kill --signal=CONT nginx}
 
         - name: Lose power on both nodes, and bring one back
           shell: |
@@ -107,16 +107,16 @@
         - name: Run without the other node
           with: &alone {<<: *pair, target: node1, pacemaker_absent_members: [node2]}
           fails: true
-          says: >-
+          prints: >-
             corosync has not seen node2 since its start, and waits .wait_for_all.*Then
             run here: '+stonith_admin --confirm node2; corosync-cmapctl -s quorum.cancel_wait_for_all u8 1'
         - {name: Follow that advice, at: node1, shell: stonith_admin --confirm node2; corosync-cmapctl -s quorum.cancel_wait_for_all u8 1}
-        - {name: See that it serves, shell: "{{ tools }} eventually serves node1"}
-        - {name: Run without the other node again, with: *alone, says: "holds web-vip"}
+        - {name: Check that node1 serves, shell: "{{ tools }} eventually serves node1"}
+        - {name: Run without the other node again, with: *alone, prints: "holds web-vip"}
         - {name: Bring the other node back, shell: "{{ tools }} {{ lab }} power on node2; eventually has_joined node2"}
 
         # Faults that other people have reported: resource-agents 2047, corosync 162, pcs 117.
-        - name: Set the service interface down, and see that the service moves without fencing
+        - name: Set the service interface down, and check that the service moves without fencing
           shell: |
             {{ tools }}
             on node1 ip link set eth0 down
@@ -133,8 +133,8 @@
             node_manage_firewall: false
             node_allow_unsafe_change: true
           fails: true
-          says: "localhost is (127.0.0.1|::1) on this node, so corosync would stay alone"
-        - {name: Do without fencing, with: &unfenced {<<: *pair, pacemaker_without_fencing: I accept that data may be lost}}
+          prints: "localhost is (127.0.0.1|::1) on this node, so corosync would stay alone"
+        - {name: Disable fencing, with: &unfenced {<<: *pair, pacemaker_without_fencing: I accept that data may be lost}}
         - name: Kill corosync on the node that serves, so that both nodes have the address
           shell: |
             {{ tools }}
@@ -143,12 +143,12 @@
             eventually on node1 systemctl is-active nginx
             on node2 systemctl unmask --runtime corosync
             on node2 systemctl stop pacemaker corosync
-        - {name: Verify with two holders, playbook: pacemaker_verify, with: *unfenced, fails: true, says: "node2: this node still has .* two nodes may answer"}
+        - {name: Verify with 2 holders, playbook: pacemaker_verify, with: *unfenced, fails: true, prints: "node2: this node still has .* two nodes may answer"}
         # Whether it counts as crashed or as stopped by hand depends on how often systemd has tried to restart it.
-        - {name: Start the cluster software there, at: node2, shell: systemctl start pacemaker}
-        - {name: Run with both nodes, with: *unfenced, says: "holds web-vip, web-server; node. is ready"}
+        - {name: Start Pacemaker on node2, at: node2, shell: systemctl start pacemaker}
+        - {name: Run with both nodes, with: *unfenced, prints: "holds web-vip, web-server; node. is ready"}
         - {name: Clean up after the crash, playbook: pacemaker_cleanup}
 
         - {name: Declare the cluster of the inventory, with: {pacemaker_scope: full}}
-        - {name: See that the delay is gone, at: node1, shell: "if cibadmin --query | grep pcmk_delay_base; then exit 1; fi"}
-        - {name: Verify it, playbook: pacemaker_verify}
+        - {name: Check that the delay is gone, at: node1, shell: "if cibadmin --query | grep pcmk_delay_base; then exit 1; fi"}
+        - {name: Verify the cluster, playbook: pacemaker_verify}

@@ -2,13 +2,13 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The quorum device gets another setting while the pair serves: a reload, then its clients restart one node at a time. The run of the next part, which
-# knows nothing of it, brings the former setting back.
+# Changes a setting of the quorum device while the pair serves. corosync reloads, then corosync-qdevice restarts on one node at a time. The
+# next part of the full list restores the setting.
 - name: Predict another timeout of the device
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Forget what an earlier run has predicted
+    - name: Remove the prediction of an earlier run
       ansible.builtin.file:
         path: "{{ scenario_proof }}/predicted"
         state: absent
@@ -21,36 +21,36 @@
       environment: {STEADFAST_RUNS: "{{ scenario_proof }}/predicted"}
       changed_when: false
 
-- name: See that nothing was changed by it
+- name: Check that check mode has changed nothing
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask the device's client
+    - name: Fail unless corosync-qdevice has the old timeout
       ansible.builtin.command: &device
         argv: [corosync-qdevice-tool, -s, -v]
-      register: device_told
+      register: device_status
       changed_when: false
-      failed_when: device_told.stdout is not search('HB interval:\s+2000ms')
+      failed_when: device_status.stdout is not search('HB interval:\s+2000ms')
 
 - name: Watch another timeout of the device
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars:
     watch_id: device
 
-- name: Change it
+- name: Change the timeout
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars: &other
     scenario_device_timeout: 2500
 
-- name: See that the device's clients run with it
+- name: Check that corosync-qdevice has the new timeout
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask them
+    - name: Read the status of corosync-qdevice
       ansible.builtin.command: *device
-      register: device_told
+      register: device_status
       changed_when: false
-      failed_when: device_told.stdout is not search('HB interval:\s+2500ms') or device_told.stdout is not search('State:\s+Connected')
+      failed_when: device_status.stdout is not search('HB interval:\s+2500ms') or device_status.stdout is not search('State:\s+Connected')
 
     - name: Wait until there are three votes
       ansible.builtin.command:
@@ -61,11 +61,11 @@
       delay: 1
       changed_when: false
 
-- name: Run the playbook with it again
+- name: Run the playbook again with that timeout
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars: *other
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: device

@@ -2,24 +2,24 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What make test leaves out. It ends with other resources than it began with, so nothing that asks for these may follow.
+# The parts that `make test` leaves out. The last part renames the resources, so nothing after it may use the old names.
 
 - name: Go back to the role's template
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
 
-- name: Lose the third party
+- name: Stop qnetd
   ansible.builtin.import_playbook: third_party.yml
 
 - name: Leave alone what an operator has stopped
   ansible.builtin.import_playbook: stopped_helpers.yml
 
-- name: Give the third party more time
+- name: Change the timeout of the quorum device
   ansible.builtin.import_playbook: device.yml
 
-- name: Do without the third party for a while
+- name: Remove and add the quorum device
   ansible.builtin.import_playbook: without_device.yml
 
-- name: Play the common faults on a pair without the third party
+- name: Inject the common faults into a pair without a quorum device
   ansible.builtin.import_playbook: common_faults.yml
 
 - name: Lose the only link
@@ -31,5 +31,5 @@
 - name: Export storage that both nodes reach
   ansible.builtin.import_playbook: nfs.yml
 
-- name: Go the way up from a heartbeat pair
+- name: Migrate a heartbeat pair to Pacemaker
   ansible.builtin.import_playbook: migration.yml

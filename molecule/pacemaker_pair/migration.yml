@@ -2,20 +2,20 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The way up: the pair as it was before, with heartbeat, then taken over, given back, and taken over again, each time under the eyes of the client.
-# It ends as it began, with a cluster; its resources have the names that the conversion gives them.
-- name: Undo the cluster, as if it had never been there
+# Migrates a heartbeat pair to Pacemaker, back, and to Pacemaker again, while the client probes. At the end, the resources have the names
+# from the conversion.
+- name: Remove the cluster
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Stop it
+    - name: Stop the cluster daemons
       ansible.builtin.systemd_service:
         name: "{{ item }}"
         state: stopped
         enabled: false
       loop: [pacemaker.service, corosync-qdevice.service, corosync.service]
 
-    - name: Forget it
+    - name: Delete the cluster files
       ansible.builtin.file:
         path: "{{ item }}"
         state: absent
@@ -25,7 +25,7 @@
         - /var/lib/pacemaker/cib
         - /var/lib/corosync
 
-    - name: Leave the folders that the packages brought
+    - name: Restore the directories of the packages
       ansible.builtin.file:
         path: "{{ item.path }}"
         state: directory
@@ -36,7 +36,7 @@
         - {path: /var/lib/pacemaker/cib, owner: hacluster, group: haclient}
         - {path: /var/lib/corosync, owner: root, group: root}
 
-- name: Form the heartbeat pair that serves the same
+- name: Form a heartbeat pair with the same service
   hosts: pacemaker
   vars:
     heartbeat_group: pacemaker
@@ -44,7 +44,7 @@
       - {type: ucast, network: "{{ lab_networks.service.ipv4 }}"}
     heartbeat_link_addresses: "{{ {lab_networks.service.ipv4: lab_addresses.service} }}"
     heartbeat_keepalive: 200ms
-    # becomes a token of 2.3 s: one that is late on two busy cores is no reason to fence
+    # This becomes a token timeout of 2.3 s. A late token on two busy cores must not cause fencing.
     heartbeat_deadtime: "5"
     heartbeat_initdead: "15"
     heartbeat_auto_failback: false
@@ -58,17 +58,17 @@
         node_members: "{{ heartbeat_members }}"
     - role: steadfast.ha.heartbeat
 
-- name: Convert its files
+- name: Convert the files of heartbeat
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_to_pacemaker
   vars:
     reviewed: "{{ scenario_proof }}/pacemaker_from_heartbeat.yml"
 
-- name: Review them, as somebody would
+- name: Review the converted variables
   hosts: localhost
   gather_facts: false
   tasks:
-    # How nodes are fenced is in the inventory already. What the cluster ran before is not to run twice.
-    - name: Say what is missing
+    # The inventory already has the fence devices. Its web server must not run a second time.
+    - name: Add the missing variables
       ansible.builtin.lineinfile:
         path: "{{ scenario_proof }}/pacemaker_from_heartbeat.yml"
         line: "{{ item }}"
@@ -78,18 +78,18 @@
         # heartbeat had one link, so the cluster that is made of it has one
         - "pacemaker_links: []"
 
-- name: Watch the first way up
+- name: Watch the migration
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars:
     watch_id: way_up
 
-- name: Take the pair over
+- name: Switch to Pacemaker
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_to_pacemaker
   vars:
     step: switch
     reviewed: "{{ scenario_proof }}/pacemaker_from_heartbeat.yml"
 
-- name: Judge the first way up
+- name: Evaluate the migration
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: way_up
@@ -98,52 +98,52 @@
     # heartbeat stops nginx and the address, then the cluster starts both: one stop, one start, and the cluster's decision between them
     watch_budgets: {"*": 9000}
 
-- name: See that it is the cluster that serves now
+- name: Check that Pacemaker serves
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask the cluster
+    - name: Read the cluster state
       steadfast.ha.pacemaker_info:
         expected_nodes: [node1, node2]
-      register: migration_seen
+      register: migration_state
 
-    - name: Look for heartbeat
+    - name: Read the state of the services
       ansible.builtin.service_facts:
 
-    - name: Fail unless heartbeat rests and the cluster runs the address
+    - name: Fail unless heartbeat is disabled and Pacemaker runs the service
       ansible.builtin.assert:
         that:
-          - migration_seen.problems | length == 0
-          - migration_seen.resources['nginx'].active
+          - migration_state.problems | length == 0
+          - migration_state.resources['nginx'].active
           - ansible_facts['services']['heartbeat.service'].state != 'running'
           - ansible_facts['services']['heartbeat.service'].status == 'disabled'
 
-- name: Watch the way back
+- name: Watch the rollback
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars:
     watch_id: way_back
 
-- name: Give everything back to heartbeat
+- name: Switch back to heartbeat
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_to_pacemaker
   vars:
     step: back
 
-- name: Judge the way back
+- name: Evaluate the rollback
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: way_back
     watch_title: The pacemaker cluster becomes a heartbeat pair again
     watch_text: the cluster stops, heartbeat starts
-    # both daemons start again and look for each other before they take anything
+    # Both daemons start, and wait for each other before they take a resource.
     watch_budgets: {"*": 45000}
 
-- name: Take the pair over once more
+- name: Switch to Pacemaker again
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_to_pacemaker
   vars:
     step: switch
     reviewed: "{{ scenario_proof }}/pacemaker_from_heartbeat.yml"
 
-- name: Burn the bridge
+- name: Finish the migration
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_to_pacemaker
   vars:
     step: finish

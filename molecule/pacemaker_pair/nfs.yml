@@ -2,39 +2,38 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A shared-storage group: storage that all nodes reach, an NFS export of it, an address, on one node at a time. The kernel of a container's host
-# exports nothing on behalf of containers, and mounts nothing for them, so both ends are programs: NFS-Ganesha serves, the client speaks NFS by libnfs.
-# What the lab has for a disk that all reach is one folder in common, which the Filesystem agent mounts where the export is.
-- name: Bring the NFS server to the nodes
+# A group with shared storage, an NFS export and a VIP. Containers cannot use the NFS of the kernel, so the server is NFS-Ganesha and the
+# client is libnfs. A shared directory stands in for the disk. The Filesystem agent mounts it at the export.
+- name: Install the NFS server
   hosts: pacemaker
   gather_facts: true
   gather_subset: [min]
   tasks:
-    # the packages' own configuration exports an example; and it is the cluster that starts it
+    # The default configuration exports an example. Only the cluster may start the server.
     - name: Install NFS-Ganesha without starting it
       ansible.builtin.apt:
         name: [nfs-ganesha, nfs-ganesha-vfs]
         install_recommends: false
         policy_rc_d: 101
 
-    - name: Leave starting to the cluster
+    - name: Disable the unit, because the cluster starts it
       ansible.builtin.systemd_service:
         name: nfs-ganesha.service
         enabled: false
 
-    - name: Make the place of the export
+    - name: Create the directory of the export
       ansible.builtin.file:
         path: /srv/export
         state: directory
         mode: "0755"
 
-    # version 4 needs one port and no rpcbind; what a client held is taken back by it in the grace period, here 5 s. From version 6 on, it asks the
-    # kernel for what a container may not have
-    - name: Export it
+    # NFS 4 needs one port and no rpcbind. Clients reclaim their state in the grace period, here 5 s. From version 6 on, Ganesha makes a
+    # system call that may fail in a container.
+    - name: Configure the export
       ansible.builtin.copy:
         dest: /etc/ganesha/ganesha.conf
         content: |
-          NFS_CORE_PARAM { Protocols = 4; Enable_NLM = false; Enable_RQUOTA = false; {{ scenario_may_lack }} }
+          NFS_CORE_PARAM { Protocols = 4; Enable_NLM = false; Enable_RQUOTA = false; {{ scenario_ganesha_option }} }
           NFSv4 { Grace_Period = 5; Lease_Lifetime = 5; RecoveryBackend = fs; Minor_Versions = 0; }
           EXPORT {
             Export_Id = 1; Path = /srv/export; Pseudo = /export; Protocols = 4; Transports = TCP;
@@ -43,9 +42,9 @@
           }
         mode: "0644"
       vars:
-        scenario_may_lack: "{{ 'allow_set_io_flusher_fail = true;' if ansible_facts['distribution_major_version'] is version('13', '>=') else '' }}"
+        scenario_ganesha_option: "{{ 'allow_set_io_flusher_fail = true;' if ansible_facts['distribution_major_version'] is version('13', '>=') else '' }}"
 
-- name: Bring a client that needs no kernel
+- name: Install a userspace NFS client
   hosts: lab_clients
   gather_facts: false
   tasks:
@@ -54,7 +53,7 @@
         name: libnfs-utils
         install_recommends: false
 
-- name: Let the cluster run it, beside what it runs
+- name: Add the NFS group to the cluster
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars:
     pacemaker_resources:
@@ -72,7 +71,7 @@
     drill_confirm: true
     drill_report_dir: "{{ scenario_proof }}"
     drill_vip: "{{ lab_networks.service.vips[1] }}"
-    # each attempt is a file with a number for a name; all that were acknowledged have to be there afterwards
+    # Each attempt writes a numbered file. All acknowledged files must exist afterwards.
     drill_probes:
       - name: export
         kind: command
@@ -94,20 +93,20 @@
         target: last
         budgets: {export: {outage_ms: 2000, lost_writes: 0}}
 
-- name: Take it away
+- name: Remove the NFS group
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars:
     pacemaker_absent: [share, share-disk, share-nfs, share-vip]
 
-- name: See that it is gone
+- name: Check that the NFS group is gone
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Ask the cluster
+    - name: Read the cluster state
       steadfast.ha.pacemaker_info:
-      register: share_seen
+      register: share_state
 
-    - name: Look for what it has run
+    - name: Fail if its server, mount or address is left
       ansible.builtin.command:
         argv: "{{ item.argv }}"
       loop:
@@ -116,15 +115,15 @@
         - {argv: [ip, -oneline, address, show, to, "{{ lab_networks.service.vips[1] }}"], none: [""]}
       loop_control:
         label: "{{ item.argv | join(' ') }}"
-      register: share_left
+      register: share_leftover
       changed_when: false
-      failed_when: share_left.stdout not in item.none
+      failed_when: share_leftover.stdout not in item.none
 
-    - name: Fail unless the cluster knows nothing of it any more, and runs the rest
+    - name: Fail unless only the NFS resources were removed
       ansible.builtin.assert:
         that:
-          - share_seen.resources | select('match', 'share') | length == 0
-          - share_seen.resources['web-vip'].active
-          - share_seen.problems | length == 0
-        fail_msg: "{{ share_seen.resources | join(', ') }}; {{ share_seen.problems }}"
+          - share_state.resources | select('match', 'share') | length == 0
+          - share_state.resources['web-vip'].active
+          - share_state.problems | length == 0
+        fail_msg: "{{ share_state.resources | join(', ') }}; {{ share_state.problems }}"
         quiet: true

@@ -33,15 +33,15 @@
       }
       has_joined() { on "$1" crm_mon -1 | grep -q 'Online: . node1 node2 ' && on "$1" crm_resource --wait; }
   tasks:
-    - name: Play one step after the other
-      ansible.builtin.include_tasks: ../pacemaker/tasks/step.yml
+    - name: Run the steps
+      ansible.builtin.include_tasks: ../lab/tasks/step.yml
       loop_control: {loop_var: step, label: "{{ step.name }}"}
       loop:
         - {name: Declare the pair, with: *pair}
-        - {name: See that the device is there, at: node1, shell: pcs stonith level | grep steadfast-link-fence}
-        - {name: Run the playbook again, with: *pair, says: Nothing to do}
+        - {name: Check that the device is there, at: node1, shell: pcs stonith level | grep steadfast-link-fence}
+        - {name: Run the playbook again, with: *pair, prints: Nothing to do}
         - {name: Let node1 serve, playbook: pacemaker_move, with: {resource: web, node: node1}}
-        - name: Pull its cable, and see that node2 survives
+        - name: Pull the cable of node1, and check that node2 survives
           shell: |
             {{ tools }}
             {{ lab }} unplug node1 service
@@ -50,21 +50,21 @@
             eventually has_joined node2
         - {name: Verify with the fence devices, playbook: pacemaker_verify, with: *pair}
         - {name: Cut the standby off from the fence devices, shell: "{{ lab }} unplug node1 cluster"}
-        - {name: Verify without them, playbook: pacemaker_verify, with: *pair, fails: true, says: "node1: this node cannot fence node2"}
-        - {name: Connect it again, shell: "{{ lab }} replug node1 cluster; {{ lab }} exec node1 -- crm_resource --cleanup"}
-        - name: Take the power of node2, and see that it is fenced
+        - {name: Verify without the fence devices, playbook: pacemaker_verify, with: *pair, fails: true, prints: "node1: this node cannot fence node2"}
+        - {name: Connect the standby again, shell: "{{ lab }} replug node1 cluster; {{ lab }} exec node1 -- crm_resource --cleanup"}
+        - name: Power node2 off, and check that it is fenced
           shell: |
             {{ tools }}
             {{ lab }} power off node2
             eventually serves node1
             eventually has_joined node1
-        - name: See that the device alone fences no node
+        - name: Check that the device alone fences no node
           shell: |
             {{ tools }}
             on node1 pcs stonith delete board-node2
             if on node1 stonith_admin --fence node2 --timeout 20; then exit 1; fi
             on node1 stonith_admin --cleanup --history '*'
-        - {name: Verify without the real device, playbook: pacemaker_verify, with: *pair, fails: true, says: no fence device covers node node2}
+        - {name: Verify without the real device, playbook: pacemaker_verify, with: *pair, fails: true, prints: no fence device covers node node2}
         - {name: Declare the cluster of the inventory, with: {pacemaker_scope: full, node_allow_unsafe_change: true}}
-        - {name: See that the device is gone, at: node1, shell: "if cibadmin --query | grep steadfast-link-fence; then exit 1; fi"}
+        - {name: Check that the device is gone, at: node1, shell: "if cibadmin --query | grep steadfast-link-fence; then exit 1; fi"}
         - {name: Clean up, playbook: pacemaker_cleanup}

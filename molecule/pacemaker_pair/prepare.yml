@@ -5,21 +5,21 @@
 - name: Prepare the machines as every scenario does
   ansible.builtin.import_playbook: ../lab/prepare.yml
 
-- name: Bring the lab's fence agent
+- name: Install the fence agent of the lab
   ansible.builtin.import_playbook: ../lab/fence_agent.yml
 
-- name: Bring what the cluster serves
+- name: Install the service of the cluster
   hosts: pacemaker
   gather_facts: false
   tasks:
-    # it is the cluster that starts it, and nobody else
+    # Only the cluster may start nginx.
     - name: Install nginx without starting it
       ansible.builtin.apt:
         name: nginx-light
         install_recommends: false
         policy_rc_d: 101
 
-    - name: Leave starting to the cluster
+    - name: Disable the unit, because the cluster starts it
       ansible.builtin.systemd_service:
         name: nginx.service
         enabled: false

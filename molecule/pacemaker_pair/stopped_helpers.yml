@@ -6,11 +6,11 @@
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Play one step after the other
-      ansible.builtin.include_tasks: ../pacemaker/tasks/step.yml
+    - name: Run the steps
+      ansible.builtin.include_tasks: ../lab/tasks/step.yml
       loop_control: {loop_var: step, label: "{{ step.name }}"}
       loop:
-        - name: Stop them, and let the stop of one end as failed
+        - name: Stop pcsd and corosync-qdevice, the latter with a failure
           at: node2
           shell: |
             mkdir -p /run/systemd/system/corosync-qdevice.service.d
@@ -21,9 +21,9 @@
             systemctl daemon-reload
             systemctl is-failed corosync-qdevice
         - name: Run the playbook
-          says: &warnings "node2: pcsd.service was stopped by hand.*node2: corosync-qdevice.service was stopped by hand"
-        - {name: Verify the cluster, playbook: pacemaker_verify, says: *warnings}
-        - name: See that they stay stopped, and follow the advice
+          prints: &warnings "node2: pcsd.service was stopped by hand.*node2: corosync-qdevice.service was stopped by hand"
+        - {name: Verify the cluster, playbook: pacemaker_verify, prints: *warnings}
+        - name: Check that both are still stopped, then start them
           at: node2
           shell: if systemctl is-active pcsd corosync-qdevice; then exit 1; fi; systemctl start pcsd corosync-qdevice
-        - {name: Verify it again, playbook: pacemaker_verify}
+        - {name: Verify the cluster again, playbook: pacemaker_verify}

@@ -2,14 +2,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Take the third party away and bring it back: two of three votes are left, and nothing moves.
+# Stops and starts qnetd. Two of three votes remain, and nothing moves.
 
-- name: Watch the loss of the third party
+- name: Watch the loss of qnetd
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars:
     watch_id: qnetd
 
-- name: Take it away
+- name: Stop the quorum server
   hosts: pacemaker_qnetd
   gather_facts: false
   tasks:
@@ -18,7 +18,7 @@
         name: corosync-qnetd.service
         state: stopped
 
-- name: See that the nodes have noticed, and go on
+- name: Check that the nodes keep their quorum
   hosts: pacemaker
   gather_facts: false
   tasks:
@@ -32,7 +32,7 @@
       changed_when: false
       failed_when: pair_quorum.stdout is not search('Quorate:\s+Yes')
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: qnetd
@@ -40,7 +40,7 @@
     watch_text: qnetd was stopped, two of three votes are left
     watch_budgets: "{{ drill_allowed.untouched }}"
 
-- name: Bring it back
+- name: Start the quorum server
   hosts: pacemaker_qnetd
   gather_facts: false
   tasks:
@@ -49,7 +49,7 @@
         name: corosync-qnetd.service
         state: started
 
-- name: Wait for its vote
+- name: Wait for the vote of the quorum device
   hosts: pacemaker
   gather_facts: false
   tasks:

@@ -9,7 +9,7 @@
     watch_title: The quorum device goes and comes
     steps:
       - {name: Remove the device, with: {pacemaker_qdevice: {}}}
-      - {name: See a pair without it, at: node1, shell: corosync-quorumtool -s | grep '2Node Quorate'; rm -r /etc/corosync/qdevice/net/nssdb}
-      - {name: See that its client has not failed, at: node1, shell: "if systemctl is-failed corosync-qdevice; then exit 1; fi"}
-      - {name: Add the device, says: get a certificate from qnetd}
-      - {name: See three votes, at: node1, shell: "corosync-quorumtool -s | grep -E 'Total votes: +3'; if corosync-quorumtool -s | grep 2Node; then exit 1; fi"}
+      - {name: Check that two_node is on, at: node1, shell: corosync-quorumtool -s | grep '2Node Quorate'; rm -r /etc/corosync/qdevice/net/nssdb}
+      - {name: Check that corosync-qdevice has not failed, at: node1, shell: "if systemctl is-failed corosync-qdevice; then exit 1; fi"}
+      - {name: Add the device, prints: get a certificate from qnetd}
+      - {name: Count the votes, at: node1, shell: "corosync-quorumtool -s | grep -E 'Total votes: +3'; if corosync-quorumtool -s | grep 2Node; then exit 1; fi"}

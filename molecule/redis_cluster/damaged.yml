@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # A power failure damages the AOF of a master. Its replica has all keys, and is not elected.
-- name: Write something to find again
+- name: Write the test keys
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: write}
 
@@ -16,7 +16,7 @@
       ansible.builtin.command: systemctl kill --signal=STOP steadfast-redis@7000 steadfast-redis@7001
       changed_when: true
 
-    - name: Kill them, and overwrite a part of the AOF of the master of slot 0 # noqa: command-instead-of-module
+    - name: Kill all instances, and damage the AOF of the master of slot 0 # noqa: command-instead-of-module
       ansible.builtin.shell: |
         systemctl stop --no-block steadfast-redis@7000 steadfast-redis@7001
         systemctl kill --signal=KILL steadfast-redis@7000 steadfast-redis@7001
@@ -28,30 +28,19 @@
       register: scenario_damage
       changed_when: true
 
-    - name: See that one master was hit
+    - name: Check that one master was hit
       ansible.builtin.assert:
         that: ansible_play_hosts | map('extract', hostvars, ['scenario_damage', 'stdout']) | select | list | length == 1
         quiet: true
 
-    - name: Start them as a boot does # noqa: command-instead-of-module - one of them fails
+    - name: Start all instances as a boot does # noqa: command-instead-of-module - one of them fails
       ansible.builtin.command: systemctl start --no-block steadfast-redis@7000 steadfast-redis@7001
       changed_when: true
 
-    - name: Run without consent
-      block:
-        - name: Run the role
-          ansible.builtin.include_role:
-            name: steadfast.ha.redis_cluster
-
-        - name: Fail without a refusal
-          ansible.builtin.fail:
-            msg: The role has started a master with a damaged AOF.
-      rescue:
-        - name: Check the refusal
-          ansible.builtin.assert:
-            that: ansible_failed_result.msg is search('cannot load its data.*would copy it.*takeover')
-            quiet: true
-          run_once: true
+    - name: Expect a refusal without consent
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
+      vars:
+        step: {refusal: cannot load its data.*would copy it.*takeover}
 
 - name: Let the replica take over
   hosts: redis_cluster
@@ -64,7 +53,7 @@
         tasks_from: reconcile
       vars: {redis_cluster_state: present, redis_cluster_allowed_repairs: [takeover]}
 
-- name: Find it again
+- name: Read the test keys
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: read}
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # A master loses its AOF, and systemd starts it again before its replica is elected. The start guard refuses that.
-- name: Write something to find again
+- name: Write the test keys
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: write}
 
@@ -11,7 +11,7 @@
   hosts: redis_cluster
   gather_facts: false
   tasks:
-    - name: Remove its AOF, and kill it
+    - name: Remove the AOF of the master, and kill it
       ansible.builtin.shell: |
         for file in $(grep -l 'myself,master.* connected 0\>' /var/lib/steadfast-redis/700?/nodes.conf); do
           rm -r "${file%/*}/appendonlydir"
@@ -21,7 +21,7 @@
       register: scenario_emptied
       changed_when: true
 
-    - name: See that one master was hit
+    - name: Check that one master was hit
       ansible.builtin.assert:
         that: ansible_play_hosts | map('extract', hostvars, ['scenario_emptied', 'stdout']) | select | list | length == 1
         quiet: true
@@ -36,10 +36,10 @@
       delay: 1
       when: scenario_emptied.stdout | length > 0
 
-- name: Start it as a replica
+- name: Start the emptied instance as a replica
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_fix
 
-- name: Find it again
+- name: Read the test keys
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: read}
 

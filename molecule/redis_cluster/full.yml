@@ -2,9 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What make test leaves out. Each part leaves the cluster as it found it.
+# The parts that `make test` leaves out. Each part restores the cluster at its end.
 
-- name: Ask for what can't work
+- name: Try invalid variables
   ansible.builtin.import_playbook: refusals.yml
 
 - name: Watch planned failovers
@@ -15,13 +15,21 @@
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_failover
   vars: {instance: ["node1:7000", "node1:7001"], to: replica}
 
-- name: See that a machine with most masters is named
-  ansible.builtin.import_playbook: uneven.yml
+# The loss of that machine would stop the cluster.
+- name: Check that verify reports a machine with most masters
+  hosts: redis_cluster
+  gather_facts: false
+  tasks:
+    - name: Expect a refusal
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
+      vars:
+        redis_cluster_settle_timeout: 5
+        step: {tasks_from: verify, refusal: "node[23] holds 2 of 3 masters"}
 
-- name: Take the masters back
+- name: Spread the masters again
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_spread
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: failover
@@ -33,12 +41,12 @@
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: settings}
 
-- name: Change what running instances take
+- name: Change a setting that needs no restart
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
   vars:
     redis_cluster_config: {lfu-log-factor: 20}
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: settings
@@ -46,7 +54,7 @@
     watch_text: CONFIG SET on one machine after the other
     watch_budgets: "{{ scenario_planned }}"
 
-- name: Add a user by hand, and note the masters
+- name: Add a user by hand, and record the masters
   hosts: redis_cluster
   gather_facts: false
   tasks:
@@ -69,13 +77,13 @@
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: restart}
 
-- name: Change what only a start brings
+- name: Make a change that needs a restart
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
   vars:
     redis_cluster_config: {lfu-log-factor: 20}
     redis_cluster_unit_extra: Environment=STEADFAST_SCENARIO=changed
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: restart
@@ -83,11 +91,11 @@
     watch_text: Replicas restarted, then each master after a replica took over
     watch_budgets: "{{ scenario_planned }}"
 
-- name: Check that the restart has kept them
+- name: Check that the restart has kept the manual changes
   hosts: redis_cluster
   gather_facts: false
   tasks:
-    - name: Read them again
+    - name: Read the user, the directive and the role again
       ansible.builtin.shell: *read_by_hand
       register: scenario_after_restart
       changed_when: false
@@ -110,9 +118,9 @@
   gather_facts: false
   tasks:
     - name: Expect a refusal
-      ansible.builtin.include_tasks: tasks/expect_refusal.yml
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
-        asked: {words: "7002 is a member but is not declared.*redis_cluster_allow_data_move"}
+        step: {refusal: "7002 is a member but is not declared.*redis_cluster_allow_data_move"}
 
 # One instance leaves by name. The other one is only missing from the inventory.
 - name: Shrink to three again
@@ -124,7 +132,7 @@
     redis_cluster_config: {lfu-log-factor: 20}
     redis_cluster_unit_extra: Environment=STEADFAST_SCENARIO=changed
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: reshape
@@ -135,16 +143,16 @@
 - name: Stop everything and start it again
   ansible.builtin.import_playbook: outage.yml
 
-- name: Let a member forget the others, as a half-built cluster looks
+- name: Repair a half-built cluster
   ansible.builtin.import_playbook: halfbuilt.yml
 
-- name: Put the settings back
+- name: Restore the settings
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
 
 - name: Leave an instance stopped that was stopped by hand
   ansible.builtin.import_playbook: by_hand.yml
 
-- name: Put an empty machine in the place of a lost one
+- name: Replace a lost machine
   ansible.builtin.import_playbook: replace.yml
 
 - name: Change the password while it is used
@@ -166,12 +174,12 @@
 - name: Damage the AOF of a master
   ansible.builtin.import_playbook: damaged.yml
 
-- name: End outages
+- name: Repair outages
   ansible.builtin.import_playbook: repairs.yml
 
 - name: Run the game day
   ansible.builtin.import_playbook: ../lab/gameday.yml
 
-# The last loss of a machine has left its masters with the others.
-- name: Take the masters back once more
+# After the game day, the masters are not spread evenly.
+- name: Spread the masters once more
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_spread

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Writes or reads a thousand keys from the client. Variable: keys, "write" or "read"; another cluster than the scenario's own by
-# keys_port and keys_ca, the file with the authority that its certificates are of.
+# Writes or reads a thousand keys from the client. Variables: keys ("write" or "read"), and optionally keys_port and keys_ca (the CA file,
+# for TLS).
 - name: Write or read a thousand keys
   hosts: lab_clients
   gather_facts: false

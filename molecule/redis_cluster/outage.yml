@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# All instances stopped at the same time and started again, then all killed: data and slots are there.
-- name: Write something to find again
+# Stops and starts all instances at once, then kills all. Data and slots must survive.
+- name: Write the test keys
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: write}
 
@@ -23,14 +23,14 @@
         state: started
       loop: [7000, 7001]
 
-- name: Ask the cluster whether all is well
+- name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_verify
 
-- name: Find it again
+- name: Read the test keys
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: read}
 
-# The log of writes is on disk by the second, and these are older. Nobody starts them: systemd does.
+# The AOF is synced every second, and these keys are older. systemd restarts the instances.
 - name: Kill everything
   hosts: redis_cluster
   gather_facts: false
@@ -40,9 +40,9 @@
         argv: [systemctl, kill, --signal=KILL, "steadfast-redis@7000.service", "steadfast-redis@7001.service"]
       changed_when: true
 
-- name: Ask the cluster whether all is well
+- name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_verify
 
-- name: Find it again
+- name: Read the test keys
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: read}

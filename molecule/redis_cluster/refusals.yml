@@ -2,60 +2,41 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What can't work is refused before anything is touched, whatever is wrong.
+# Invalid variables are refused before any node changes.
 
-- name: Occupy a port
-  hosts: node2
-  gather_facts: false
+- name: Try invalid variables
+  hosts: redis_cluster
   tasks:
-    # on loopback alone: an instance listens there, too
-    - name: Listen where an instance would
+    # Loopback is enough: an instance listens there too.
+    - name: Listen on the port of an instance
       ansible.builtin.command:
         argv: [systemd-run, --unit=scenario-occupant, python3, -m, http.server, --bind, 127.0.0.1, "7005"]
       changed_when: false
+      when: inventory_hostname == 'node2'
 
-- name: Ask for what can't work
-  hosts: redis_cluster
-  gather_facts: true
-  tasks:
-    - name: Look at what is there
-      ansible.builtin.include_tasks: tasks/fingerprint.yml
-
-    - name: Remember it
-      ansible.builtin.set_fact:
-        scenario_before: "{{ scenario_fingerprint }}"
-
-    - name: Ask for it
-      ansible.builtin.include_tasks: tasks/expect_refusal.yml
+    - name: Expect a refusal that changes nothing
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
+      loop_control: {loop_var: case, label: "{{ case.refusal }}"}
+      vars:
+        step: {refusal: "{{ case.refusal }}", unchanged: true}
+        redis_cluster_password: "{{ case.password | default('') }}"
+        redis_cluster_instances: "{{ case.instances | default([{'port': 7000}, {'port': 7001}]) }}"
+        redis_cluster_maxmemory: "{{ case.maxmemory | default('64mb') }}"
+        redis_cluster_config: "{{ case.config | default({}) }}"
       loop:
-        - {words: accepts neither redis_cluster_password, password: "{{ 'a wrong one' | hash('sha256') }}"}
-        - {words: redis_cluster_password has 6 characters, password: jijiji}
-        - {words: port 7005 of .* is used by another program, instances: [{port: 7000}, {port: 7001}, {port: 7005}]}
-        - {words: "move [0-9]+ slots.*redis_cluster_allow_data_move", instances: [{port: 7000}, {port: 7001}, {port: 7003}]}
-        - {words: a cluster needs at least 3, instances: [{port: 7000}]}
-        - {words: "the instances may grow to .* MB together", maxmemory: 4000gb}
-        - {words: the server refuses the configuration, config: {slowlog-max-len: many}}
-        - {words: "did you mean maxmemory-samples", config: {maxmemory-sample: 5}}
-        - {words: "invalid directive name 'Hz'", config: {Hz: 5}}
-        - {words: port is set by the role. Use redis_cluster_instances, config: {port: 1}}
-      loop_control:
-        loop_var: asked
-        label: "{{ asked.words }}"
+        - {refusal: accepts neither redis_cluster_password, password: "{{ 'a wrong one' | hash('sha256') }}"}
+        - {refusal: redis_cluster_password has 6 characters, password: jijiji}
+        - {refusal: port 7005 of .* is used by another program, instances: [{port: 7000}, {port: 7001}, {port: 7005}]}
+        - {refusal: "move [0-9]+ slots.*redis_cluster_allow_data_move", instances: [{port: 7000}, {port: 7001}, {port: 7003}]}
+        - {refusal: a cluster needs at least 3, instances: [{port: 7000}]}
+        - {refusal: "the instances may grow to .* MB together", maxmemory: 4000gb}
+        - {refusal: the server refuses the configuration, config: {slowlog-max-len: many}}
+        - {refusal: "did you mean maxmemory-samples", config: {maxmemory-sample: 5}}
+        - {refusal: "invalid directive name 'Hz'", config: {Hz: 5}}
+        - {refusal: port is set by the role. Use redis_cluster_instances, config: {port: 1}}
 
-    - name: Look again
-      ansible.builtin.include_tasks: tasks/fingerprint.yml
-
-    - name: Fail if anything was touched
-      ansible.builtin.assert:
-        that: scenario_fingerprint == scenario_before
-        fail_msg: "A request that was refused changed something: {{ scenario_before }} became {{ scenario_fingerprint }}"
-        quiet: true
-
-- name: Free the port
-  hosts: node2
-  gather_facts: false
-  tasks:
-    - name: Stop listening
+    - name: Free the port
       ansible.builtin.systemd_service:
         name: scenario-occupant.service
         state: stopped
+      when: inventory_hostname == 'node2'

@@ -14,7 +14,7 @@
     redis_cluster_config: *renamed
     redis_cluster_former_passwords: [1234567890123456]
 
-- name: Look at it from outside
+- name: Check the instances with redis-cli
   hosts: redis_cluster
   gather_facts: false
   tasks:
@@ -22,9 +22,9 @@
       ansible.builtin.command:
         argv: ["{{ scenario_cli }}", -s, /run/steadfast-redis/7000/socket]
         stdin: "auth 1234567890123456\nconfig get hz"
-      register: scenario_tried
+      register: scenario_reply
       changed_when: false
-      failed_when: scenario_tried.stdout is not match('OK\s+ERR unknown command')
+      failed_when: scenario_reply.stdout is not match('OK\s+ERR unknown command')
 
-- name: Give the commands their names back
+- name: Restore the names of the commands
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The ways out of an outage, through the playbooks. Each ends with their health check; the keys are read at the end.
-- name: Write something to find again
+# Repairs outages with the playbooks. Each run ends with a health check. The keys are read at the end.
+- name: Write the test keys
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: write}
 
@@ -14,9 +14,9 @@
     scenario_stop: systemctl stop 'steadfast-redis@*'
     scenario_other: "{{ lab_networks.service.vips[groups.redis_cluster.index(inventory_hostname)] }}"
   tasks:
-    - name: Go through the faults
-      ansible.builtin.include_tasks: tasks/repaired.yml
-      # the same for all hosts: else each would include the role by itself
+    - name: Inject and repair each fault
+      ansible.builtin.include_tasks: tasks/break_and_repair.yml
+      # The list must be equal on all hosts. Otherwise each host would include the role alone.
       loop:
         - title: replicas cannot log in
           command: >-
@@ -31,7 +31,7 @@
         - title: every nodes.conf is lost
           command: "{{ scenario_stop }}; truncate --size=0 /var/lib/steadfast-redis/700[01]/nodes.conf"
           allow: [start_stopped, merge_keys]
-        - title: a replica has a copy of the folder of another instance
+        - title: a replica has a copy of the directory of another instance
           command: >-
             cd /var/lib/steadfast-redis; grep -q myself,slave 7001/nodes.conf || exit 0;
             systemctl stop steadfast-redis@7001; rm -r 7001; cp -a 7000 7001
@@ -63,7 +63,7 @@
         tasks_from: reconcile
       vars: {redis_cluster_state: present, redis_cluster_absent_members: [node3], redis_cluster_allowed_repairs: [takeover]}
 
-- name: Find it again
+- name: Read the test keys
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: read}
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # A machine is lost with everything on it, and an empty one takes its name and address.
-- name: Write something to find again
+- name: Write the test keys
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: write}
 
@@ -11,7 +11,7 @@
   hosts: node3
   gather_facts: false
   tasks:
-    - name: Kill its instances for good
+    - name: Stop and disable its instances
       ansible.builtin.systemd_service:
         name: "steadfast-redis@{{ item }}.service"
         state: stopped
@@ -24,18 +24,18 @@
         state: absent
         purge: true
 
-    - name: Erase what it had
+    - name: Delete its data and configuration
       ansible.builtin.file:
         path: "{{ item }}"
         state: absent
       loop: [/etc/steadfast-redis, /var/lib/steadfast-redis, /etc/systemd/system/steadfast-redis@7000.service, /etc/systemd/system/steadfast-redis@7001.service]
 
-- name: Put another one in its place
+- name: Set up the empty machine
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
 
 - name: Verify the cluster, and that the new machine has a master
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_verify
 
-- name: Find it again
+- name: Read the test keys
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: read}

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # A backup is restored into a second cluster, which speaks TLS. Then the first cluster changes to TLS while it runs, and back.
-- name: Write something to find again
+- name: Write the test keys
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: write}
 
@@ -16,46 +16,31 @@
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Make one for all machines
+    - name: Create one certificate for all machines
       ansible.builtin.command:
-        argv:
-          - openssl
-          - req
-          - -x509
-          - -newkey
-          - ec
-          - -pkeyopt
-          - ec_paramgen_curve:prime256v1
-          - -noenc
-          - -days
-          - "2"
-          - -subj
-          - /CN=scenario
-          - -addext
-          - "subjectAltName={{ groups.redis_cluster | map('extract', hostvars, ['lab_addresses', 'service']) | map('regex_replace', '^', 'IP:') | join(',') }}"
-          - -keyout
-          - "{{ scenario_proof }}/tls.key"
-          - -out
-          - "{{ scenario_proof }}/tls.crt"
+        cmd: >-
+          openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -noenc -days 2 -subj /CN=scenario -keyout tls.key -out tls.crt
+          -addext subjectAltName=IP:{{ groups.redis_cluster | map('extract', hostvars, ['lab_addresses', 'service']) | join(',IP:') }}
+        chdir: "{{ scenario_proof }}"
       changed_when: true
 
-- name: Bring the authority to the client
+- name: Install the CA on the client
   hosts: lab_clients
   gather_facts: false
   tasks:
-    - name: Write it
+    - name: Copy the certificate
       ansible.builtin.copy:
         src: "{{ scenario_proof }}/tls.crt"
         dest: /root/tls.crt
         mode: "0644"
 
-- name: Form a cluster that speaks TLS
+- name: Form a cluster with TLS
   hosts: redis_cluster
   vars: &second
     redis_cluster_instances: "{{ scenario_second }}"
     redis_cluster_tls_enabled: true
   tasks:
-    - name: Bring the certificate
+    - name: Install the certificate and the key
       ansible.builtin.copy:
         src: "{{ scenario_proof }}/{{ item }}"
         dest: "/etc/steadfast-redis/{{ item }}"
@@ -63,7 +48,7 @@
         mode: "0640"
       loop: [tls.crt, tls.key]
 
-    - name: Form it
+    - name: Run the role
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster
 
@@ -73,19 +58,19 @@
     <<: *second
     redis_cluster_backup_dir: "{{ scenario_proof }}/backup"
 
-- name: Ask it whether all is well
+- name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster_verify
   vars: *second
 
-- name: Find everything in it
+- name: Read the keys from the second cluster
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: read, keys_port: 7200, keys_ca: /root/tls.crt}
 
-- name: Look at it from outside
+- name: Check the second cluster
   hosts: redis_cluster
   gather_facts: false
   tasks:
-    - name: Ask the project's own program
+    - name: Run the cluster check of redis-cli
       ansible.builtin.shell:
         cmd: >-
           export REDISCLI_AUTH=$(cat /etc/steadfast-redis/password);
@@ -94,14 +79,14 @@
       changed_when: false
       failed_when: "'[OK] All 16384 slots covered.' not in scenario_checked.stdout"
 
-    # port for clients, and the bus: a server that speaks no TLS there would answer, or wait
-    - name: Speak to it in clear
+    # The client port and the cluster bus. Without TLS, the server would answer or wait.
+    - name: Check that plain text is refused
       ansible.builtin.command:
         argv: [python3, -c, "{{ scenario_in_clear }}", "{{ redis_cluster_address }}", "{{ item }}"]
       loop: ["7200", "17200"]
       changed_when: false
 
-- name: Put the second cluster away
+- name: Remove the second cluster
   hosts: redis_cluster
   gather_facts: false
   tasks:
@@ -121,25 +106,25 @@
            + (['/etc/steadfast-redis/'] | product(scenario_second | map(attribute='port'), ['.conf', '.acl']) | map('join') | list)
            + (['/var/lib/steadfast-redis/'] | product(scenario_second | map(attribute='port')) | map('join') | list) }}
 
-- name: Watch the change to TLS, with a client that does not speak it
+- name: Watch the change to TLS with a plain-text client
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: tls}
 
-- name: Ask for TLS on the port that this client uses
+- name: Try TLS on the port that this client uses
   hosts: redis_cluster
   gather_facts: false
   tasks:
     - name: Expect a refusal
-      ansible.builtin.include_tasks: tasks/expect_refusal.yml
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
         redis_cluster_tls_enabled: true
-        asked: {words: "would lock out the clients at {{ hostvars.client.lab_addresses.service }}[.]"}
+        step: {refusal: "would lock out the clients at {{ hostvars.client.lab_addresses.service }}[.]"}
 
-- name: Offer both
+- name: Offer both TLS and plain text
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
   vars: {redis_cluster_tls_enabled: true, redis_cluster_tls_port_offset: 1000, redis_cluster_keep_clear_port: true}
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: tls
@@ -151,14 +136,14 @@
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
   vars: {redis_cluster_tls_enabled: true, redis_cluster_tls_port_offset: 1000}
 
-- name: Find everything by TLS
+- name: Read the keys with TLS
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: read, keys_port: 8000, keys_ca: /root/tls.crt}
 
-- name: Go back
+- name: Disable TLS
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
   vars: {redis_cluster_tls_port_offset: 1000}
 
-- name: Find everything without TLS
+- name: Read the keys without TLS
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: read}

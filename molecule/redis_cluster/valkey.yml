@@ -2,12 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# From Redis 7.0 to the Valkey of Debian 12's backports while a client writes, and the way back that the plan names.
+# Changes from Redis 7.0 to the Valkey of Debian 12's backports while a client writes. Then rolls back as the plan describes.
 - name: Offer the backports
   hosts: redis_cluster
   gather_facts: false
   tasks:
-    - name: Add them beside the archive that the machine has
+    - name: Add the backports of the same mirror
       ansible.builtin.shell:
         cmd: >-
           set -o pipefail; site=$(apt-get indextargets --format '$(SITE)' | grep -E '/debian/?$' | sort -u);
@@ -15,7 +15,7 @@
         executable: /bin/bash
         creates: /etc/apt/sources.list.d/backports.list
 
-- name: Write something to find again
+- name: Write the test keys
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: write}
 
@@ -27,7 +27,7 @@
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
   vars: {redis_cluster_flavour: valkey}
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: valkey
@@ -35,18 +35,18 @@
     watch_text: Replicas restarted with Valkey, then each master after a replica took over
     watch_budgets: "{{ scenario_planned }}"
 
-- name: Find it in Valkey
+- name: Read the keys from Valkey
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: read}
 
-- name: Go back
+- name: Roll back to Redis
   hosts: redis_cluster
   gather_facts: false
   tasks:
-    - name: Ask for Redis while Valkey runs
-      ansible.builtin.include_tasks: tasks/expect_refusal.yml
+    - name: Try Redis while Valkey runs
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
-        asked: {words: "node3:7001: redis 7.0.* can neither load nor replicate the data of valkey 8"}
+        step: {refusal: "node3:7001: redis 7.0.* can neither load nor replicate the data of valkey 8"}
 
     - name: Stop all instances, and find the snapshots
       ansible.builtin.shell: &stop
@@ -61,20 +61,20 @@
         redis_cluster_data_dir: "{{ scenario_snapshots.stdout_lines | last }}"
         redis_cluster_allowed_repairs: [start_stopped]
 
-    - name: Stop them once more
+    - name: Stop all instances again
       ansible.builtin.shell: *stop # noqa: command-instead-of-module - a pattern
       changed_when: true
 
-    - name: Move the data to its usual folder
+    - name: Move the data to its usual directory
       ansible.builtin.shell:
         cmd: rm -r 7000 7001 && mv {{ scenario_snapshots.stdout_lines | last }}/* . # noqa: command-instead-of-module
         chdir: /var/lib/steadfast-redis
       changed_when: true
 
-- name: Start Redis there
+- name: Start Redis with the usual directory
   ansible.builtin.import_playbook: steadfast.ha.redis_cluster
   vars: {redis_cluster_allowed_repairs: [start_stopped]}
 
-- name: Find it in Redis
+- name: Read the keys from Redis
   ansible.builtin.import_playbook: keys.yml
   vars: {keys: read}

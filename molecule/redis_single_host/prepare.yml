@@ -9,7 +9,7 @@
   hosts: lab_clients
   gather_facts: false
   tasks:
-    - name: Give it the password of its user
+    - name: Install the password of the probe user
       ansible.builtin.copy:
         dest: /root/probe.password
         content: "{{ scenario_probe_password }}\n"

@@ -2,9 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Break it on purpose, run the playbook again.
+# Runs the drills, and runs the playbook again.
 
-- name: Break the cluster on purpose
+- name: Run the drills
   ansible.builtin.import_playbook: steadfast.ha.drill
   vars:
     drill_confirm: true
@@ -18,12 +18,10 @@
   gather_facts: false
   tasks:
     - name: Expect a refusal
-      ansible.builtin.include_tasks: ../redis_cluster/tasks/expect_refusal.yml
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
         redis_cluster_config_template: wrong-redis.conf.j2
-        asked:
-          words: "node1: 7005.conf:2 .rendered from wrong-redis.conf.j2.: dir has another value"
-          instances: "{{ hostvars.node1.redis_cluster_instances }}"
+        step: {refusal: "node1: 7005.conf:2 .rendered from wrong-redis.conf.j2.: dir has another value"}
 
 - name: Run a standalone instance from a template of the user
   hosts: redis_cluster
@@ -38,11 +36,11 @@
         content: "port 6379\nslowlog-max-len 77\n"
         mode: "0644"
 
-    - name: Start it
+    - name: Start the standalone instance
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster
 
-    - name: Verify it
+    - name: Verify the standalone instance
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster
         tasks_from: verify

@@ -11,7 +11,7 @@
     redis_cluster_save_points: []
     cli: REDISCLI_AUTH=$(cat /etc/steadfast-redis/password) redis-cli -s /run/steadfast-redis/7101/socket
   tasks:
-    - name: Start it
+    - name: Start the instance
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster
 
@@ -27,7 +27,7 @@
         redis_cluster_config: {tcp-backlog: 300}
         redis_cluster_allow_unsafe_change: true
 
-    - name: See that it has the key and a copy, and that its next start loads no old keys
+    - name: Check the key and the backup, and that the next start loads no old keys
       ansible.builtin.shell: |
         set -ex
         test "$({{ cli }} get key)" = value
@@ -36,7 +36,7 @@
         test "$({{ cli }} dbsize)" = 0
       changed_when: true
 
-    - name: Remove it
+    - name: Remove the instance
       ansible.builtin.shell: |
         set -e
         systemctl disable --now steadfast-redis@7101

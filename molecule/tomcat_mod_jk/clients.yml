@@ -8,7 +8,7 @@
   hosts: lb2
   gather_facts: false
   tasks:
-    - name: Drop them before the chains that the role node looks at
+    - name: Close port 80 in a chain that the role node does not check
       ansible.builtin.command:
         argv:
           - nft
@@ -23,7 +23,7 @@
         scenario_passes: false
         scenario_once: "clients are not served: lb1 does not reach port 80 of lb2"
 
-    - name: Let them in again
+    - name: Open the port
       ansible.builtin.command: nft delete table inet scenario
       changed_when: true
 
@@ -38,7 +38,7 @@
         path: "{{ scenario_page }}"
         line: <% response.setStatus(500); %>
 
-    - name: Wait until Tomcat has compiled it
+    - name: Wait until Tomcat has compiled the page
       ansible.builtin.uri:
         url: http://127.0.0.1:8080/demo/test.jsp
         status_code: 500
@@ -63,7 +63,7 @@
   hosts: app2:app3
   gather_facts: false
   tasks:
-    - name: Stop them
+    - name: Stop both Tomcats
       ansible.builtin.systemd_service:
         name: steadfast-tomcat@main.service
         state: stopped
@@ -77,7 +77,7 @@
         scenario_once: app2/main was stopped by hand, and cannot.*app3/main was stopped by hand, and cannot
       loop: [steadfast.ha.tomcat, steadfast.ha.tomcat_verify]
 
-    - name: Start them, and fail if they ran
+    - name: Start both Tomcats, and fail if they were running
       ansible.builtin.systemd_service:
         name: steadfast-tomcat@main.service
         state: started
@@ -85,7 +85,7 @@
       register: scenario_start
       failed_when: scenario_start is failed or scenario_start.status.MainPID != '0'
 
-- name: Wait until all is well
+- name: Wait until the cluster is healthy
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
 
 - name: Deploy an application that cannot start

@@ -9,6 +9,6 @@
 - name: Let the balancers share an address
   ansible.builtin.import_playbook: steadfast.ha.keepalived
 
-- name: Ask who has the address
+- name: Verify the keepalived group
   ansible.builtin.import_playbook: steadfast.ha.keepalived_verify
   when: not ansible_check_mode

@@ -14,7 +14,7 @@
     app: demo
     war: "{{ demo_dir }}/demo-2.war"
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: deploy
@@ -22,19 +22,19 @@
     watch_text: Drained, stopped, changed, started, one worker after the other
     watch_budgets: "{{ scenario_planned }}"
 
-- name: See the new version
+- name: Check the new version
   hosts: tomcat
   gather_facts: false
   tasks:
-    - name: Ask for it
+    - name: Request the page
       ansible.builtin.uri:
         url: http://127.0.0.1:8080/demo/count
         return_content: true
-      register: deployed
-      failed_when: "'version 2' not in deployed.content"
+      register: scenario_response
+      failed_when: "'version 2' not in scenario_response.content"
 
-# Nobody watches, so all at once.
-- name: Deploy what the inventory says
+# No probe runs, so all workers may restart at once.
+- name: Deploy the version of the inventory
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
     tomcat_allow_unsafe_change: true

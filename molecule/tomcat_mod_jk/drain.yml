@@ -2,17 +2,17 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Workers that balancers are told to spare, while users are at work.
+# Drains a worker at the balancers while users have sessions.
 
 - name: Watch a drain
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: drain}
 
-- name: Send nobody to a worker
+- name: Drain a worker
   hosts: mod_jk
   gather_facts: false
   tasks:
-    - name: Ask what would happen
+    - name: Stop the worker in check mode
       steadfast.ha.mod_jk_worker: &stop
         names: [app1]
         activation: stopped
@@ -21,15 +21,15 @@
       check_mode: true
       register: scenario_predicted
 
-    - name: Stop it
+    - name: Stop the worker
       steadfast.ha.mod_jk_worker: *stop
       register: scenario_stopped
 
-    - name: Stop it again
+    - name: Stop the worker again
       steadfast.ha.mod_jk_worker: *stop
       register: scenario_again
 
-    - name: Fail unless it was predicted, done and nothing to do any more
+    - name: Fail unless the change was predicted and is idempotent
       ansible.builtin.assert:
         that:
           - scenario_predicted is changed
@@ -40,7 +40,7 @@
         fail_msg: "{{ scenario_predicted }} {{ scenario_stopped }} {{ scenario_again }}"
         quiet: true
 
-    - name: Ask with a session of that worker
+    - name: Send a request with a session of the stopped worker
       ansible.builtin.uri:
         url: http://127.0.0.1/demo/count?n=1
         headers: {Cookie: JSESSIONID=begin.app1}
@@ -48,17 +48,17 @@
       register: scenario_answer
       failed_when: "scenario_answer.status != 200 or 'served by app1/' in scenario_answer.content"
 
-    - name: Send it its own sessions only
+    - name: Disable the worker for new sessions
       steadfast.ha.mod_jk_worker:
         names: [app1]
         activation: disabled
 
-    - name: Ask in a session of that worker
+    - name: Send requests in a session of the disabled worker
       steadfast.ha.mod_jk_session:
         url: http://127.0.0.1/demo/count?n=1
         begin: app1
 
-    - name: Begin new ones
+    - name: Start new sessions
       steadfast.ha.mod_jk_session:
         url: http://127.0.0.1/demo/count?n=1
         requests: 1
@@ -66,7 +66,7 @@
       register: scenario_new
       failed_when: scenario_new is failed or 'app1' in scenario_new.routes
 
-    - name: Send it everybody again
+    - name: Activate the worker
       steadfast.ha.mod_jk_worker:
         names: [app1]
         activation: active
@@ -78,7 +78,7 @@
       register: scenario_misspelt
       failed_when: scenario_misspelt is not failed or "did you mean 'app1'?" not in scenario_misspelt.msg
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: drain

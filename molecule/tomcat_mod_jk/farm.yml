@@ -2,24 +2,23 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The farm deployer: an archive that is put down at one worker is deployed by all. With it the cluster is the Host's, and sessions
-# have to travel all the same.
+# The farm deployer copies an archive from one worker to all. It moves the Cluster element into the Host. Sessions must still be replicated.
 
-- name: Have a farm
+- name: Enable the farm deployer
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
-    # each time that Tomcat looks after its own, every ten seconds
+    # at each background run of Tomcat, every ten seconds
     tomcat_farm: {watchEnabled: "{{ inventory_hostname == 'app1' }}", processDeployFrequency: 1}
     tomcat_allow_unsafe_change: true
 
-- name: Ask workers and balancers whether all is well
+- name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
 
-- name: Put an application down at one worker
+- name: Deploy an application on one worker
   hosts: app1
   gather_facts: false
   tasks:
-    - name: Copy it
+    - name: Copy the archive into the watched directory
       ansible.builtin.copy:
         src: "{{ demo_dir }}/demo-2.war"
         dest: /var/lib/steadfast-tomcat/instances/main/watch/farm.war
@@ -27,11 +26,11 @@
         group: tomcat
         mode: "0640"
 
-- name: Wait until all workers have it
+- name: Wait until all workers have the application
   hosts: tomcat
   gather_facts: false
   tasks:
-    - name: Ask for it
+    - name: Request the page
       ansible.builtin.uri:
         url: http://127.0.0.1:8080/farm/count
         return_content: true
@@ -41,20 +40,20 @@
       retries: 60
       delay: 1
 
-- name: Take it away from one worker
+- name: Undeploy the application on one worker
   hosts: app1
   gather_facts: false
   tasks:
-    - name: Remove it
+    - name: Remove the archive
       ansible.builtin.file:
         path: /var/lib/steadfast-tomcat/instances/main/watch/farm.war
         state: absent
 
-- name: Wait until no worker has it
+- name: Wait until no worker has the application
   hosts: tomcat
   gather_facts: false
   tasks:
-    - name: Ask for it
+    - name: Request the page
       ansible.builtin.uri:
         url: http://127.0.0.1:8080/farm/count
         status_code: [200, 404]
@@ -63,7 +62,7 @@
       retries: 60
       delay: 1
 
-- name: Put the workers back
+- name: Restore the settings of the workers
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
     tomcat_allow_unsafe_change: true

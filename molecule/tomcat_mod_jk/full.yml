@@ -2,42 +2,42 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What make test leaves out. Each part leaves workers and balancers as it found them.
+# The parts that `make test` leaves out. Each part restores the cluster at its end.
 
-- name: Ask workers and balancers whether all is well
+- name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
 
-- name: Ask for what can't work
+- name: Try invalid variables
   ansible.builtin.import_playbook: refusals.yml
 
-- name: See what verify says when clients are not served
+- name: Check that verify fails when clients are not served
   ansible.builtin.import_playbook: clients.yml
 
-- name: Drain a worker while users are at work
+- name: Drain a worker under load
   ansible.builtin.import_playbook: drain.yml
 
-- name: Deploy another version while users are at work
+- name: Deploy another version under load
   ansible.builtin.import_playbook: deploy.yml
 
-- name: Change the AJP secret while users are at work
+- name: Change the AJP secret under load
   ansible.builtin.import_playbook: secret.yml
 
-- name: Try what the balancers do with sessions
+- name: Test sticky sessions
   ansible.builtin.import_playbook: sticky.yml
 
 - name: Try other ways to replicate sessions
   ansible.builtin.import_playbook: replication.yml
 
-- name: Deploy to all by one
+- name: Test the farm deployer
   ansible.builtin.import_playbook: farm.yml
 
-- name: Go on where a run was interrupted, and after an upgrade
+- name: Resume after an interrupted run and after a package upgrade
   ansible.builtin.import_playbook: interrupted.yml
 
-- name: Bring more workers
+- name: Add workers
   ansible.builtin.import_playbook: scale_out.yml
 
-- name: Remove one and bring it back while users are at work
+- name: Remove a worker and add it again under load
   ansible.builtin.import_playbook: grow.yml
 
 - name: Run the game day

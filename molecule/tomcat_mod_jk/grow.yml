@@ -7,13 +7,13 @@
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: shrink}
 
-- name: Take out the worker of the first user
+- name: Remove the worker of the first user
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
     target: app2:app3
     tomcat_members: [app2, app3]
 
-- name: Judge the removal like a drill
+- name: Evaluate the removal like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: shrink
@@ -21,11 +21,11 @@
     watch_text: It is drained and stopped, then the other two restart one after the other
     watch_budgets: "{{ scenario_planned }}"
 
-- name: Make the third one a new machine
+- name: Reset the removed worker
   hosts: app1
   gather_facts: false
   tasks:
-    - name: Fail unless its Tomcat was stopped for good
+    - name: Fail unless its Tomcat is stopped and disabled
       ansible.builtin.systemd_service:
         name: steadfast-tomcat@main.service
         state: stopped
@@ -33,17 +33,17 @@
       register: scenario_stopped
       failed_when: scenario_stopped is changed
 
-    - name: Forget what there was
-      ansible.builtin.include_tasks: tasks/forget.yml
+    - name: Remove the Tomcat instance
+      ansible.builtin.include_tasks: tasks/reset_worker.yml
 
 - name: Watch a cluster that grows
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: grow}
 
-- name: Bring the third one
+- name: Add the worker again
   ansible.builtin.import_playbook: steadfast.ha.tomcat
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: grow
@@ -51,5 +51,5 @@
     watch_text: It starts and gets users, then the other two restart one after the other
     watch_budgets: "{{ scenario_planned }}"
 
-- name: Ask all of them whether all is well
+- name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify

@@ -2,19 +2,19 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What an interrupted run leaves, and what an upgrade of packages leaves: the next run sees to both, and to nothing else.
+# After an interrupted run and a package upgrade, the next run restarts only the affected Tomcats.
 
 - name: Drain a worker at both balancers
   hosts: mod_jk
   gather_facts: false
   tasks:
-    - name: Drain it, as a run does
+    - name: Drain the worker as the role does
       steadfast.ha.mod_jk_worker:
         names: [app2]
         activation: stopped
         temporary: true
 
-- name: End between a stop and the start that follows
+- name: Simulate a run that was interrupted between stop and start
   hosts: app2
   gather_facts: false
   tasks:
@@ -24,27 +24,27 @@
         content: ""
         mode: "0644"
 
-    - name: Stop it
+    - name: Stop Tomcat
       ansible.builtin.systemd_service:
         name: steadfast-tomcat@main.service
         state: stopped
 
-- name: Upgrade the packages of another one
+- name: Upgrade the packages of another worker
   hosts: app3
   gather_facts: false
   tasks:
-    # the same version, since the archive has no other: what runs is replaced all the same
-    - name: Put the package in place again
+    # Debian has only this version. A reinstall also replaces the files in use.
+    - name: Reinstall the package
       ansible.builtin.command:
         argv: [apt-get, install, --reinstall, --yes, "libtomcat{{ tomcat_version }}-java"]
       changed_when: true
 
-- name: Note which processes serve
+- name: Record the process ids
   hosts: tomcat
   gather_facts: false
   tasks:
-    - name: Ask systemd
-      ansible.builtin.command: &ask
+    - name: Read the process ids
+      ansible.builtin.command: &query
         argv: [systemctl, show, --property=MainPID, --value, steadfast-tomcat@main.service]
       register: scenario_before
       changed_when: false
@@ -52,12 +52,12 @@
 - name: Run the playbook again
   ansible.builtin.import_playbook: steadfast.ha.tomcat
 
-- name: See what it did
+- name: Check which Tomcats were restarted
   hosts: tomcat
   gather_facts: false
   tasks:
-    - name: Ask systemd again
-      ansible.builtin.command: *ask
+    - name: Read the process ids again
+      ansible.builtin.command: *query
       register: scenario_after
       changed_when: false
 
@@ -70,26 +70,26 @@
         fail_msg: "{{ scenario_before.stdout }} became {{ scenario_after.stdout }}"
         quiet: true
 
-- name: See that all are served to
+- name: Check that all workers are active
   hosts: mod_jk
   gather_facts: false
   tasks:
-    - name: Send everybody to all workers
+    - name: Fail if a worker has to be activated
       steadfast.ha.mod_jk_worker:
         names: [app1, app2, app3]
         activation: active
       register: scenario_active
       failed_when: scenario_active is failed or scenario_active is changed
 
-- name: Run it once more
+- name: Run the playbook once more
   ansible.builtin.import_playbook: steadfast.ha.tomcat
 
-- name: See that it is over
+- name: Check that no Tomcat was restarted
   hosts: tomcat
   gather_facts: false
   tasks:
-    - name: Ask systemd a third time
-      ansible.builtin.command: *ask
+    - name: Fail if a process id has changed
+      ansible.builtin.command: *query
       register: scenario_later
       changed_when: false
       failed_when: scenario_later.stdout != scenario_after.stdout

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 lab: tomcat_mod_jk
-# make test runs on this one, make test-all on all
+# `make test` uses this release. `make test-all` uses all releases.
 release: trixie
 nodes:
   # users and balancers are on one network, balancers and workers on another
@@ -12,5 +12,5 @@ nodes:
   app1: {groups: [tomcat], networks: [cluster]}
   app2: {groups: [tomcat], networks: [cluster]}
   app3: {groups: [tomcat], networks: [cluster]}
-  # on the second as well, to be refused there
+  # on both networks, to test that the workers refuse it
   client: {groups: [lab_clients]}

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Other ways to replicate than the defaults. All workers change together, since old and new ones would not understand each other.
+# Other replication settings than the defaults. All workers change at once, because the old and new settings are incompatible.
 
 - name: Replicate asynchronously, as the tutorial does
   ansible.builtin.import_playbook: steadfast.ha.tomcat
@@ -10,8 +10,8 @@
     tomcat_send_options: 8
     tomcat_allow_unsafe_change: true
 
-# What is lost is counted, not promised.
-- name: Kill a Tomcat of these
+# Lost writes are counted, but have no budget.
+- name: Kill a Tomcat with asynchronous replication
   ansible.builtin.import_playbook: steadfast.ha.drill
   vars:
     drill_confirm: true
@@ -19,14 +19,14 @@
     drill_series:
       - {title: Tomcat of the user killed while it replicates asynchronously, fault: process_kill, target: app1}
 
-- name: Keep one copy of each session, and let members find each other
+- name: Use the backup manager and multicast membership
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
     tomcat_manager: backup
     tomcat_membership: multicast
     tomcat_allow_unsafe_change: true
 
-- name: Kill a Tomcat of these, too
+- name: Kill a Tomcat with the backup manager
   ansible.builtin.import_playbook: steadfast.ha.drill
   vars:
     drill_confirm: true
@@ -37,7 +37,7 @@
         target: app1
         budgets: "{{ drill_allowed.gone }}"
 
-- name: Put the workers back
+- name: Restore the settings of the workers
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
     tomcat_allow_unsafe_change: true

@@ -11,9 +11,9 @@
 - name: Deploy an application that can't be started
   hosts: tomcat:mod_jk
   tasks:
-    - name: Try it
+    - name: Expect a failure
       block:
-        - name: Deploy it
+        - name: Deploy the broken archive
           ansible.builtin.include_role:
             name: steadfast.ha.tomcat
           vars:
@@ -21,33 +21,33 @@
             # The drills have cut app1 off, and this is its first restart since.
             tomcat_allow_data_loss: true
 
-        - name: Note that nobody objected
+        - name: Record that the role passed
           ansible.builtin.set_fact:
-            scenario_told: ""
+            scenario_error: ""
       rescue:
-        - name: Note what was said
+        - name: Record the error message
           ansible.builtin.set_fact:
-            scenario_told: "{{ ansible_failed_result.msg | default('') }}"
+            scenario_error: "{{ ansible_failed_result.msg | default('') }}"
 
     - name: Fail unless the first worker runs as before, and the others were not touched
       ansible.builtin.assert:
         that:
-          - scenario_all is search('app1.*NobodyKnows.*runs as it did before')
-          - scenario_all is search('/demo/count answers with 404')
-        fail_msg: "{{ scenario_all }}"
+          - scenario_errors is search('app1.*NoSuchClass.*runs as it did before')
+          - scenario_errors is search('/demo/count answers with 404')
+        fail_msg: "{{ scenario_errors }}"
         quiet: true
       vars:
-        scenario_all: "{{ ansible_play_hosts_all | map('extract', hostvars, 'scenario_told') | join(' -- ') }}"
+        scenario_errors: "{{ ansible_play_hosts_all | map('extract', hostvars, 'scenario_error') | join(' -- ') }}"
 
-    - name: Ask for the version that was there
+    - name: Check that the old version is served
       when: inventory_hostname in groups.tomcat
       ansible.builtin.uri:
         url: http://127.0.0.1:8080/demo/count
         return_content: true
-      register: deployed
-      failed_when: "'version 1' not in deployed.content"
+      register: scenario_response
+      failed_when: "'version 1' not in scenario_response.content"
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: broken

@@ -2,45 +2,45 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A single Tomcat that gets peers: they start first, and then the one that serves is restarted, to know them.
+# A single Tomcat gets peers. They start first. Then the serving Tomcat restarts with the new member list.
 
-- name: Have one worker only
+- name: Shrink to one worker
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
     target: app1
     tomcat_members: [app1]
     tomcat_allow_unsafe_change: true
 
-- name: Make the others new machines
+- name: Reset the other workers
   hosts: app2:app3
   gather_facts: false
   tasks:
-    - name: Forget what there was
-      ansible.builtin.include_tasks: tasks/forget.yml
+    - name: Remove the Tomcat instance
+      ansible.builtin.include_tasks: tasks/reset_worker.yml
 
-- name: Ask the single one whether all is well
+- name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
   vars:
     target: app1
     tomcat_members: [app1]
 
-- name: Bring the others
+- name: Add the other workers
   ansible.builtin.import_playbook: steadfast.ha.tomcat
 
-- name: Ask all of them whether all is well
+- name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
 
-- name: See who came first
+- name: Check the order of the starts
   hosts: tomcat
   gather_facts: false
   tasks:
-    - name: Ask systemd, by the clock that all machines share
+    - name: Read the start time from the clock that all machines share
       ansible.builtin.command:
         argv: [systemctl, show, --property=ActiveEnterTimestampMonotonic, --value, steadfast-tomcat@main.service]
       register: scenario_since
       changed_when: false
 
-    - name: Fail unless the new ones were there before the first one was restarted
+    - name: Fail unless the new workers started before app1 restarted
       ansible.builtin.assert:
         that: (hostvars.app1.scenario_since.stdout | int) > (scenario_since.stdout | int)
         fail_msg: "app1 since {{ hostvars.app1.scenario_since.stdout }}, {{ inventory_hostname }} since {{ scenario_since.stdout }}"

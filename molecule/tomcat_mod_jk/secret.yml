@@ -19,18 +19,18 @@
             tomcat_ajp_secret: &secret "{{ 'new' * 16 }}"
             tomcat_application_files: "{{ {'local': demo_dir ~ '/broken.war'} if inventory_hostname == 'app2' else {} }}"
       rescue:
-        - name: Look which nodes have the new secret
+        - name: Search for the new secret
           ansible.builtin.command: grep --recursive --quiet newnewnew /etc/steadfast-tomcat /etc/apache2/steadfast
-          register: scenario_found
+          register: scenario_search
           changed_when: false
           failed_when: false
 
-    - name: Fail unless only the first worker and the balancers have it
+    - name: Fail unless only the first worker and the balancers have the new secret
       ansible.builtin.assert:
-        that: (scenario_found.rc == 0) == (inventory_hostname in ['app1', 'lb1', 'lb2'])
+        that: (scenario_search.rc == 0) == (inventory_hostname in ['app1', 'lb1', 'lb2'])
         quiet: true
 
-- name: Ask both balancers for all pages at all workers
+- name: Verify the cluster with mixed secrets
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
   vars: {tomcat_ajp_secret: *secret}
 
@@ -38,7 +38,7 @@
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars: {tomcat_ajp_secret: *secret}
 
-- name: Judge it like a drill
+- name: Evaluate the change like a drill
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: secret

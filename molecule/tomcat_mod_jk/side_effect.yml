@@ -2,10 +2,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Break it on purpose, run the playbook again. What the drills ask and how they switch power is in the demo's drill set,
-# which the inventory brings along.
+# Runs the drills, and runs the playbook again. The inventory links to the drill set of the demo, which defines the probes and the power
+# commands.
 
-- name: Break workers and balancers on purpose
+- name: Run the drills
   ansible.builtin.import_playbook: steadfast.ha.drill
   vars:
     drill_confirm: true

@@ -2,12 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What sticky_session and sticky_session_force mean, on one balancer that users are not sent to.
+# Tests sticky_session and sticky_session_force with local requests on the balancers.
 
-- name: Send requests in turn
+- name: Configure round robin
   hosts: tomcat:mod_jk
   tasks:
-    - name: Note which process is Apache
+    - name: Read the process id of Apache
       ansible.builtin.command: &apache
         argv: [systemctl, show, --property=MainPID, --value, apache2.service]
       register: scenario_apache
@@ -19,11 +19,11 @@
       vars:
         mod_jk_balancer_options: {recover_time: 2, sticky_session: false, method: Next}
 
-- name: See requests go in turn
+- name: Check that requests rotate over the workers
   hosts: mod_jk
   gather_facts: false
   tasks:
-    - name: Ask in one session
+    - name: Send requests in one session
       steadfast.ha.mod_jk_session:
         url: http://127.0.0.1/demo/count?n=1
         sticky: false
@@ -42,34 +42,34 @@
   hosts: app1
   gather_facts: false
   tasks:
-    - name: Stop it
+    - name: Stop Tomcat
       ansible.builtin.systemd_service:
         name: steadfast-tomcat@main.service
         state: stopped
 
-- name: Ask for a session of the worker that is away
+- name: Use a session of the stopped worker
   hosts: tomcat:mod_jk:!app1
   vars: {tomcat_absent_members: [app1]}
   tasks:
-    - name: Make stickiness a must, then an offer
+    - name: Test with and without sticky_session_force
       ansible.builtin.include_tasks: tasks/sticky.yml
       loop:
         - {force: true, status: 503}
         - {force: false, status: 200}
       loop_control:
-        loop_var: asked
-        label: "force {{ asked.force }}"
+        loop_var: case
+        label: "force {{ case.force }}"
 
-- name: Start it again
+- name: Start the worker again
   hosts: app1
   gather_facts: false
   tasks:
-    - name: Start it
+    - name: Start Tomcat
       ansible.builtin.systemd_service:
         name: steadfast-tomcat@main.service
         state: started
 
-    - name: Wait until it serves
+    - name: Wait until Tomcat serves
       ansible.builtin.uri:
         url: http://127.0.0.1:8080/demo/count
       register: scenario_served
@@ -77,28 +77,28 @@
       retries: 60
       delay: 1
 
-- name: Put the balancers back
+- name: Restore the settings of the balancers
   hosts: tomcat:mod_jk
   roles:
     - role: steadfast.ha.mod_jk
 
-# Each change was read by the Apache that ran: requests that are under way go on.
-- name: See that Apache was not restarted
+# Each change must be a reload, so that requests in progress continue.
+- name: Check that Apache was not restarted
   hosts: mod_jk
   gather_facts: false
   tasks:
-    - name: Ask for its process again
+    - name: Fail if Apache has a new process id
       ansible.builtin.command: *apache
       register: scenario_apache_now
       changed_when: false
       failed_when: scenario_apache_now.stdout != scenario_apache.stdout or scenario_apache.stdout == '0'
 
-# Drills tell it badly: who is in the middle of a request waits for reply_timeout, ping or not. Here nobody is.
-- name: Have a session of a worker
+# A drill cannot test the ping, because a request in progress always waits for reply_timeout. Here no request is in progress.
+- name: Start a session on app1
   hosts: mod_jk
   gather_facts: false
   tasks:
-    - name: Ask in one
+    - name: Send requests in one session
       steadfast.ha.mod_jk_session:
         url: http://127.0.0.1/demo/count?n=1
         begin: app1
@@ -107,43 +107,43 @@
   hosts: app1
   gather_facts: false
   tasks:
-    - name: Let it take connections, and answer nothing
+    - name: Send SIGSTOP to Tomcat
       ansible.builtin.command:
         argv: [systemctl, kill, --signal=STOP, steadfast-tomcat@main.service]
       changed_when: true
 
-    # or else the page would wait for them, too
-    - name: Let its peers put it out
+    # Otherwise the request would also wait for the replication.
+    - name: Wait until the peers have dropped the worker
       ansible.builtin.pause:
         seconds: 5
 
-- name: Be served by another one before reply_timeout is over
+- name: Request a page with a timeout below reply_timeout
   hosts: mod_jk
   gather_facts: false
   tasks:
-    - name: Ask with a session of the frozen worker
+    - name: Send a request with a session of the frozen worker
       ansible.builtin.uri:
         url: http://127.0.0.1/demo/count?n=1
         headers: {Cookie: JSESSIONID=begin.app1}
         return_content: true
         timeout: "{{ mod_jk_worker_options.reply_timeout // 1000 - 1 }}"
       register: scenario_answer
-      ignore_errors: true # noqa: ignore-errors - the worker has to go on first
+      ignore_errors: true # noqa: ignore-errors - the worker must be resumed first
 
-- name: Let it go on
+- name: Resume the worker
   hosts: app1
   gather_facts: false
   tasks:
-    - name: Wake it
+    - name: Send SIGCONT to Tomcat
       ansible.builtin.command:
         argv: [systemctl, kill, --signal=CONT, steadfast-tomcat@main.service]
       changed_when: true
 
-- name: See that the balancers noticed it by their ping
+- name: Check that the ping of the balancers detected the frozen worker
   hosts: mod_jk
   gather_facts: false
   tasks:
-    - name: Fail unless another one answered in time
+    - name: Fail unless another worker answered in time
       ansible.builtin.assert:
         that:
           - scenario_answer is not failed
@@ -151,5 +151,5 @@
         fail_msg: "{{ scenario_answer.msg | default('') }} {{ scenario_answer.content | default('') }}"
         quiet: true
 
-- name: Ask workers and balancers whether all is well
+- name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify

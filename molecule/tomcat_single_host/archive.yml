@@ -2,43 +2,43 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Tomcat 9, the tutorial's generation, from its makers' archive: no current Debian has a package of it. Its servlets are those
-# of javax, so the application is built for it.
+# Tomcat 9, as in the tutorial, from the upstream archive. No current Debian packages it. It has the javax servlet API, so the application
+# is built again.
 
 - name: Fetch Tomcat 9
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Fetch it, or find it in the cache
+    - name: Download the archive unless it is cached
       ansible.builtin.command:
         argv: ["{{ lab_driver }}", archive, tomcat]
       register: scenario_fetched
       changed_when: false
 
-- name: Have its servlet interface where the application is built
+- name: Copy the servlet API to the build host
   hosts: lab_clients
   gather_facts: false
   tasks:
-    - name: Create a folder
+    - name: Create a directory
       ansible.builtin.file:
         path: /var/tmp/tomcat-9
         state: directory
         mode: "0755"
 
-    - name: Unpack it
+    - name: Unpack Tomcat 9
       ansible.builtin.unarchive:
         src: "{{ scenario_archive.path }}"
         dest: /var/tmp/tomcat-9
         extra_opts: [--strip-components=1]
 
-- name: Build the application for it
+- name: Build the application for Tomcat 9
   ansible.builtin.import_playbook: ../../examples/tomcat_demo/build.yml
   vars:
     demo_builder: client
     demo_jar: /var/tmp/tomcat-9/lib/servlet-api.jar
     demo_dir: "{{ scenario_javax_dir }}"
 
-- name: Run both instances from it
+- name: Run both instances from the archive
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars: &nine
     tomcat_archive:
@@ -51,15 +51,15 @@
     tomcat_allow_unsafe_change: true
 
 # A session goes from one to the other, and both serve javax.
-- name: Ask all three whether all is well
+- name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
   vars: *nine
 
-- name: See what they run
+- name: Check the running version
   hosts: tomcat
   gather_facts: false
   tasks:
-    - name: Read what they said when they started
+    - name: Read the version from the journal
       ansible.builtin.command:
         argv:
           - journalctl
@@ -68,11 +68,11 @@
           - --grep=Server version name
           - --lines=1
       loop: [tomcat1, tomcat2]
-      register: scenario_said
+      register: scenario_journal
       changed_when: false
-      failed_when: "'Apache Tomcat/' ~ scenario_archive.version not in scenario_said.stdout"
+      failed_when: "'Apache Tomcat/' ~ scenario_archive.version not in scenario_journal.stdout"
 
-- name: Break one of them
+- name: Kill one instance
   ansible.builtin.import_playbook: steadfast.ha.drill
   vars:
     drill_confirm: true
@@ -88,12 +88,12 @@
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars: *nine
 
-- name: Take another archive for it
+- name: Try an archive with a wrong checksum
   hosts: tomcat
   tasks:
     - name: Expect a refusal
       block:
-        - name: Ask for it
+        - name: Run the role
           ansible.builtin.include_role:
             name: steadfast.ha.tomcat
           vars:
@@ -101,18 +101,18 @@
               file: "{{ scenario_javax_dir }}/demo-1.war"
               checksum: "{{ scenario_archive.checksum }}"
 
-        - name: Note that nobody objected
+        - name: Record that the role passed
           ansible.builtin.set_fact:
-            scenario_told: ""
+            scenario_error: ""
       rescue:
-        - name: Note what was said
+        - name: Record the error message
           ansible.builtin.set_fact:
-            scenario_told: "{{ ansible_failed_result.msg | default('') }}"
+            scenario_error: "{{ ansible_failed_result.msg | default('') }}"
 
-    - name: Fail unless the checksum was what it did not like
+    - name: Fail unless the error names the checksum
       ansible.builtin.assert:
-        that: scenario_told is search('demo-1[.]war has the checksum .* not ' ~ scenario_archive.checksum.split(':')[1])
-        fail_msg: "{{ scenario_told }}"
+        that: scenario_error is search('demo-1[.]war has the checksum .* not ' ~ scenario_archive.checksum.split(':')[1])
+        fail_msg: "{{ scenario_error }}"
         quiet: true
 
 - name: Run both from the package again

@@ -5,6 +5,6 @@
 - name: Set up Apache and two Tomcats with the collection's own playbook
   ansible.builtin.import_playbook: steadfast.ha.tomcat
 
-- name: Ask all three whether all is well
+- name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
   when: not ansible_check_mode

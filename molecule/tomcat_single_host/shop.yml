@@ -25,7 +25,7 @@
       changed_when: false
 
 # without tomcat_allow_unsafe_change: the two instances of the machine take turns
-- name: Deploy it
+- name: Deploy the shop
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars: &shop
     tomcat_applications:
@@ -54,28 +54,28 @@
     # a reload cannot move a port to all addresses
     mod_jk_status: {address: 0.0.0.0}
 
-- name: Ask as a browser does
+- name: Request the pages as a browser does
   hosts: mod_jk
   gather_facts: false
   tasks:
-    - name: Ask by HTTP, with a large cookie
+    - name: Send HTTP requests with a large header
       ansible.builtin.uri:
         url: http://localhost{{ item.path }}
         headers: {X-Ticket: "{{ 'x' * 20000 }}"}
         ca_path: /etc/apache2/steadfast/shop.certificate.pem
         return_content: true
       loop:
-        - {path: /shop, words: version 2}
-        - {path: /shop/count, words: version 2}
-        - {path: /shop/jndi.jsp, words: archive inventory .*DataSource}
+        - {path: /shop, pattern: version 2}
+        - {path: /shop/count, pattern: version 2}
+        - {path: /shop/jndi.jsp, pattern: archive inventory .*DataSource}
       register: scenario_page
-      failed_when: scenario_page.content is not search(item.words) or scenario_page.url is not match('https:')
+      failed_when: scenario_page.content is not search(item.pattern) or scenario_page.url is not match('https:')
 
-- name: Deploy it again
+- name: Deploy the shop again
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars: *shop
 
-- name: Have what the tutorial has again
+- name: Restore the settings of the tutorial
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
     tomcat_allow_unsafe_change: true

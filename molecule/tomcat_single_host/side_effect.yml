@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Break it on purpose, run the playbook again.
+# Runs the drills, and runs the playbook again.
 
 - name: Break one Tomcat of two
   ansible.builtin.import_playbook: steadfast.ha.drill
@@ -27,7 +27,7 @@
             tomcat_config_template: my-server.xml.j2
             scenario_route_suffix: -typo
       rescue:
-        - name: Note the refusal
+        - name: Record the error message
           ansible.builtin.set_fact:
             scenario_refusal: "{{ ansible_failed_result.msg }}"
 
@@ -39,7 +39,7 @@
 
 # The tutorial's own proof, with the user's own files: a template for server.xml, and a plain workers.properties.
 # Both Tomcats change at once, which is quicker.
-- name: Take the cluster away
+- name: Disable session replication
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
     tomcat_config_template: my-server.xml.j2
@@ -52,28 +52,28 @@
   hosts: mod_jk
   gather_facts: false
   tasks:
-    - name: Ask for it in one session
+    - name: Check that the session is lost between the workers
       steadfast.ha.mod_jk_session:
         url: http://127.0.0.1/demo/test.jsp
         sticky: false
         requests: 6
-      register: alone
-      failed_when: alone is not failed or alone.sessions | unique | length < 2
+      register: scenario_requests
+      failed_when: scenario_requests is not failed or scenario_requests.sessions | unique | length < 2
 
-    - name: Ask Tomcat for the header that only the user's server.xml sets
+    - name: Check the header that only the user's server.xml sets
       ansible.builtin.uri:
         url: http://127.0.0.1:8080/demo/count
       register: scenario_page
       failed_when: scenario_page.server | default('') != 'my-tomcat'
 
-    - name: Ask mod_jk for the variable that only the user's workers.properties has
+    - name: Check the variable that only the user's workers.properties has
       ansible.builtin.uri:
         url: http://127.0.0.1:8019/jk-status?cmd=dump&mime=prop
         return_content: true
       register: scenario_dump
       failed_when: "'patience=1500' not in scenario_dump.content"
 
-- name: Bring the cluster back
+- name: Enable session replication again
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars:
     tomcat_allow_unsafe_change: true

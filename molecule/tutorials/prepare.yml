@@ -14,7 +14,7 @@
         cmd: ../node/files/machine {{ (inventory_hostname == 'client') | ternary('client', 'networkd') }} {{ lab_addresses.service }}/24
         creates: /etc/lab-prepared
 
-- name: Bring the lab's fence agent
+- name: Install the fence agent of the lab
   ansible.builtin.import_playbook: ../lab/fence_agent.yml
 
 - name: Build the demo application
@@ -31,7 +31,7 @@
     ansible_connection: local
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   tasks:
-    - name: Write down where the archive is
+    - name: Save the path of the archive
       ansible.builtin.copy:
         content: "{{ lookup('ansible.builtin.pipe', lab_driver | quote ~ ' archive elasticsearch --version 7.17.29') }}\n"
         dest: "{{ playbook_dir }}/../../build/lab/tutorials/elasticsearch.json"

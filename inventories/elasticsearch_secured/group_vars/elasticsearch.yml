@@ -6,9 +6,9 @@ elasticsearch_version: 9.0.4
 elasticsearch_cluster_name: orders
 elasticsearch_address: "{{ ansible_host }}"
 elasticsearch_security_enabled: true
-# Outside of the repository, or with its keys in a vault: whoever has ca.key can make nodes of the cluster.
+# Keep this directory out of the repository, or encrypt its keys. ca.key is enough to add a node to the cluster.
 elasticsearch_ca_dir: "{{ inventory_dir }}/authority"
-# Clients know another authority. Its certificates lie on each node already; the server reads them only below elasticsearch_config_dir.
+# Clients trust another CA. Its certificates are on each node already; the server reads them only below elasticsearch_config_dir.
 elasticsearch_http_tls:
   cert_file: /etc/elasticsearch/brought/{{ inventory_hostname }}.crt
   key_file: /etc/elasticsearch/brought/{{ inventory_hostname }}.key

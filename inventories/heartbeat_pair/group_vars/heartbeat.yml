@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Two ways to hear each other: the cable between the nodes, and the network of the clients. Either may break. The
+# Two links: the cable between the nodes, and the network of the clients. Either may break. The
 # addresses are found on the nodes; eth1 could also be written as "network: 10.9.8.0/24" where interfaces differ.
 heartbeat_links:
   - type: ucast
@@ -27,7 +27,7 @@ heartbeat_vip_groups:
 # When web1 comes back, leave the address where it is.
 heartbeat_auto_failback: false
 
-# The router tells who is cut off: when web1 can't reach it and web2 can, web2 gets the address.
+# The router shows which node is cut off: when web1 can't reach it and web2 can, web2 gets the address.
 heartbeat_pings:
   - 192.0.2.1
 heartbeat_ipfail_enabled: true

@@ -18,8 +18,8 @@ pacemaker_secrets:
   board-san2: {password: "{{ vault_board_password }}"}
   board-san3: {password: "{{ vault_board_password }}"}
 
-# The port is closed until all is there and closed again before anything goes, so that an initiator waits and repeats, and never hears a refusal.
-# The address comes last but for the opening.
+# The port is blocked while the target starts or stops. So an initiator waits and retries, and is never refused.
+# The address starts just before the port is unblocked.
 pacemaker_resources:
   - name: lun-closed
     agent: ocf:heartbeat:portblock

@@ -11,8 +11,8 @@ node_services: {nfs-server: cluster}
 pacemaker_cluster_name: db
 pacemaker_qdevice: {host: 192.0.2.13, qnetd: arbiter, algorithm: ffsplit}
 
-# A switch that both servers hang on. The third party lets one of them go on, and only that one fences; without it, both would, and one of them should
-# have a head start (see "Two nodes" in the role's page).
+# Both servers are plugged into one power switch. The quorum device gives one server the quorum, and only that one fences. Without the
+# device both would fence, so one would need a delay (see "Two nodes" in the role's page).
 pacemaker_agent_packages: [resource-agents, fence-agents-apc-snmp]
 pacemaker_fence_devices:
   - name: switch

@@ -5,10 +5,10 @@
 redis_cluster_instances:
   - {port: 7000}
   - {port: 7001}
-# facts tell it too, but not while a machine is down
+# Ansible cannot read the address of a machine that is down
 redis_cluster_address: "{{ ansible_host }}"
 redis_cluster_node_timeout: 5000
-# Each instance gets half of 60 % of the machine's memory, or of its container's. Or say how much:
+# Each instance gets half of 60 % of the machine's memory, or of its container's. Or set the amount:
 # redis_cluster_maxmemory: 4gb
 
 # An application with its own user, which may do nothing but read and write its keys. The hash is that of a password:

@@ -16,6 +16,6 @@ EXCEPTIONS: dict[str, str] = {}
 
 
 def test_check_mode_on_bare_nodes_predicts_the_first_run(runs: Runs) -> None:
-    done = runs.first("converge")
-    assert any(play.changed for play in done)
-    assert differences(runs.first("converge-check"), done, EXCEPTIONS) == []
+    first_run = runs.first("converge")
+    assert any(play.changed for play in first_run)
+    assert differences(runs.first("converge-check"), first_run, EXCEPTIONS) == []

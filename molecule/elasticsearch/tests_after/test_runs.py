@@ -1,32 +1,52 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What runs of the playbook changed among the side effects: nothing after elections, one node at a time."""
+"""Check what the playbooks did during the side effects."""
 
 from __future__ import annotations
+
+import json
+from pathlib import Path
 
 import pytest
 from steadfast_runs import Runs
 
 PLAY = "Elasticsearch cluster"
+WRONG_TEMPLATE = "Try a template that could form a second cluster"
 
 
 def test_a_run_after_elections_changes_nothing(runs: Runs) -> None:
-    assert runs.side_effects(PLAY)[0].changed == ()
+    assert runs.behind("Read the state after the elections", PLAY).changed == ()
+
+
+def test_a_run_after_elections_keeps_the_master(proof: Path) -> None:
+    states = json.loads((proof / "rerun.record.json").read_text())
+    assert states["after"]["master"] == states["before"]["master"]
+    assert states["after"]["cluster_uuid"] == states["before"]["cluster_uuid"]
 
 
 def test_a_wrong_template_changes_nothing(runs: Runs) -> None:
-    assert runs.side_effects("Try a template that could form a second cluster")[0].changed == ()
+    [play] = runs.side_effects(WRONG_TEMPLATE)
+    assert play.changed == ()
 
 
 def test_a_change_of_one_node_touches_no_other(runs: Runs) -> None:
-    assert {host for host, _task in runs.side_effects(PLAY)[1].changed} == {"node1"}
+    assert {host for host, _task in runs.behind(WRONG_TEMPLATE, PLAY).changed} == {"node1"}
+
+
+@pytest.mark.full_list
+def test_a_restore_drill_finds_all_documents_and_leaves_no_index(proof: Path) -> None:
+    restore = json.loads((proof / "restore.record.json").read_text())
+    assert restore["documents"]["logs-scenario"] == {"restored": 100, "living": 100}
+    # The index template sets three shards and one replica.
+    assert "logs-scenario 3 1" in restore["indices"]
+    assert "restore-drill" not in restore["indices"]
 
 
 @pytest.mark.full_list
 def test_a_rolling_restart_takes_every_node_once(runs: Runs) -> None:
-    rolled = runs.side_effects(PLAY)[2].changed
+    changes = runs.behind("Start watching: restart", PLAY).changed
     steps = [
-        (host, task.split(" : ")[1]) for host, task in rolled if task.endswith((": Stop the node", ": Start the node"))
+        (host, task.split(" : ")[1]) for host, task in changes if task.endswith((": Stop the node", ": Start the node"))
     ]
     hosts = [host for host, _task in steps[::2]]
     assert sorted(hosts) == ["node1", "node2", "node3"]

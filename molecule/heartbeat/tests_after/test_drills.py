@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the drills of the scenario have measured, beyond the budgets that the drills themselves were judged by."""
+"""Check the measurements of the drills, in addition to their budgets."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from steadfast_runs import Drills
 if TYPE_CHECKING:
     from testinfra.host import Host
 
-#: CI machines are busy: three times what a quiet one needs.
-ROOM = 3
+#: A busy CI machine may take three times as long as an idle one.
+TOLERANCE = 3
 
 
 def test_every_kind_of_failure_was_measured(drills: Drills, is_full: bool) -> None:
@@ -29,22 +29,20 @@ def test_every_kind_of_failure_was_measured(drills: Drills, is_full: bool) -> No
     assert len(drills) == 8 + is_full
 
 
-def test_a_service_in_the_group_costs_its_own_stop_and_start_and_little_more(
-    drills: Drills, hosts: dict[str, Host]
-) -> None:
+def test_the_outage_of_a_service_is_close_to_its_stop_and_start_time(drills: Drills, hosts: dict[str, Host]) -> None:
     drill = drills["Clean stop of the holder, service inside the group"]
     holder = drill["fault"]["target"]
     (other,) = {"node1", "node2"} - {holder}
     since = drill["fault"]["at_ns"] / 1e9
-    stop = span(hosts[holder], since, "Stopping", "Stopped")
-    start = span(hosts[other], since, "Starting", "Started")
+    stop = measure_job_seconds(hosts[holder], since, "Stopping", "Stopped")
+    start = measure_job_seconds(hosts[other], since, "Starting", "Started")
     (page,) = [probe for probe in drill["probes"] if probe["name"] == "service"]
     outage = page["measures"]["outage_us"] / 1e6
-    assert 0 < outage <= ROOM * (stop + start + 0.1), f"stop took {stop:.3f} s, start {start:.3f} s"
+    assert 0 < outage <= TOLERANCE * (stop + start + 0.1), f"stop took {stop:.3f} s, start {start:.3f} s"
 
 
-def span(host: Host, since: float, begin: str, end: str) -> float:
-    """Seconds that systemd took for the service, from the first message that begins with `begin` to that with `end`."""
+def measure_job_seconds(host: Host, since: float, begin: str, end: str) -> float:
+    """Return the seconds between systemd's first messages about the service that start with `begin` and `end`."""
     text = host.check_output(
         "journalctl UNIT=steadfast-page.service --since @%s --output json --no-pager", f"{since:.6f}"
     )

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""While members, addresses and keys were changed, no address was on two nodes that had not agreed on it."""
+"""Check that two nodes had the same address only during an agreed hand-over."""
 
 from __future__ import annotations
 
@@ -20,6 +20,6 @@ def test_addresses_move_by_agreement_only(proof: Path) -> None:
         for kind in ("addresses", "events")
     )
     assert sorted(logs) == sorted(events) == ["node1", "node2", "node3"]
-    # a watch that saw nothing would be content with everything
+    # Empty logs would pass the last assertion.
     assert held_by_two(logs)
     assert not_agreed(logs, events) == []

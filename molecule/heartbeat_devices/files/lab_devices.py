@@ -23,22 +23,22 @@ SHARED = Path("/srv/shared")
 TIMEOUT_S = 10
 
 
-def terminal(path: str) -> int:
-    """Make a device; return our end of it."""
-    ours, theirs = os.openpty()
-    tty.setraw(theirs)
-    os.set_blocking(ours, False)
-    os.symlink(os.ttyname(theirs), path)
-    return ours
+def create_terminal(path: str) -> int:
+    """Create a pseudo-terminal at `path`. Return the file descriptor of its master side."""
+    master_fd, device_fd = os.openpty()
+    tty.setraw(device_fd)
+    os.set_blocking(master_fd, False)
+    os.symlink(os.ttyname(device_fd), path)
+    return master_fd
 
 
-def main(here: str, there: str) -> None:
+def main(this_node: str, other_node: str) -> None:
     """Serve until the watchdog is not fed."""
-    serial, watchdog = terminal("/dev/lab-serial"), terminal("/dev/lab-watchdog")
-    (SHARED / here).unlink(missing_ok=True)
+    serial, watchdog = create_terminal("/dev/lab-serial"), create_terminal("/dev/lab-watchdog")
+    (SHARED / this_node).unlink(missing_ok=True)
     deadline = float("inf")
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as cable:
-        cable.bind(str(SHARED / here))
+        cable.bind(str(SHARED / this_node))
         cable.sendto(b"READY=1", os.environ["NOTIFY_SOCKET"])
         cable.setblocking(False)
         while time.monotonic() < deadline:
@@ -50,7 +50,7 @@ def main(here: str, there: str) -> None:
                     elif ready != serial:
                         os.write(serial, data)
                     elif not (SHARED / "cut").exists():
-                        cable.sendto(data, str(SHARED / there))
+                        cable.sendto(data, str(SHARED / other_node))
     subprocess.run(["systemctl", "reboot", "--force", "--force"], check=True)
 
 

@@ -20,8 +20,8 @@ CUT, AGENT = "/srv/shared/cut", "/usr/sbin/fence_steadfast_lab"
 BOOT = "cat /proc/sys/kernel/random/boot_id"
 
 
-def wait_for(condition: Callable[[], object], what: str) -> None:
-    """A node that is off, or whose daemon does not answer, is asked again."""
+def wait_for(condition: Callable[[], object], description: str) -> None:
+    """Wait until the condition holds. Retry while a node is off or its daemon does not answer."""
     deadline = time.monotonic() + 240
     while time.monotonic() < deadline:
         try:
@@ -30,19 +30,19 @@ def wait_for(condition: Callable[[], object], what: str) -> None:
         except (LabError, OSError, ValueError, KeyError):
             pass
         time.sleep(1)
-    pytest.fail(f"timed out: {what}")
+    pytest.fail(f"timed out: {description}")
 
 
-def status(host: Host) -> Any:
+def read_status(host: Host) -> Any:
     return json.loads(host.run("/usr/local/sbin/hbctl status --json").stdout)
 
 
-def links(host: Host) -> set[str]:
-    return {link["name"] for link in status(host)["peers"][0]["links"] if link["state"] == "up"}
+def list_up_links(host: Host) -> set[str]:
+    return {link["name"] for link in read_status(host)["peers"][0]["links"] if link["state"] == "up"}
 
 
 def has_vip(host: Host) -> bool:
-    return status(host)["groups"][0]["addresses"][0].split()[0] in host.run("ip address").stdout
+    return read_status(host)["groups"][0]["addresses"][0].split()[0] in host.run("ip address").stdout
 
 
 def move_to(hosts: Hosts, name: str) -> None:
@@ -50,20 +50,20 @@ def move_to(hosts: Hosts, name: str) -> None:
     wait_for(lambda: [other for other, host in hosts.items() if has_vip(host)] == [name], f"{name} holds")
 
 
-def reboots(host: Host, command: str) -> None:
+def expect_reboot(host: Host, command: str) -> None:
     before = host.check_output(BOOT)
     host.run(command)
     wait_for(lambda: host.run(BOOT).stdout.strip() not in ("", before), "the node has rebooted")
 
 
 @pytest.fixture(autouse=True)
-def _healthy(lab: Lab, hosts: Hosts) -> None:
+def _restore_pair(lab: Lab, hosts: Hosts) -> None:
     lab.heal()
     for name, host in hosts.items():
         lab.power_on(name)
         host.check_output(f"rm -f {CUT}")
-    wait_for(lambda: all(links(host) == LINKS for host in hosts.values()), "all links are up")
-    wait_for(lambda: all(status(host)["state"] == "active" for host in hosts.values()), "both nodes are active")
+    wait_for(lambda: all(list_up_links(host) == LINKS for host in hosts.values()), "all links are up")
+    wait_for(lambda: all(read_status(host)["state"] == "active" for host in hosts.values()), "both nodes are active")
 
 
 def test_the_role_has_written_every_device_and_kept_the_sandbox(node: Host) -> None:
@@ -80,17 +80,17 @@ def test_the_vip_leaves_a_node_that_loses_its_ipv6_ping_node(lab: Lab, hosts: Ho
     wait_for(lambda: has_vip(hosts["node2"]) and not has_vip(hosts["node1"]), "node2 holds")
 
 
-@pytest.mark.parametrize(("holder", "taker"), [("node2", "node1"), ("node1", "node2")], ids=["plugin", "agent"])
-def test_a_silent_holder_is_fenced_before_its_vip_is_taken(lab: Lab, hosts: Hosts, holder: str, taker: str) -> None:
-    host = hosts[taker]
+@pytest.mark.parametrize(("holder", "standby"), [("node2", "node1"), ("node1", "node2")], ids=["plugin", "agent"])
+def test_a_silent_holder_is_fenced_before_its_vip_is_taken(lab: Lab, hosts: Hosts, holder: str, standby: str) -> None:
+    host = hosts[standby]
     move_to(hosts, holder)
     lab.partition(["node1"], ["node2"])
-    wait_for(lambda: links(host) == {"/dev/lab-serial"}, "only the serial cable is left")
-    assert status(host)["peers"][0]["state"] == "active"
+    wait_for(lambda: list_up_links(host) == {"/dev/lab-serial"}, "only the serial cable is left")
+    assert read_status(host)["peers"][0]["state"] == "active"
 
     # the power switch fails first
     host.check_output(f"mount --bind /bin/false {AGENT} && touch {CUT}")
-    wait_for(lambda: any(case["last_error"] for case in status(host)["fencing"]), "fencing has failed")
+    wait_for(lambda: any(case["last_error"] for case in read_status(host)["fencing"]), "fencing has failed")
     assert (has_vip(host), has_vip(hosts[holder])) == (False, True)
     host.check_output(f"/usr/local/sbin/hbctl status --json > /var/log/status; umount --lazy {AGENT}")
 
@@ -101,16 +101,16 @@ def test_a_silent_holder_is_fenced_before_its_vip_is_taken(lab: Lab, hosts: Host
 
 
 def test_the_node_reboots_when_a_failfast_client_dies(hosts: Hosts) -> None:
-    move_to(hosts, "node1")  # so nobody has a reason to fence node2
+    move_to(hosts, "node1")  # so that node1 has no reason to fence node2
     host = hosts["node2"]
     client = "$(grep -lx sleep /proc/[0-9]*/comm | cut -d/ -f3)"
-    since = status(host)["uptime_ms"]
-    wait_for(lambda: status(host)["uptime_ms"] > since + 31_000, "the client has lived long enough")
-    reboots(host, f"kill -KILL {client}")
+    since = read_status(host)["uptime_ms"]
+    wait_for(lambda: read_status(host)["uptime_ms"] > since + 31_000, "the client has lived long enough")
+    expect_reboot(host, f"kill -KILL {client}")
     assert has_vip(hosts["node1"])
 
 
 def test_the_watchdog_reboots_a_node_whose_daemon_hangs(hosts: Hosts) -> None:
     move_to(hosts, "node1")
-    reboots(hosts["node2"], "kill -STOP $(systemctl show --property=MainPID --value heartbeat)")
+    expect_reboot(hosts["node2"], "kill -STOP $(systemctl show --property=MainPID --value heartbeat)")
     assert has_vip(hosts["node1"])

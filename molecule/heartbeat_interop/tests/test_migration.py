@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The playbook heartbeat_migrate on other pairs and on bad days, and the role on a pair that it has migrated."""
+"""Test heartbeat_migrate with other configurations and with failures, and the role on a migrated pair."""
 
 from __future__ import annotations
 
@@ -16,46 +16,46 @@ LINKS = {"heartbeat_links": [{"type": "ucast", "device": "eth1"}]}
 STATE = "systemctl show -P MainPID heartbeat; find /etc/ha.d /etc/systemd/system /usr/local/sbin -printf '%p %C@\n'"
 
 
-def state(pair: Pair) -> list[str]:
+def take_fingerprints(pair: Pair) -> list[str]:
     return [pair.sh(node, STATE) for node in NODES]
 
 
-def runs(pair: Pair) -> list[str]:
-    return [pair.daemon(node) for node in NODES]
+def list_daemons(pair: Pair) -> list[str]:
+    return [pair.detect_daemon(node) for node in NODES]
 
 
 def test_check_mode_and_refusals_touch_nothing(pair: Pair) -> None:
-    pair.running(C, C)
-    before = state(pair)
-    said = pair.play("heartbeat_migrate", "--check", "--diff", "-vvv")
-    assert "coredumps false dropped" in said
-    assert said.count("changed=1") == 2
-    assert pair.play("heartbeat_migrate", *BACK).count("changed=0") == 2
-    assert "steadfast.ha.heartbeat_migrate" in pair.play("heartbeat", fails=True)
-    assert state(pair) == before
+    pair.start_fresh(C, C)
+    before = take_fingerprints(pair)
+    output = pair.run_playbook("heartbeat_migrate", "--check", "--diff", "-vvv")
+    assert "coredumps false dropped" in output
+    assert output.count("changed=1") == 2
+    assert pair.run_playbook("heartbeat_migrate", *BACK).count("changed=0") == 2
+    assert "steadfast.ha.heartbeat_migrate" in pair.run_playbook("heartbeat", fails=True)
+    assert take_fingerprints(pair) == before
     pair.write_key("node2", KEY[::-1])
-    assert "authkeys changed after" in pair.play("heartbeat_migrate", fails=True)
+    assert "authkeys changed after" in pair.run_playbook("heartbeat_migrate", fails=True)
     pair.sh("node1", "echo respawn hacluster /usr/libexec/heartbeat/dopd >> /etc/ha.d/ha.cf")
-    before = state(pair)
-    assert "ha.cf:10" in pair.play("heartbeat_migrate", fails=True)
-    assert state(pair) == before
+    before = take_fingerprints(pair)
+    assert "ha.cf:10" in pair.run_playbook("heartbeat_migrate", fails=True)
+    assert take_fingerprints(pair) == before
 
 
 @pytest.mark.parametrize("failback", ["off", "legacy"])
 def test_two_groups_and_a_ping_node(pair: Pair, failback: str) -> None:
     ipfail = "respawn hacluster /usr/libexec/heartbeat/ipfail\n" if failback == "off" else ""
-    pair.running(C, C, failback=failback, groups=2, more=f"ping {pair.network['router']}\n{ipfail}")
+    pair.start_fresh(C, C, failback=failback, groups=2, extra=f"ping {pair.network['router']}\n{ipfail}")
     for arguments, daemon, last in (((), OURS, "node1"), (BACK, C, "node2")):
-        with pair.client.probe(pair.vips[0]) as probe:
-            pair.play("heartbeat_migrate", *arguments)
+        with pair.client.create_probe(pair.vips[0]) as probe:
+            pair.run_playbook("heartbeat_migrate", *arguments)
         print(f"{failback}, to {daemon}: {len(probe.lost())} of {len(probe.sent)} probes lost")
-        assert runs(pair) == [daemon, daemon]
-        pair.held_by(*((last, last) if failback == "off" else NODES))
+        assert list_daemons(pair) == [daemon, daemon]
+        pair.wait_for_holders(*((last, last) if failback == "off" else NODES))
 
 
-def test_an_interrupted_run_goes_on(pair: Pair) -> None:
-    pair.running(C, C)
-    for arguments, task, left, holder in (
+def test_an_interrupted_migration_resumes(pair: Pair) -> None:
+    pair.start_fresh(C, C)
+    for arguments, task, expected_daemons, holder in (
         ((), ("Install the daemon", 1), [C, ""], "node1"),
         ((), ("Install the daemon", 2), ["", OURS], "node2"),
         ((), ("", 0), [OURS, OURS], "node1"),
@@ -63,44 +63,46 @@ def test_an_interrupted_run_goes_on(pair: Pair) -> None:
         (BACK, ("Create the folders of Linux-HA heartbeat", 2), ["", C], "node2"),
         (BACK, ("", 0), [C, C], "node1"),
     ):
-        pair.play("heartbeat_migrate", *arguments, killed_at=task)
-        assert runs(pair) == left
-        for node in [node for node, daemon in zip(NODES, left) if daemon]:
+        pair.run_playbook("heartbeat_migrate", *arguments, killed_at=task)
+        assert list_daemons(pair) == expected_daemons
+        for node in [node for node, daemon in zip(NODES, expected_daemons) if daemon]:
             assert "is running" in pair.sh(node, "/usr/libexec/heartbeat/heartbeat -s")
-        pair.held_by(holder)
+        pair.wait_for_holders(holder)
 
 
 def test_a_service_that_fails_on_the_new_daemon_stays_with_the_old_one(pair: Pair) -> None:
-    pair.running(C, C)
+    pair.start_fresh(C, C)
     pair.sh("node2", "touch /run/broken")
-    pair.play("heartbeat_migrate", "-e", "heartbeat_settle_timeout=30", fails=True)
-    assert runs(pair) == [C, OURS]
-    pair.held_by("node1")
-    pair.play("heartbeat_migrate", *BACK)
-    assert runs(pair) == [C, C]
-    pair.held_by("node1")
+    pair.run_playbook("heartbeat_migrate", "-e", "heartbeat_settle_timeout=30", fails=True)
+    assert list_daemons(pair) == [C, OURS]
+    pair.wait_for_holders("node1")
+    pair.run_playbook("heartbeat_migrate", *BACK)
+    assert list_daemons(pair) == [C, C]
+    pair.wait_for_holders("node1")
 
 
-def test_lost_messages_and_the_days_after(pair: Pair, tmp_path: Path) -> None:
-    pair.running(C, C)
+def test_migration_with_lost_messages_and_later_operation(pair: Pair, tmp_path: Path) -> None:
+    pair.start_fresh(C, C)
     # the C daemon loses the report of its takeover script, and then the order to hand over
     pair.sh("node1", "touch /run/lose-mach_down /run/lose-me")
-    pair.play("heartbeat_migrate")
+    pair.run_playbook("heartbeat_migrate")
     assert not pair.sh("node1", "ls /run/lose-*; true")
-    before = state(pair)
-    assert pair.play("heartbeat_migrate").count("changed=0") == 2
+    before = take_fingerprints(pair)
+    assert pair.run_playbook("heartbeat_migrate").count("changed=0") == 2
     # The service of this pair has no port.
-    pair.play("heartbeat_verify", "-e", json.dumps({"ha_client_ports": []}))
-    assert "heartbeat_keep_config" in pair.play("heartbeat", "-e", json.dumps(LINKS), fails=True)
-    assert "Nothing to do" in pair.play("heartbeat", "-e", "heartbeat_keep_config=true")
-    assert state(pair) == before
+    pair.run_playbook("heartbeat_verify", "-e", json.dumps({"ha_client_ports": []}))
+    assert "heartbeat_keep_config" in pair.run_playbook("heartbeat", "-e", json.dumps(LINKS), fails=True)
+    assert "Nothing to do" in pair.run_playbook("heartbeat", "-e", "heartbeat_keep_config=true")
+    assert take_fingerprints(pair) == before
     # as an upgrade: the nodes restart in turn
-    assert "node1 restart" in pair.play("heartbeat", "-e", "heartbeat_keep_config=true heartbeat_unit_extra=Nice=-1")
+    assert "node1 restart" in pair.run_playbook(
+        "heartbeat", "-e", "heartbeat_keep_config=true heartbeat_unit_extra=Nice=-1"
+    )
     assert "written by hand" in pair.sh("node1", "cat /etc/ha.d/ha.cf")
     pair.lab.power_off("node1")
-    pair.held_by("node2")
+    pair.wait_for_holders("node2")
     pair.lab.power_on("node1")
-    pair.held_by("node1")
+    pair.wait_for_holders("node1")
     variables = {
         "heartbeat_replace_config": True,
         "heartbeat_key_method": "sha1",
@@ -111,18 +113,18 @@ def test_lost_messages_and_the_days_after(pair: Pair, tmp_path: Path) -> None:
         "heartbeat_haresources_template": str(tmp_path / "haresources"),
     }
     (tmp_path / "haresources").write_text(pair.sh("node1", "cat /etc/ha.d/haresources"))
-    pair.play("heartbeat", "-e", json.dumps(variables))
+    pair.run_playbook("heartbeat", "-e", json.dumps(variables))
     assert "written by hand" in pair.sh("node1", "cat /etc/ha.d/ha.cf.*~")
     assert set(pair.sh("node1", "stat -c %a /etc/ha.d/authkeys.*~").split()) == {"600"}
-    pair.held_by("node1")
-    # the old package can go, and come again for the way back
+    pair.wait_for_holders("node1")
+    # The old package can be removed, and installed again for a migration back.
     pair.sh("node1", "apt-get remove --yes heartbeat && systemctl enable --now heartbeat")
     try:
-        pair.held_by("node1")
-        assert "not installed" in pair.play("heartbeat_migrate", *BACK, fails=True)
+        pair.wait_for_holders("node1")
+        assert "not installed" in pair.run_playbook("heartbeat_migrate", *BACK, fails=True)
     finally:
         pair.sh("node1", "apt-get install --yes --no-install-recommends heartbeat")
-    pair.held_by("node1")
-    pair.play("heartbeat_migrate", *BACK)
-    assert runs(pair) == [C, C]
-    pair.held_by("node1")
+    pair.wait_for_holders("node1")
+    pair.run_playbook("heartbeat_migrate", *BACK)
+    assert list_daemons(pair) == [C, C]
+    pair.wait_for_holders("node1")

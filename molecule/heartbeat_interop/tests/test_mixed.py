@@ -19,114 +19,120 @@ Daemons = tuple[str, str]
 
 
 @pytest.fixture(scope="module", autouse=True)
-def _installed(pair: Pair) -> None:
+def _install_daemon(pair: Pair) -> None:
     if not all(pair.sh(node, "command -v hbctl; true") for node in NODES):
-        pair.running(C, C)
-        pair.play("heartbeat_migrate")
+        pair.start_fresh(C, C)
+        pair.run_playbook("heartbeat_migrate")
 
 
-def sees(pair: Pair, node: str, other: str, state: str) -> None:
+def wait_for_node_state(pair: Pair, node: str, other: str, state: str) -> None:
     line = f"cl_status nodestatus {other}; true"
-    pair.until(lambda: [] if pair.sh(node, line) == state else [f"{node} does not see {other} as {state}"])
+    pair.wait_until_ok(lambda: [] if pair.sh(node, line) == state else [f"{node} does not see {other} as {state}"])
 
 
-def sequence(pair: Pair, node: str) -> int:
-    """The number of the next message of this node that arrives at its peer."""
+def capture_sequence(pair: Pair, node: str) -> int:
+    """Return the sequence number of the next message of this node that arrives at its peer."""
     namespace = f"/proc/{pair.lab.state.nodes[PEER[node]].pid}/ns/net"
     with socket_in(namespace, socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_UDP) as wire:
         wire.settimeout(30)
         packets = (wire.recv(65535) for _packet in range(1000))
         numbers = (re.search(rb"\bseq=(\w+)", data) for data in packets if f"src={node}".encode() in data)
-        return next(int(found[1], 16) for found in numbers if found)
+        return next(int(match[1], 16) for match in numbers if match)
 
 
 @pytest.mark.parametrize("first", NODES)
 def test_start_one_after_the_other(pair: Pair, daemons: Daemons, first: str) -> None:
     pair.reset(*daemons)
     pair.start(first)
-    pair.held_by(first)
+    pair.wait_for_holders(first)
     pair.start(PEER[first])
-    pair.held_by("node1")
+    pair.wait_for_holders("node1")
 
 
 @pytest.mark.parametrize("failback", ["on", "off"])
 def test_stop_crash_and_return(pair: Pair, daemons: Daemons, failback: str) -> None:
-    pair.running(*daemons, failback=failback)
+    pair.start_fresh(*daemons, failback=failback)
     for leave in (pair.stop, pair.lab.power_off):
         for node in NODES:
             leave(node)
-            sees(pair, PEER[node], node, "dead")
-            pair.held_by(PEER[node])
+            wait_for_node_state(pair, PEER[node], node, "dead")
+            pair.wait_for_holders(PEER[node])
             pair.lab.power_on(node)
             pair.start(node)
-            pair.held_by("node1" if failback == "on" else PEER[node])
-    assert tuple(map(pair.daemon, NODES)) == daemons
+            pair.wait_for_holders("node1" if failback == "on" else PEER[node])
+    assert tuple(map(pair.detect_daemon, NODES)) == daemons
 
 
 @pytest.mark.parametrize("failback", ["on", "off"])
 def test_commands_from_either_side(pair: Pair, daemons: Daemons, failback: str) -> None:
-    pair.running(*daemons, failback=failback)
+    pair.start_fresh(*daemons, failback=failback)
     for there, back in (("all", "all"), ("local", "foreign")):
-        pair.order("node1", f"hb_standby {there}", "node2")
-        pair.order("node2", f"hb_standby {back}", "node1")
-        pair.order("node2", f"hb_takeover {back}", "node2")
-        pair.order("node1", f"hb_takeover {there}", "node1")
+        pair.move_vip("node1", f"hb_standby {there}", "node2")
+        pair.move_vip("node2", f"hb_standby {back}", "node1")
+        pair.move_vip("node2", f"hb_takeover {back}", "node2")
+        pair.move_vip("node1", f"hb_takeover {there}", "node1")
 
 
 def test_partition_and_heal(pair: Pair, daemons: Daemons) -> None:
-    pair.running(*daemons)
+    pair.start_fresh(*daemons)
     linux_ha = NODES[daemons.index(C)]
     # now and then the C daemon does not survive its own restart
     generation = "systemctl start heartbeat; cat /var/lib/heartbeat/hb_generation"
     before = pair.sh(linux_ha, generation)
     pair.lab.partition(["node1"], ["node2"])
-    # Without ping node and fence device, each has to take the other one for dead.
-    pair.until(lambda: [] if pair.client.holders(pair.vips[0]) == set(NODES) else ["no takeover"])
-    sees(pair, "node1", "node2", "dead")
+    # Without a ping node or a fence device, each node must declare the other dead.
+    pair.wait_until_ok(lambda: [] if pair.client.find_holders(pair.vips[0]) == set(NODES) else ["no takeover"])
+    wait_for_node_state(pair, "node1", "node2", "dead")
     pair.lab.heal()
-    pair.until(lambda: [] if pair.sh(linux_ha, generation) != before else ["the C daemon does not restart itself"])
-    pair.held_by("node1")
+    pair.wait_until_ok(
+        lambda: [] if pair.sh(linux_ha, generation) != before else ["the C daemon does not restart itself"]
+    )
+    pair.wait_for_holders("node1")
 
 
 def test_wrong_key_and_correction(pair: Pair, daemons: Daemons) -> None:
     ours = NODES[daemons.index(OURS)]
     pair.reset(*daemons)
     pair.start(PEER[ours])
-    pair.held_by(PEER[ours])
+    pair.wait_for_holders(PEER[ours])
     pair.write_key(ours, KEY[::-1])
     pair.start(ours)
-    pair.until(lambda: [] if pair.status(ours).get("uptime_ms", 0) > 15000 else ["initdead has not passed"])
-    assert pair.client.holders(pair.vips[0]) == {PEER[ours]}
+    pair.wait_until_ok(
+        lambda: [] if pair.read_status(ours).get("uptime_ms", 0) > 15000 else ["initdead has not passed"]
+    )
+    assert pair.client.find_holders(pair.vips[0]) == {PEER[ours]}
     pair.write_key(ours, KEY)
     pair.sh(ours, "hbctl reload")
-    pair.held_by("node1")
+    pair.wait_for_holders("node1")
 
 
 def test_over_a_thousand_messages(pair: Pair, daemons: Daemons) -> None:
     """The C daemon keeps 500 messages, and stops its clients when they are not acknowledged."""
-    pair.running(*daemons, beat="30ms")
-    first = {node: sequence(pair, node) for node in NODES}
+    pair.start_fresh(*daemons, interval="30ms")
+    first = {node: capture_sequence(pair, node) for node in NODES}
     pair.lab.loss("node1", "cluster", 2)
     for node in NODES:
         end = first[node] + 1001
-        pair.until(lambda node=node, end=end: [] if sequence(pair, node) > end else [f"{node} is slow"], 180)
+        pair.wait_until_ok(
+            lambda node=node, end=end: [] if capture_sequence(pair, node) > end else [f"{node} is slow"], 180
+        )
     pair.lab.heal()
-    pair.held_by("node1")
-    pair.order("node1", "hb_standby", "node2")
-    pair.order("node2", "hb_standby", "node1")
+    pair.wait_for_holders("node1")
+    pair.move_vip("node1", "hb_standby", "node2")
+    pair.move_vip("node2", "hb_standby", "node1")
     log = pair.sh(NODES[daemons.index(C)], "cat /var/log/ha-log")
     assert "lost packet" in log
-    for complaint in ("hist queue is filling up", "Irretrievably lost", "replay", "Cannot rexmit", "is dead"):
-        assert complaint not in log
+    for error in ("hist queue is filling up", "Irretrievably lost", "replay", "Cannot rexmit", "is dead"):
+        assert error not in log
 
 
 def test_ipfail(pair: Pair, daemons: Daemons) -> None:
     router = pair.network["router"]
-    more = f"ping {router}\ndeadping 3\nrespawn hacluster /usr/libexec/heartbeat/ipfail\n"
-    pair.running(*daemons, failback="off", more=more)
+    extra = f"ping {router}\ndeadping 3\nrespawn hacluster /usr/libexec/heartbeat/ipfail\n"
+    pair.start_fresh(*daemons, failback="off", extra=extra)
     for node in NODES:
         pair.lab.partition([node], ["router"])
-        pair.held_by(PEER[node])
+        pair.wait_for_holders(PEER[node])
         pair.lab.heal()
-        sees(pair, node, router, "ping")
-        pair.held_by(PEER[node])
+        wait_for_node_state(pair, node, router, "ping")
+        pair.wait_for_holders(PEER[node])

@@ -43,7 +43,7 @@ def web_pair(pair: Pair) -> Iterator[Pair]:
             node, "systemctl stop nginx; systemctl enable nginx; sed -i 's/ shop/ nginx shop/' /etc/ha.d/haresources"
         )
     pair.start(*NODES)
-    pair.held_by("node1")
+    pair.wait_for_holders("node1")
     yield pair
     for node in NODES:
         pair.kill(node)
@@ -73,10 +73,10 @@ def measure_move(pair: Pair, holder: str) -> float:
     client = threading.Thread(target=request)
     client.start()
     try:
-        pair.until(lambda: [] if answered else ["nginx does not answer before the move"])
-        pair.order(holder, "hb_standby", PEER[holder])
+        pair.wait_until_ok(lambda: [] if answered else ["nginx does not answer before the move"])
+        pair.move_vip(holder, "hb_standby", PEER[holder])
         moved = time.monotonic()
-        pair.until(lambda: [] if answered[-1] > moved else ["nginx does not answer after the move"])
+        pair.wait_until_ok(lambda: [] if answered[-1] > moved else ["nginx does not answer after the move"])
     finally:
         is_over.set()
         client.join()
@@ -94,8 +94,8 @@ def test_nginx_stays_in_its_unit_and_moves_no_slower(web_pair: Pair) -> None:
     assert pair.sh("node1", PROCESS).split() == IN_ITS_UNIT
     outage_before = measure_moves(pair, C)
 
-    assert "nginx mapped systemctl starts and stops nginx.service" in pair.play("heartbeat_migrate")
-    pair.held_by("node1")
+    assert "nginx mapped systemctl starts and stops nginx.service" in pair.run_playbook("heartbeat_migrate")
+    pair.wait_for_holders("node1")
     assert pair.sh("node1", PROCESS).split() == IN_ITS_UNIT
     pair.sh("node1", "systemctl status nginx && systemctl reload nginx")
     assert [pair.sh(node, "systemctl is-enabled nginx; true") for node in NODES] == ["disabled", "disabled"]
@@ -104,10 +104,10 @@ def test_nginx_stays_in_its_unit_and_moves_no_slower(web_pair: Pair) -> None:
     # The daemon is replaced while nginx runs outside of its unit.
     pair.sh("node1", f"systemctl kill -s STOP heartbeat; systemctl stop nginx; {OLD_START}")
     pair.sh("node1", "systemctl kill -s KILL heartbeat")
-    pair.until(lambda: [] if pair.status("node1").get("state") == "active" else ["the daemon is not back"])
-    pair.held_by("node1")
+    pair.wait_until_ok(lambda: [] if pair.read_status("node1").get("state") == "active" else ["the daemon is not back"])
+    pair.wait_for_holders("node1")
     assert pair.sh("node1", PROCESS).split()[0] == "heartbeat-agent-1-1.service"
-    pair.order("node1", "hb_standby", "node2")
+    pair.move_vip("node1", "hb_standby", "node2")
     assert not pair.sh("node1", "pgrep -x nginx; true")
-    pair.order("node2", "hb_standby", "node1")
+    pair.move_vip("node2", "hb_standby", "node1")
     assert pair.sh("node1", PROCESS).split() == IN_ITS_UNIT

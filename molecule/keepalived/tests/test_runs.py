@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check mode on bare nodes foretells the first run."""
+"""Check mode on bare nodes predicts the first run."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from steadfast_runs import differences
 if TYPE_CHECKING:
     from steadfast_runs import Runs
 
-#: Task -> why a first run in check mode cannot foretell it.
+#: Task -> why a first run in check mode cannot predict it.
 EXCEPTIONS: dict[str, str] = {}
 
 
-def test_check_mode_on_bare_nodes_foretells_the_first_run(runs: Runs) -> None:
-    done = runs.first("converge")
-    assert any(play.changed for play in done)
-    assert differences(runs.first("converge-check"), done, EXCEPTIONS) == []
+def test_check_mode_on_bare_nodes_predicts_the_first_run(runs: Runs) -> None:
+    first_run = runs.first("converge")
+    assert any(play.changed for play in first_run)
+    assert differences(runs.first("converge-check"), first_run, EXCEPTIONS) == []

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the drills of the scenario have measured, beyond the budgets that the drills themselves were judged by."""
+"""Check the measurements of the drills, in addition to their budgets."""
 
 from __future__ import annotations
 
@@ -29,9 +29,9 @@ FULL = {
 }
 
 
-def measure(run: dict[str, Any], probe: str, name: str) -> int:
-    (found,) = [entry for entry in run["probes"] if entry["name"] == probe]
-    value: int = found["measures"][name]
+def get_measure(run: dict[str, Any], probe: str, name: str) -> int:
+    (result,) = [entry for entry in run["probes"] if entry["name"] == probe]
+    value: int = result["measures"][name]
     return value
 
 
@@ -40,14 +40,14 @@ def test_every_kind_of_failure_was_measured(drills: Drills, is_full: bool) -> No
     assert {title: run["fault"]["kind"] for title, run in drills.items()} == {**CORE, **(FULL if is_full else {})}
 
 
-def test_without_its_adverts_a_master_has_a_rival_and_loses_it_again(drills: Drills) -> None:
-    """Two masters are expected while VRRP output is dropped; their overlap is reported, and one is left after it."""
-    assert measure(drills["VRRP output of the master dropped"], "who", "two_holders_us") > 0
-    assert measure(drills["Clean stop of the master"], "who", "two_holders_us") == 0
+def test_dropped_adverts_cause_two_masters_and_a_clean_stop_does_not(drills: Drills) -> None:
+    """The report shows how long two masters overlap."""
+    assert get_measure(drills["VRRP output of the master dropped"], "who", "two_holders_us") > 0
+    assert get_measure(drills["Clean stop of the master"], "who", "two_holders_us") == 0
 
 
 def test_an_address_stays_where_it_is_when_a_node_comes_back(drills: Drills) -> None:
-    assert measure(drills["Return of the lost node"], "page", "moves") == 0
+    assert get_measure(drills["Return of the lost node"], "page", "moves") == 0
 
 
 @pytest.mark.full_list
@@ -59,23 +59,23 @@ def test_the_game_day_was_complete(gameday: Drills) -> None:
 @pytest.mark.full_list
 def test_a_restarted_service_keeps_the_address_and_a_broken_one_loses_it(gameday: Drills) -> None:
     for title in ("nginx killed on the master", "nginx stopped on the master"):
-        assert measure(gameday[title], "page", "outage_us") > 0, title
-        assert measure(gameday[title], "page", "moves") == 0, title
-    assert measure(gameday["nginx stopped on the master, and cannot start"], "page", "moves") == 1
-    assert measure(gameday["nginx can start again"], "page", "moves") == 0
+        assert get_measure(gameday[title], "page", "outage_us") > 0, title
+        assert get_measure(gameday[title], "page", "moves") == 0, title
+    assert get_measure(gameday["nginx stopped on the master, and cannot start"], "page", "moves") == 1
+    assert get_measure(gameday["nginx can start again"], "page", "moves") == 0
 
 
 @pytest.mark.full_list
 def test_no_return_of_a_node_moves_an_address(gameday: Drills) -> None:
     for title in ("Start of the stopped node", "Return of the lost node", "Network card up again"):
-        assert measure(gameday[title], "page", "moves") == 0, title
+        assert get_measure(gameday[title], "page", "moves") == 0, title
 
 
 @pytest.mark.full_list
-def test_an_address_goes_home_where_that_is_asked_for(drills: Drills) -> None:
-    assert measure(drills["Start of the stopped balancer"], "who", "moves") == 1
+def test_a_vip_with_preemption_returns_to_its_preferred_node(drills: Drills) -> None:
+    assert get_measure(drills["Start of the stopped balancer"], "who", "moves") == 1
 
 
 @pytest.mark.full_list
 def test_a_partition_makes_two_masters_for_a_while(gameday: Drills) -> None:
-    assert measure(gameday["No VRRP between the master and the others"], "who", "two_holders_us") > 0
+    assert get_measure(gameday["No VRRP between the master and the others"], "who", "two_holders_us") > 0

@@ -37,33 +37,33 @@ CACHE = Path(__file__).resolve().parents[3] / "build" / "bytecode" / "controller
 _parse = module_common._compile_module_ast
 
 
-def cached(name: str, source: str | bytes, make: Callable[[], bytes]) -> bytes:
+def load_or_compute(name: str, source: str | bytes, make: Callable[[], bytes]) -> bytes:
     """Return what `make` has returned for this name and source, now or in an earlier process."""
     key = f"{sys.version} {name} ".encode() + (source.encode() if isinstance(source, str) else source)
     path = CACHE / hashlib.sha256(key).hexdigest()
     try:
         return path.read_bytes()
     except FileNotFoundError:
-        made = make()
-    fresh = path.with_suffix(f".{os.getpid()}")
-    fresh.write_bytes(made)
-    fresh.replace(path)
-    return made
+        content = make()
+    temporary = path.with_suffix(f".{os.getpid()}")
+    temporary.write_bytes(content)
+    temporary.replace(path)
+    return content
 
 
-def only_imports(tree: ast.Module) -> ast.Module:
+def extract_imports(tree: ast.Module) -> ast.Module:
     """Return a tree with the same imports and nothing else. Nested ones stay nested, which means optional."""
     imports = [node for node in ast.walk(tree) if isinstance(node, (ast.Import, ast.ImportFrom))]
     nested = ast.If(ast.Constant(True), [node for node in imports if node not in tree.body], [])
     return ast.Module([*(node for node in imports if node in tree.body), nested], [])
 
 
-def _imports(name: str, source: str | bytes) -> ast.Module:
-    return pickle.loads(cached("imports", source, lambda: pickle.dumps(only_imports(_parse(name, source)))))
+def _parse_imports_cached(name: str, source: str | bytes) -> ast.Module:
+    return pickle.loads(load_or_compute("imports", source, lambda: pickle.dumps(extract_imports(_parse(name, source)))))
 
 
-def _compile(source: str | bytes, filename: str, **options: Any) -> CodeType:
-    return marshal.loads(cached(filename, source, lambda: marshal.dumps(compile(source, filename, **options))))
+def _compile_cached(source: str | bytes, filename: str, **options: Any) -> CodeType:
+    return marshal.loads(load_or_compute(filename, source, lambda: marshal.dumps(compile(source, filename, **options))))
 
 
 class CallbackModule(CallbackBase):
@@ -77,13 +77,13 @@ class CallbackModule(CallbackBase):
     def __init__(self) -> None:
         super().__init__()
         CACHE.mkdir(parents=True, exist_ok=True)
-        module_common._compile_module_ast = _imports
-        _collection_finder.compile = _compile
+        module_common._compile_module_ast = _parse_imports_cached
+        _collection_finder.compile = _compile_cached
         # What nearly every task loads: once, before the forks.
         loader.filter_loader.get("bool")
         loader.test_loader.get("match")
         for name in ("env", "file", "template", "vars"):
             loader.lookup_loader.get(f"ansible.builtin.{name}", class_only=True)
-        # A collection of garbage in a fork copies all memory that it looks at.
+        # Garbage collection in a forked process copies every memory page that it scans.
         gc.freeze()
         gc.set_threshold(200_000)

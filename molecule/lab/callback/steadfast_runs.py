@@ -3,7 +3,7 @@
 """Callback: writes down which tasks of a playbook run changed which host, in their order.
 
 Each run becomes one file in `$STEADFAST_RUNS`, `NN-PLAYBOOK[-check].json`; `create.yml` throws older ones away.
-`steadfast_runs.py` beside this folder reads them.
+`steadfast_runs.py` beside this directory reads them.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ class CallbackModule(CallbackBase):
             self.plays[-1]["changed"].append([result._host.get_name(), task])
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
-        """Write it down; a run that failed is no record."""
+        """Write the record, unless the run has failed."""
         if self.directory is None or any(stats.summarize(host)["failures"] for host in stats.processed):
             return
         self.directory.mkdir(parents=True, exist_ok=True)

@@ -14,8 +14,8 @@ from typing import Any
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.connection import ConnectionBase
 from steadfast_lab.entering import run_in
+from steadfast_lab.fork_client import parse_python_environment, run_program
 from steadfast_lab.process import is_alive
-from steadfast_lab.readied import run_readied, settings_of
 
 DOCUMENTATION = r"""
 name: steadfast_lab
@@ -32,16 +32,16 @@ options:
 LABS = Path(__file__).resolve().parents[3] / "build" / "lab"
 
 
-def init_of(container: str) -> int:
+def find_init_pid(container: str) -> int:
     """Return the pid of the machine's init. Raises AnsibleConnectionFailure when the machine is off or unknown."""
     lab, _, node = container.split("-", 2)[-1].partition(".")
     try:
-        known = json.loads((LABS / lab / "lab.json").read_text(encoding="utf-8"))["nodes"][node]
+        node_state = json.loads((LABS / lab / "lab.json").read_text(encoding="utf-8"))["nodes"][node]
     except (OSError, ValueError, KeyError) as error:
         raise AnsibleConnectionFailure(f"no lab has a machine {container!r}: {error!r}") from error
-    if not is_alive(known["pid"], known["started"]):
+    if not is_alive(node_state["pid"], node_state["started"]):
         raise AnsibleConnectionFailure(f"{container} is off")
-    return int(known["pid"])
+    return int(node_state["pid"])
 
 
 class Connection(ConnectionBase):
@@ -54,18 +54,18 @@ class Connection(ConnectionBase):
         self._connected = True
         return self
 
-    def _init(self) -> int:
-        return init_of(self.get_option("remote_addr"))
+    def _find_init_pid(self) -> int:
+        return find_init_pid(self.get_option("remote_addr"))
 
     def _run(self, command: list[str], **streams: Any) -> tuple[int, bytes, bytes]:
-        return run_in(self._init(), command, **streams)
+        return run_in(self._find_init_pid(), command, **streams)
 
     def exec_command(self, cmd: str, in_data: bytes | None = None, sudoable: bool = True) -> tuple[int, bytes, bytes]:
         """Run a command line in the machine; return its code, output and errors."""
         super().exec_command(cmd, in_data=in_data, sudoable=sudoable)
-        settings = settings_of(cmd) if in_data else None
-        if settings is not None and (done := run_readied(self._init(), settings, in_data)):
-            return done
+        variables = parse_python_environment(cmd) if in_data else None
+        if variables is not None and (result := run_program(self._find_init_pid(), variables, in_data)):
+            return result
         return self._run(["/bin/sh", "-c", cmd], data=in_data)
 
     def put_file(self, in_path: str, out_path: str) -> None:

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Bring a client for checks that ask for a page
+- name: Install an HTTP client for the checks
   hosts: all:!lab_clients
   gather_facts: false
   tasks:

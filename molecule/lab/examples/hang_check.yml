@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Bring curl
+- name: Install curl
   ansible.builtin.import_playbook: curl.yml
 
 - name: Turn a hang of nginx into a crash

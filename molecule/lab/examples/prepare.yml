@@ -10,7 +10,7 @@
   hosts: all:!lab_clients
   gather_facts: false
   tasks:
-    - name: Give them a default route, also after a boot
+    - name: Write a unit that sets the default route
       ansible.builtin.copy:
         dest: /etc/systemd/system/default-route.service
         content: |
@@ -59,7 +59,7 @@
             - {path: /home/admin/.ssh/authorized_keys, line: "{{ lookup('ansible.builtin.file', example_dir ~ '/key.pub', errors='ignore') }}"}
             - {path: /etc/sudoers.d/admin, line: "admin ALL=(ALL) NOPASSWD: ALL"}
 
-- name: Bring the lab's fence agent
+- name: Install the fence agent of the lab
   ansible.builtin.import_playbook: ../fence_agent.yml
 
 - name: Build the application

@@ -2,5 +2,5 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Machines come from the lab's own inventory; this one, which stands behind it, only changes how they are reached.
+# The lab's generated inventory lists the machines. This one is loaded after it, and only adds variables.
 all: {}

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Subnets, addresses and MACs, worked out from names. Pure: what the host uses is handed in.
+"""Computes subnets, addresses and MACs from names, without any I/O.
 
 The same checkout and lab get the same addresses every time, unless the host already routes that range.
 """
@@ -23,7 +23,7 @@ FIRST_VIP_HOST = 200
 VIP_COUNT = 40
 
 
-def _digest(*parts: str) -> bytes:
+def _hash_parts(*parts: str) -> bytes:
     return hashlib.sha256("\0".join(parts).encode()).digest()
 
 
@@ -34,7 +34,7 @@ def choose_ipv4(seed: str, index: int, taken: Iterable[Network]) -> ipaddress.IP
     """
     used = [network for network in taken if network.version == 4 and network.prefixlen > 0]
     slots = 2 ** (24 - POOL.prefixlen)
-    start = int.from_bytes(_digest("ipv4", seed)[:4], "big") % slots
+    start = int.from_bytes(_hash_parts("ipv4", seed)[:4], "big") % slots
     base = int(POOL.network_address)
     for step in range(slots):
         # Networks of one lab lie side by side, which makes captures easier to read.
@@ -49,7 +49,7 @@ def choose_ipv6(seed: str, index: int, taken: Iterable[Network]) -> ipaddress.IP
     """Return a unique local /64 (RFC 4193) for network number `index` that overlaps nothing in `taken`."""
     used = [network for network in taken if network.version == 6 and network.prefixlen > 0]
     for attempt in range(64):
-        global_id = int.from_bytes(_digest("ipv6", seed, str(attempt))[:5], "big")
+        global_id = int.from_bytes(_hash_parts("ipv6", seed, str(attempt))[:5], "big")
         prefix = (0xFD << 120) | (global_id << 80) | (index << 64)
         candidate = ipaddress.IPv6Network((prefix, 64))
         if not any(candidate.overlaps(network) for network in used):
@@ -57,18 +57,18 @@ def choose_ipv6(seed: str, index: int, taken: Iterable[Network]) -> ipaddress.IP
     raise LabError("no free unique local IPv6 prefix found; remove the route that covers fd00::/8")
 
 
-def mac_address(seed: str, node: str, network: str) -> str:
+def make_mac_address(seed: str, node: str, network: str) -> str:
     """Return a stable, locally administered unicast MAC: a machine keeps its cards over a reboot."""
-    tail = _digest("mac", seed, node, network)[:5]
+    tail = _hash_parts("mac", seed, node, network)[:5]
     return ":".join(f"{octet:02x}" for octet in b"\x02" + tail)
 
 
-def host_address(network: Network, host: int) -> str:
+def format_host_address(network: Network, host: int) -> str:
     """Return address number `host` of a network as text."""
     return str(network[host])
 
 
-def port_name(node: str, interface: str, index: int) -> str:
+def make_port_name(node: str, interface: str, index: int) -> str:
     """Return the fabric-side interface name of a cable, at most 15 characters (IFNAMSIZ - 1)."""
     readable = f"{node}-{interface}"
     return readable if len(readable) <= 15 else f"n{index}-{interface}"

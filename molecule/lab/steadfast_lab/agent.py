@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lab's one background process.
+"""The lab's background process.
 
-It serves packages and power on the bridges' own addresses, ends faults whose time is up, and gives a machine that
-asked for a reboot its power back. It ends by itself when the lab is gone.
+It runs the package proxy and the power service on the addresses of the bridges. It ends faults at their deadline,
+and restarts machines that reboot. It exits when the lab is removed.
 """
 
 from __future__ import annotations
@@ -19,9 +19,9 @@ import time
 from types import FrameType
 
 from . import netns, process, state
-from .agent_process import code_digest, note_path, read_note
+from .agent_process import get_pid_file, hash_source, read_pid_file
 from .cache import CacheServer, PackageCache
-from .errors import LabError, say
+from .errors import LabError, log_progress
 from .inventory import POWER_PORT
 from .lab import Lab
 from .nodes import PACKAGE_PORT
@@ -35,45 +35,46 @@ def serve(lab: Lab) -> None:
     identity, plan = lab.identity, lab.state.plan
     stopping = threading.Event()
 
-    def end(number: int, frame: FrameType | None) -> None:
+    def handle_signal(number: int, frame: FrameType | None) -> None:
         stopping.set()
 
-    signal.signal(signal.SIGTERM, end)
-    signal.signal(signal.SIGINT, end)
+    signal.signal(signal.SIGTERM, handle_signal)
+    signal.signal(signal.SIGINT, handle_signal)
 
-    def listeners() -> list[tuple[socket.socket, socket.socket]]:
+    def open_listeners() -> list[tuple[socket.socket, socket.socket]]:
         return [
-            (_listen(network.router, PACKAGE_PORT), _listen(network.router, POWER_PORT)) for network in plan.networks
+            (_open_listener(network.router, PACKAGE_PORT), _open_listener(network.router, POWER_PORT))
+            for network in plan.networks
         ]
 
     cache = PackageCache()
-    for packages, power in netns.inside(netns.path_of(identity.netns), listeners):
-        strip = PowerServer(power, lab.state.power_token, lambda: Lab.open(identity.lab, identity.root))
-        for server in (CacheServer(packages, cache), strip):
+    for packages, power in netns.call_inside(netns.get_path(identity.netns), open_listeners):
+        power_server = PowerServer(power, lab.state.power_token, lambda: Lab.open(identity.lab, identity.root))
+        for server in (CacheServer(packages, cache), power_server):
             threading.Thread(target=server.serve_forever, daemon=True).start()
 
-    own = {"pid": os.getpid(), "started": process.start_time(os.getpid()), "code": code_digest()}
-    state.write_private(note_path(identity), json.dumps(own) + "\n")
-    say(f"agent {os.getpid()} serves lab {identity.lab}")
+    agent_info = {"pid": os.getpid(), "started": process.read_start_time(os.getpid()), "code": hash_source()}
+    state.write_private(get_pid_file(identity), json.dumps(agent_info) + "\n")
+    log_progress(f"agent {os.getpid()} serves lab {identity.lab}")
     cache.trim()
     watched: dict[tuple[int, int], int] = {}
     try:
         while not stopping.is_set():
-            _wait(stopping, watched)
-            if not netns.exists(identity.netns) or read_note(identity).get("pid") != os.getpid():
-                say("the lab is gone, or has another agent")
+            _wait_for_exit(stopping, watched)
+            if not netns.exists(identity.netns) or read_pid_file(identity).get("pid") != os.getpid():
+                log_progress("the lab is gone, or has another agent")
                 return
             try:
-                _watch(Lab.open(identity.lab, identity.root), watched)
+                _supervise_lab(Lab.open(identity.lab, identity.root), watched)
             except (LabError, OSError) as error:
-                say(f"{type(error).__name__}: {error}")
+                log_progress(f"{type(error).__name__}: {error}")
     finally:
-        if read_note(identity).get("pid") == os.getpid():
-            note_path(identity).unlink(missing_ok=True)
+        if read_pid_file(identity).get("pid") == os.getpid():
+            get_pid_file(identity).unlink(missing_ok=True)
 
 
-def _listen(address: str, port: int) -> socket.socket:
-    """Return a listening socket; an agent that has lost its lab frees the port within one of its rounds."""
+def _open_listener(address: str, port: int) -> socket.socket:
+    """Return a listening socket. Retry for 5 s, because the agent of a removed lab may still have the port."""
     deadline = time.monotonic() + 5
     while True:
         try:
@@ -84,7 +85,7 @@ def _listen(address: str, port: int) -> socket.socket:
             time.sleep(POLL_SECONDS)
 
 
-def _wait(stopping: threading.Event, watched: dict[tuple[int, int], int]) -> None:
+def _wait_for_exit(stopping: threading.Event, watched: dict[tuple[int, int], int]) -> None:
     """Sleep for one round, or until a watched machine's init ends."""
     if not watched:
         stopping.wait(POLL_SECONDS)
@@ -92,12 +93,14 @@ def _wait(stopping: threading.Event, watched: dict[tuple[int, int], int]) -> Non
     select.select(list(watched.values()), [], [], POLL_SECONDS)
 
 
-def _watch(lab: Lab, watched: dict[tuple[int, int], int]) -> None:
-    """Keep the list of watched machines, end overdue faults, answer reboots."""
-    present = {(known.pid, known.started) for known in lab.state.nodes.values() if known.power != "off"}
-    for gone in [key for key in watched if key not in present or not process.is_alive(*key)]:
-        os.close(watched.pop(gone))
-    for key in present - set(watched):
+def _supervise_lab(lab: Lab, watched: dict[tuple[int, int], int]) -> None:
+    """Update the pidfds in `watched`, end overdue faults, and handle machines whose init has exited."""
+    powered_inits = {
+        (node_state.pid, node_state.started) for node_state in lab.state.nodes.values() if node_state.power != "off"
+    }
+    for stale_key in [key for key in watched if key not in powered_inits or not process.is_alive(*key)]:
+        os.close(watched.pop(stale_key))
+    for key in powered_inits - set(watched):
         try:
             descriptor = os.pidfd_open(key[0])
         except OSError:
@@ -107,9 +110,9 @@ def _watch(lab: Lab, watched: dict[tuple[int, int], int]) -> None:
         else:
             os.close(descriptor)
     now = time.monotonic()
-    for what in [what for what, deadline in lab.state.deadlines.items() if deadline <= now]:
-        say(f"time is up for {what}")
-        lab.end_fault(what)
-    for name, known in lab.state.nodes.items():
-        if known.power == "on" and not process.is_alive(known.pid, known.started):
-            lab.after_exit(name)
+    for fault_key in [fault_key for fault_key, deadline in lab.state.deadlines.items() if deadline <= now]:
+        log_progress(f"ending the fault {fault_key}: its deadline has passed")
+        lab.end_fault(fault_key)
+    for name, node_state in lab.state.nodes.items():
+        if node_state.power == "on" and not process.is_alive(node_state.pid, node_state.started):
+            lab.handle_exit(name)

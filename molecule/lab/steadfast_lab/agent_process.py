@@ -20,7 +20,7 @@ from .identity import Identity
 START_SECONDS = 15.0
 
 
-def code_digest() -> str:
+def hash_source() -> str:
     """Return a hash of this package's source, so that an agent of older code is replaced."""
     digest = hashlib.sha256()
     for path in sorted(Path(__file__).parent.glob("*.py")):
@@ -28,35 +28,35 @@ def code_digest() -> str:
     return digest.hexdigest()
 
 
-def note_path(identity: Identity) -> Path:
-    """Return the file in which the running agent says who it is."""
+def get_pid_file(identity: Identity) -> Path:
+    """Return the file with the pid, start time and code hash of the running agent."""
     return identity.directory / "agent.json"
 
 
-def read_note(identity: Identity) -> dict[str, str | int]:
-    """Return what the agent said, empty when there is none."""
+def read_pid_file(identity: Identity) -> dict[str, str | int]:
+    """Return the content of the agent's pid file, or {} if it is missing or invalid."""
     try:
-        note = json.loads(note_path(identity).read_text(encoding="utf-8"))
+        agent_info = json.loads(get_pid_file(identity).read_text(encoding="utf-8"))
     except (FileNotFoundError, ValueError):
         return {}
-    return dict(note)
+    return dict(agent_info)
 
 
 def is_running(identity: Identity) -> bool:
-    """Tell whether the lab's agent is there."""
-    note = read_note(identity)
-    return process.is_alive(int(note.get("pid", 0)), int(note.get("started", 0)))
+    """Return whether the lab's agent is there."""
+    agent_info = read_pid_file(identity)
+    return process.is_alive(int(agent_info.get("pid", 0)), int(agent_info.get("started", 0)))
 
 
-def ensure(identity: Identity) -> None:
-    """Start the agent unless one of this very code is running; LabError when it does not come up."""
-    if is_running(identity) and read_note(identity).get("code") == code_digest():
+def ensure_running(identity: Identity) -> None:
+    """Start the agent, unless it already runs the current code. Raises LabError if it does not start."""
+    if is_running(identity) and read_pid_file(identity).get("code") == hash_source():
         return
     stop(identity)
     log = identity.directory / "agent.log"
     program = Path(__file__).resolve().parent.parent / "lab"
     with open(log, "ab") as output:
-        # setsid --fork: the agent belongs to nobody who could take it along, or would have to wait for it.
+        # Detach the agent: it must outlive its caller, and the caller must not wait for it.
         subprocess.run(
             ["setsid", "--fork", sys.executable, str(program), "agent", "--lab", identity.lab],
             stdin=subprocess.DEVNULL,
@@ -76,12 +76,12 @@ def ensure(identity: Identity) -> None:
 
 def stop(identity: Identity) -> None:
     """End the agent, if there is one, by its process id."""
-    note = read_note(identity)
-    pid, started = int(note.get("pid", 0)), int(note.get("started", 0))
+    agent_info = read_pid_file(identity)
+    pid, started = int(agent_info.get("pid", 0)), int(agent_info.get("started", 0))
     if (
         process.is_alive(pid, started)
         and not process.kill(pid, started, signal.SIGTERM, wait=5)
         and not process.kill(pid, started, signal.SIGKILL, wait=5)
     ):
         raise LabError(f"the lab's agent (process {pid}) cannot be ended")
-    note_path(identity).unlink(missing_ok=True)
+    get_pid_file(identity).unlink(missing_ok=True)

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A small caching HTTP proxy for apt: the only way out of a lab, and it leads to Debian's archive only.
+"""A caching HTTP proxy for apt. It is the only way out of a lab, and reaches only Debian's archive.
 
-Package files and by-hash index files never change and are kept; everything else is asked for anew when it is older
+Package files and by-hash index files never change and are kept; everything else is fetched again when it is older
 than `FRESH_SECONDS`, and served stale when the archive cannot be reached. Several processes may share one directory:
 files appear by rename only.
 """
@@ -28,7 +28,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from .errors import LabError
-from .identity import user_cache
+from .identity import get_cache_directory
 
 FRESH_SECONDS = 300.0
 UPSTREAM_TIMEOUT = 30.0
@@ -37,43 +37,43 @@ _SAFE_PATH = re.compile(r"^/[A-Za-z0-9][A-Za-z0-9._+~:%@/-]*$")
 
 
 @functools.lru_cache(maxsize=1)
-def mirror() -> str:
+def find_mirror() -> str:
     """Return the Debian mirror: an http URL that ends in the archive's directory.
 
     It is `STEADFAST_DEBIAN_MIRROR`, else the first archive called `debian` among this machine's own apt sources.
-    Raises `LabError` when neither tells one.
+    Raises `LabError` when neither has one.
     """
-    chosen = os.environ.get("STEADFAST_DEBIAN_MIRROR", "") or _own_mirror()
-    if not chosen.startswith("http://"):
+    url = os.environ.get("STEADFAST_DEBIAN_MIRROR", "") or _read_host_mirror()
+    if not url.startswith("http://"):
         raise LabError(
-            f"no Debian mirror that the lab could cache ({chosen or 'none'} in this machine's apt sources); "
+            f"no Debian mirror that the lab could cache ({url or 'none'} in this machine's apt sources); "
             "name one, by http: STEADFAST_DEBIAN_MIRROR=http://HOST/debian"
         )
-    return chosen.rstrip("/")
+    return url.rstrip("/")
 
 
-def _own_mirror() -> str:
+def _read_host_mirror() -> str:
     try:
-        listed = subprocess.run(
+        lines = subprocess.run(
             ["apt-get", "indextargets", "--format", "$(SITE)"], capture_output=True, text=True, check=True, timeout=60
         ).stdout.splitlines()
     except (OSError, subprocess.SubprocessError):
         return ""
-    sites = [site.strip().rstrip("/") for site in listed if site.strip().rstrip("/").endswith("/debian")]
+    sites = [site.strip().rstrip("/") for site in lines if site.strip().rstrip("/").endswith("/debian")]
     return next((site for site in sites if site.startswith("http://")), sites[0] if sites else "")
 
 
-def allowed_hosts() -> frozenset[str]:
+def list_allowed_hosts() -> frozenset[str]:
     """Return the host names that nodes may fetch from."""
-    return frozenset({urlsplit(mirror()).netloc})
+    return frozenset({urlsplit(find_mirror()).netloc})
 
 
 def is_immutable(path: str) -> bool:
-    """Tell whether the file at `path` never changes once published (package pool, by-hash indexes)."""
+    """Return whether the file at `path` never changes once published (package pool, by-hash indexes)."""
     return path.endswith((".deb", ".udeb")) or "/by-hash/" in path
 
 
-def cache_key(url: str, hosts: frozenset[str]) -> str | None:
+def make_cache_key(url: str, hosts: frozenset[str]) -> str | None:
     """Return the relative file name for a proxied URL, or None when the proxy must refuse it."""
     parts = urlsplit(url)
     if parts.scheme != "http" or parts.netloc not in hosts or parts.query or parts.fragment:
@@ -86,16 +86,16 @@ def cache_key(url: str, hosts: frozenset[str]) -> str | None:
 
 
 class PackageCache:
-    """The files, and the way to fetch a missing one."""
+    """The directory of cached files, and the connection to the archive."""
 
     def __init__(self, directory: Path | None = None, hosts: frozenset[str] | None = None) -> None:
-        self.directory = directory or user_cache() / "packages"
-        self.hosts = hosts or allowed_hosts()
+        self.directory = directory or get_cache_directory() / "packages"
+        self.hosts = hosts or list_allowed_hosts()
         self._locks: dict[str, threading.Lock] = {}
         self._guard = threading.Lock()
 
-    def lock(self, key: str) -> threading.Lock:
-        """Return the lock under which one file is fetched: whoever comes second finds it in the cache."""
+    def get_lock(self, key: str) -> threading.Lock:
+        """Return the download lock of a file. It prevents two clients from fetching the same file."""
         with self._guard:
             return self._locks.setdefault(key, threading.Lock())
 
@@ -109,11 +109,11 @@ class PackageCache:
         return path if stale or is_immutable(key) or age < FRESH_SECONDS else None
 
     def open_upstream(self, url: str) -> tuple[http.client.HTTPConnection, http.client.HTTPResponse]:
-        """Ask the archive, or the proxy the user's environment names (`http_proxy`)."""
+        """Request a URL from the archive, through `http_proxy` if that is set."""
         parts = urlsplit(url)
-        parent = urlsplit(os.environ.get("http_proxy", ""))
-        target = url if parent.hostname else parts.path
-        host = parent.netloc.rpartition("@")[2] if parent.hostname else parts.netloc
+        proxy = urlsplit(os.environ.get("http_proxy", ""))
+        target = url if proxy.hostname else parts.path
+        host = proxy.netloc.rpartition("@")[2] if proxy.hostname else parts.netloc
         connection = http.client.HTTPConnection(host, timeout=UPSTREAM_TIMEOUT)
         try:
             connection.request("GET", target, headers={"Host": parts.netloc, "User-Agent": "steadfast-lab"})
@@ -124,15 +124,15 @@ class PackageCache:
 
     def trim(self) -> int:
         """Remove the files used longest ago until the cache is below its limit; return how many."""
-        found = []
+        files = []
         for path in self.directory.rglob("*"):
             with contextlib.suppress(OSError):
                 status = path.stat()
                 if path.is_file():
-                    found.append((max(status.st_atime, status.st_ctime), status.st_size, path))
-        total = sum(size for _used, size, _path in found)
+                    files.append((max(status.st_atime, status.st_ctime), status.st_size, path))
+        total = sum(size for _used, size, _path in files)
         removed = 0
-        for _used, size, path in sorted(found):
+        for _used, size, path in sorted(files):
             if total <= CACHE_LIMIT:
                 break
             with contextlib.suppress(OSError):
@@ -146,8 +146,8 @@ class PackageCache:
         shutil.rmtree(self.directory, ignore_errors=True)
 
 
-def _chunks(response: http.client.HTTPResponse) -> Iterator[bytes]:
-    """Give the body piece by piece; it simply ends where the archive's connection breaks."""
+def _read_chunks(response: http.client.HTTPResponse) -> Iterator[bytes]:
+    """Yield the body in chunks. Stop without an error if the connection breaks."""
     while True:
         try:
             chunk = response.read(262144)
@@ -165,34 +165,34 @@ class _Handler(BaseHTTPRequestHandler):
     server: CacheServer
 
     def log_message(self, format: str, *args: Any) -> None:
-        """Stay quiet: apt says itself what it fetches."""
+        """Log nothing: apt prints what it fetches."""
 
     def do_HEAD(self) -> None:
-        self._answer(body=False)
+        self._handle_request(with_body=False)
 
     def do_GET(self) -> None:
-        self._answer(body=True)
+        self._handle_request(with_body=True)
 
-    def _answer(self, *, body: bool) -> None:
+    def _handle_request(self, *, with_body: bool) -> None:
         cache = self.server.cache
-        key = cache_key(self.path, cache.hosts)
+        key = make_cache_key(self.path, cache.hosts)
         if key is None:
-            self._refuse(403, "this lab reaches Debian's archive only, over http")
+            self._send_status(403, "this lab reaches Debian's archive only, over http")
             return
-        hit = cache.lookup(key)
-        if hit is None:
-            with cache.lock(key):
-                hit = cache.lookup(key)
-                if hit is None and self._fetch(key, body=body):
+        cached_file = cache.lookup(key)
+        if cached_file is None:
+            with cache.get_lock(key):
+                cached_file = cache.lookup(key)
+                if cached_file is None and self._fetch_upstream(key, with_body=with_body):
                     return
-        if hit is None:
-            hit = cache.lookup(key, stale=True)
-        if hit is None:
-            self._refuse(504, "the archive cannot be reached and the cache does not have this file")
+        if cached_file is None:
+            cached_file = cache.lookup(key, stale=True)
+        if cached_file is None:
+            self._send_status(504, "the archive cannot be reached and the cache does not have this file")
             return
-        self._send_file(hit, body=body)
+        self._send_file(cached_file, with_body=with_body)
 
-    def _fetch(self, key: str, *, body: bool) -> bool:
+    def _fetch_upstream(self, key: str, *, with_body: bool) -> bool:
         """Fetch from the archive, passing it on while it arrives; False when the archive gave no answer at all."""
         cache = self.server.cache
         try:
@@ -204,7 +204,7 @@ class _Handler(BaseHTTPRequestHandler):
                 if response.status >= 500:
                     return False
                 location = response.getheader("Location")
-                self._refuse(response.status, response.reason, {"Location": location} if location else {})
+                self._send_status(response.status, response.reason, {"Location": location} if location else {})
                 return True
             length = response.getheader("Content-Length")
             if length is None:
@@ -215,41 +215,41 @@ class _Handler(BaseHTTPRequestHandler):
             if modified:
                 self.send_header("Last-Modified", modified)
             self.end_headers()
-            self._store(cache.directory / key, response, int(length), modified, body=body)
+            self._store_and_forward(cache.directory / key, response, int(length), modified, with_body=with_body)
         return True
 
-    def _store(
-        self, path: Path, response: http.client.HTTPResponse, length: int, modified: str | None, *, body: bool
+    def _store_and_forward(
+        self, path: Path, response: http.client.HTTPResponse, length: int, modified: str | None, *, with_body: bool
     ) -> None:
         path.parent.mkdir(parents=True, exist_ok=True)
         descriptor, temporary = tempfile.mkstemp(prefix=".part-", dir=path.parent)
         received = 0
-        client = body
+        is_forwarding = with_body
         try:
             with os.fdopen(descriptor, "wb") as file:
-                for chunk in _chunks(response):
+                for chunk in _read_chunks(response):
                     file.write(chunk)
                     received += len(chunk)
-                    if client:
+                    if is_forwarding:
                         try:
                             self.wfile.write(chunk)
                         except OSError:
                             # The client went away; the file is still worth having.
-                            client = False
+                            is_forwarding = False
                             self.close_connection = True
             if received != length:
                 self.close_connection = True
                 return
             if modified:
-                stamp = email.utils.parsedate_to_datetime(modified).timestamp()
-                os.utime(temporary, (time.time(), stamp))
+                mtime = email.utils.parsedate_to_datetime(modified).timestamp()
+                os.utime(temporary, (time.time(), mtime))
             os.chmod(temporary, 0o644)
             os.replace(temporary, path)
         finally:
             with contextlib.suppress(FileNotFoundError):
                 os.unlink(temporary)
 
-    def _send_file(self, path: Path, *, body: bool) -> None:
+    def _send_file(self, path: Path, *, with_body: bool) -> None:
         with open(path, "rb") as file:
             status = os.fstat(file.fileno())
             modified = email.utils.formatdate(status.st_mtime, usegmt=True)
@@ -262,14 +262,14 @@ class _Handler(BaseHTTPRequestHandler):
             self.send_header("Content-Length", str(status.st_size))
             self.send_header("Last-Modified", modified)
             self.end_headers()
-            if body:
+            if with_body:
                 try:
                     self.wfile.flush()
                     self.connection.sendfile(file)
                 except OSError:
                     self.close_connection = True
 
-    def _refuse(self, status: int, text: str, headers: dict[str, str] | None = None) -> None:
+    def _send_status(self, status: int, text: str, headers: dict[str, str] | None = None) -> None:
         message = (text + "\n").encode()
         self.send_response(status)
         for name, value in (headers or {}).items():
@@ -281,7 +281,7 @@ class _Handler(BaseHTTPRequestHandler):
 
 
 class CacheServer(ThreadingHTTPServer):
-    """The proxy on a socket that somebody else opened (it may belong to another network namespace)."""
+    """The proxy, on a socket that the caller has opened, possibly in another network namespace."""
 
     daemon_threads = True
 
@@ -292,7 +292,7 @@ class CacheServer(ThreadingHTTPServer):
         self.socket = listener
 
     def handle_error(self, request: Any, client_address: Any) -> None:
-        """A client that hangs up is not an event."""
+        """Ignore errors such as a client that disconnects."""
 
 
 @contextlib.contextmanager

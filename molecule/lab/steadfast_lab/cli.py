@@ -13,77 +13,83 @@ from pathlib import Path
 from typing import Any
 
 from . import agent, elasticsearch, host, lifecycle, tomcat
-from .errors import LabError, say
-from .identity import Identity, checkout_root
+from .errors import LabError, log_progress
+from .identity import Identity, find_checkout_root
 from .lab import Lab
 from .topology import RELEASES
 
-#: System -> what makes its archive.
+#: System -> the function that builds its archive.
 ARCHIVES = {"elasticsearch": elasticsearch.archive, "tomcat": tomcat.archive}
 
 
-def _parser() -> argparse.ArgumentParser:
+def _build_parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(
         prog="lab", description="Systemd containers that stand in for machines, and their faults."
     )
     commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND")
-    chosen = argparse.ArgumentParser(add_help=False)
-    chosen.add_argument("--lab", "-l", help="which lab (default: $STEADFAST_LAB, or the only one there is)")
-    dead_man = argparse.ArgumentParser(add_help=False)
-    dead_man.add_argument("--heal-after", type=float, metavar="SECONDS", help="end the fault by itself after this time")
+    lab_option = argparse.ArgumentParser(add_help=False)
+    lab_option.add_argument("--lab", "-l", help="which lab (default: $STEADFAST_LAB, or the only one there is)")
+    heal_option = argparse.ArgumentParser(add_help=False)
+    heal_option.add_argument(
+        "--heal-after", type=float, metavar="SECONDS", help="end the fault by itself after this time"
+    )
 
-    def add(name: str, text: str, *parents: argparse.ArgumentParser) -> argparse.ArgumentParser:
+    def add_command(name: str, text: str, *parents: argparse.ArgumentParser) -> argparse.ArgumentParser:
         return commands.add_parser(name, help=text, description=text, parents=list(parents))
 
-    command = add("up", "bring a lab up, reusing what is there; heals all faults")
+    command = add_command("up", "bring a lab up, reusing what is there; heals all faults")
     command.add_argument("topology", type=Path)
     command.add_argument("--name", help="name of the lab (default: from the file)")
     command.add_argument("--release", choices=RELEASES, help="default: $STEADFAST_RELEASE, then the file's")
     command.add_argument("--json", action="store_true", help="print the status when it is up")
-    add("down", "remove a lab", chosen).add_argument(
+    add_command("down", "remove a lab", lab_option).add_argument(
         "--if-exists", action="store_true", help="no error when it is not up"
     )
-    add("status", "tell what is true now", chosen).add_argument("--json", action="store_true")
-    add("inventory", "write the Ansible inventory and print its path", chosen)
-    command = add("gc", "remove what earlier runs of this checkout left")
+    add_command("status", "show the nodes, cables and active faults", lab_option).add_argument(
+        "--json", action="store_true"
+    )
+    add_command("inventory", "write the Ansible inventory and print its path", lab_option)
+    command = add_command("gc", "remove what earlier runs of this checkout left")
     command.add_argument("--all", action="store_true", help="all labs of this checkout")
-    add("clean", "remove labs, images and caches; restore host settings")
-    command = add("archive", "build what no package brings, unless the cache has it; prints path and checksum")
+    add_command("clean", "remove labs, images and caches; restore host settings")
+    command = add_command("archive", "build and cache the archive of a system; print its path and checksum")
     command.add_argument("system", choices=sorted(ARCHIVES))
-    command.add_argument("--version", help="another version of it")
-    add("requirements", "tell which Debian packages the host lacks")
-    command = add("exec", "run a command on a node", chosen)
+    command.add_argument("--version", help="version of the system")
+    add_command("requirements", "list the Debian packages that the host lacks")
+    command = add_command("exec", "run a command on a node", lab_option)
     command.add_argument("node")
     command.add_argument("argv", nargs=argparse.REMAINDER, metavar="-- COMMAND")
-    add("shell", "open a shell on a node", chosen).add_argument("node")
+    add_command("shell", "open a shell on a node", lab_option).add_argument("node")
 
-    command = add("power", "give or take power", chosen, dead_man)
+    command = add_command("power", "switch a node on or off", lab_option, heal_option)
     command.add_argument("action", choices=("on", "off", "cycle"))
     command.add_argument("node")
     command.add_argument("--no-wait", action="store_true", help="on: do not wait until systemd is ready")
     for name, text in (("unplug", "pull a cable"), ("replug", "put a cable back")):
-        command = add(name, text, chosen, *([dead_man] if name == "unplug" else []))
+        command = add_command(name, text, lab_option, *([heal_option] if name == "unplug" else []))
         command.add_argument("node")
         command.add_argument("network")
-    command = add("partition", "cut two sides from each other; a side is NODE[,NODE…] or router", chosen, dead_man)
+    command = add_command(
+        "partition", "cut two sides from each other; a side is NODE[,NODE…] or router", lab_option, heal_option
+    )
     command.add_argument("first")
     command.add_argument("second")
     command.add_argument("--one-way", action="store_true", help="only what the first sends to the second")
-    command.add_argument("--network", action="append", default=[], help="only there (may be repeated)")
-    command = add("loss", "drop frames at random; 0 ends it", chosen, dead_man)
+    command.add_argument("--network", action="append", default=[], help="only on this network (may be repeated)")
+    command = add_command("loss", "drop frames at random; 0 ends it", lab_option, heal_option)
     command.add_argument("node")
     command.add_argument("network")
     command.add_argument("percent", type=int)
-    command = add("pause", "freeze a machine", chosen, dead_man)
+    command = add_command("pause", "freeze a machine", lab_option, heal_option)
     command.add_argument("node")
-    command.add_argument("--kernel-alive", action="store_true", help="processes only: the kernel answers on")
-    add("resume", "let a frozen machine go on", chosen).add_argument("node")
-    add("heal", "end all cuts and losses, put all cables back", chosen)
-    add("agent", "the lab's background process (started by up)", chosen)
+    command.add_argument("--kernel-alive", action="store_true", help="freeze only processes, not the network")
+    add_command("resume", "unfreeze a machine", lab_option).add_argument("node")
+    add_command("heal", "end all cuts and losses, put all cables back", lab_option)
+    add_command("agent", "the lab's background process (started by up)", lab_option)
     return parser
 
 
-def _which(arguments: argparse.Namespace, root: Path) -> str:
+def _choose_lab_name(arguments: argparse.Namespace, root: Path) -> str:
     name = arguments.lab or os.environ.get("STEADFAST_LAB")
     if name:
         return str(name)
@@ -91,15 +97,15 @@ def _which(arguments: argparse.Namespace, root: Path) -> str:
     if len(names) == 1:
         return names[0]
     raise LabError(
-        f"say which lab with --lab; up: {', '.join(names)}" if names else "no lab is up; run: lab up TOPOLOGY.yml"
+        f"choose a lab with --lab; running: {', '.join(names)}" if names else "no lab is up; run: lab up TOPOLOGY.yml"
     )
 
 
-def _print(data: Any) -> None:
+def _print_json(data: Any) -> None:
     print(json.dumps(data, ensure_ascii=False))
 
 
-def _status(lab: Lab) -> None:
+def _print_status(lab: Lab) -> None:
     data = lab.status()
     print(f"lab {data['lab']}  Debian {data['release']}  agent {'runs' if data['agent'] else 'is gone: run lab up'}")
     for name, node in data["nodes"].items():
@@ -142,14 +148,14 @@ def _run_fault(lab: Lab, arguments: argparse.Namespace) -> dict[str, Any]:
     return lab.heal()
 
 
-def _requirements() -> None:
-    missing = host.missing_packages()
-    _print({"missing": missing})
+def _check_requirements() -> None:
+    missing = host.list_missing_packages()
+    _print_json({"missing": missing})
     if missing:
         raise LabError(f"missing on this host: {', '.join(missing)}; run: make prerequisites")
 
 
-def _exec(lab: Lab, arguments: argparse.Namespace) -> None:
+def _exec_on_node(lab: Lab, arguments: argparse.Namespace) -> None:
     if arguments.command == "shell":
         argv = ["/bin/bash", "--login"]
     else:
@@ -157,56 +163,56 @@ def _exec(lab: Lab, arguments: argparse.Namespace) -> None:
     if not argv:
         raise LabError("give a command: lab exec NODE -- COMMAND")
     tty = arguments.command == "shell" or (sys.stdin.isatty() and sys.stdout.isatty())
-    command = lab.engine.exec_command(lab.container(arguments.node), argv, tty=tty)
+    command = lab.engine.build_exec_command(lab.container(arguments.node), argv, tty=tty)
     os.execvp(command[0], command)
 
 
-def _dispatch(arguments: argparse.Namespace, root: Path) -> None:
+def _run_command(arguments: argparse.Namespace, root: Path) -> None:
     command = arguments.command
     if command == "up":
         release = arguments.release or os.environ.get("STEADFAST_RELEASE") or None
         lab = lifecycle.up(root, arguments.topology, name=arguments.name, release=release)
         if arguments.json:
-            _print(lab.status())
+            _print_json(lab.status())
     elif command == "requirements":
-        _requirements()
+        _check_requirements()
     elif command == "archive":
-        make = ARCHIVES[arguments.system]
-        _print(make(arguments.version) if arguments.version else make())
+        build_archive = ARCHIVES[arguments.system]
+        _print_json(build_archive(arguments.version) if arguments.version else build_archive())
     elif command == "gc":
-        _print({"removed": lifecycle.gc(root, everything=arguments.all)})
+        _print_json({"removed": lifecycle.gc(root, everything=arguments.all)})
     elif command == "clean":
-        for sentence in lifecycle.clean(root):
-            say(sentence)
+        for message in lifecycle.clean(root):
+            log_progress(message)
     elif command == "down":
-        identity = Identity(root, _which(arguments, root))
+        identity = Identity(root, _choose_lab_name(arguments, root))
         if lifecycle.down(identity):
-            say(f"lab {identity.lab} is gone")
+            log_progress(f"lab {identity.lab} is gone")
         elif not arguments.if_exists:
             raise LabError(f"lab {identity.lab} is not up")
     else:
         host.require_root()
-        lab = Lab.open(_which(arguments, root), root)
+        lab = Lab.open(_choose_lab_name(arguments, root), root)
         if command == "status":
             if arguments.json:
-                _print(lab.status())
+                _print_json(lab.status())
             else:
-                _status(lab)
+                _print_status(lab)
         elif command == "inventory":
             print(lifecycle.write_inventory(lab))
         elif command in ("exec", "shell"):
-            _exec(lab, arguments)
+            _exec_on_node(lab, arguments)
         elif command == "agent":
             agent.serve(lab)
         else:
-            _print(_run_fault(lab, arguments))
+            _print_json(_run_fault(lab, arguments))
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run the driver; returns 0, or 1 after an error that was told in one sentence."""
-    arguments = _parser().parse_args(argv)
+    """Run the command. Return 0, 1 after a LabError, or 130 after Ctrl-C."""
+    arguments = _build_parser().parse_args(argv)
     try:
-        _dispatch(arguments, checkout_root())
+        _run_command(arguments, find_checkout_root())
     except LabError as error:
         print(f"lab: {error}", file=sys.stderr)
         return 1

@@ -28,14 +28,14 @@ NPROC_WANTED = 32768
 INIT = ("/sbin/init", "SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1")
 
 
-def _limit(kind: int, wanted: int) -> int:
+def _cap_limit(kind: int, wanted: int) -> int:
     """Return `wanted`, or half the hard limit where that is lower: raising a limit may not be permitted."""
     hard = resource.getrlimit(kind)[1]
     return wanted if hard == resource.RLIM_INFINITY or hard // 2 >= wanted else hard // 2
 
 
 class Engine:
-    """Container engine by its command line."""
+    """A container engine, used through its command line."""
 
     def __init__(self, name: str) -> None:
         self.name = name
@@ -48,37 +48,37 @@ class Engine:
         """Run the engine and return its standard output."""
         return run([*self.command, *arguments], timeout=timeout, check=check).stdout.strip()
 
-    def image_exists(self, image: str) -> bool:
-        """Tell whether an image is in the local storage."""
+    def has_image(self, image: str) -> bool:
+        """Return whether an image is in the local storage."""
         return run([*self.command, "image", "inspect", image], check=False).returncode == 0
 
     def import_image(self, tar: str, image: str) -> None:
         """Make an image of a root file system."""
         self.call("import", tar, image, timeout=300)
 
-    def images(self, reference: str) -> list[str]:
+    def list_images(self, reference: str) -> list[str]:
         """Return the names of local images whose repository is `reference`."""
-        listed = self.call("images", "--format", "{{.Repository}}:{{.Tag}}", check=False)
-        return sorted({line for line in listed.splitlines() if line.startswith(reference + ":")})
+        output = self.call("images", "--format", "{{.Repository}}:{{.Tag}}", check=False)
+        return sorted({line for line in output.splitlines() if line.startswith(reference + ":")})
 
     def remove_image(self, image: str) -> bool:
-        """Remove an image unless a container still uses it; tell whether it is gone."""
+        """Remove an image unless a container still uses it. Return whether it is gone."""
         return run([*self.command, "rmi", image], check=False, timeout=120).returncode == 0
 
     def create(
         self, name: str, image: str, hostname: str, labels: Mapping[str, str], volumes: Mapping[str, str]
     ) -> None:
-        """Create a stopped systemd container without network. volumes: folder here -> folder there."""
-        nofile = _limit(resource.RLIMIT_NOFILE, NOFILE_WANTED)
-        nproc = _limit(resource.RLIMIT_NPROC, NPROC_WANTED)
+        """Create a stopped systemd container without network. `volumes` maps host paths to container paths."""
+        nofile = _cap_limit(resource.RLIMIT_NOFILE, NOFILE_WANTED)
+        nproc = _cap_limit(resource.RLIMIT_NPROC, NPROC_WANTED)
         arguments = ["create", "--name", name, "--hostname", hostname, "--network", "none", "--privileged"]
         arguments += ["--ulimit", f"nofile={nofile}:{nofile}", "--ulimit", f"nproc={nproc}:{nproc}"]
-        # corosync and those who ask it share ring buffers of megabytes each, and an engine gives 64 MB
+        # corosync and its clients share ring buffers of several MB each. The default of 64 MB is too small.
         arguments += ["--shm-size", "256m"]
         for key, value in labels.items():
             arguments += ["--label", f"{key}={value}"]
-        for here, there in volumes.items():
-            arguments += ["--volume", f"{here}:{there}"]
+        for host_path, container_path in volumes.items():
+            arguments += ["--volume", f"{host_path}:{container_path}"]
         if self.name == "podman":
             # No managed /etc/hosts: a file mounted there could not be replaced atomically, as roles do.
             arguments += ["--no-hosts", "--systemd=always"]
@@ -88,9 +88,12 @@ class Engine:
         self.call(*arguments, image, *WITHOUT_CLOCK, *INIT)
 
     def prepare(self, name: str) -> int:
-        """Bring a stopped container to the point just before (Docker: just after) its init runs; return its pid."""
+        """Initialise a stopped container and return its pid.
+
+        With Podman its init does not run yet, with Docker it does.
+        """
         self.call("init" if self.name == "podman" else "start", name)
-        pid = self.state(name)["pid"]
+        pid = self.read_state(name)["pid"]
         if not pid:
             raise LabError(f"container {name} has no process; see: {self.name} logs {name}")
         return int(pid)
@@ -100,47 +103,47 @@ class Engine:
         if self.name == "podman":
             self.call("start", name)
 
-    def state(self, name: str) -> dict[str, Any]:
+    def read_state(self, name: str) -> dict[str, Any]:
         """Return `{"status", "pid", "exit_code"}`; status is `absent` when there is no such container."""
-        done = run([*self.command, "container", "inspect", name], check=False)
-        if done.returncode != 0:
+        result = run([*self.command, "container", "inspect", name], check=False)
+        if result.returncode != 0:
             return {"status": "absent", "pid": 0, "exit_code": None}
-        state = json.loads(done.stdout)[0]["State"]
+        state = json.loads(result.stdout)[0]["State"]
         return {"status": state["Status"], "pid": state.get("Pid", 0), "exit_code": state.get("ExitCode")}
 
-    def image_of(self, name: str) -> str:
+    def read_image_name(self, name: str) -> str:
         """Return the name of the image a container was made of."""
         field = "{{.ImageName}}" if self.name == "podman" else "{{.Config.Image}}"
         return self.call("container", "inspect", "--format", field, name)
 
-    def containers(self, label: str) -> dict[str, dict[str, str]]:
+    def list_containers(self, label: str) -> dict[str, dict[str, str]]:
         """Return the containers with a label (`key=value`) as name -> labels."""
         names = self.call("ps", "--all", "--filter", f"label={label}", "--format", "{{.Names}}").split()
         if not names:
             return {}
-        found = json.loads(self.call("container", "inspect", *names))
-        return {entry["Name"].lstrip("/"): dict(entry["Config"]["Labels"] or {}) for entry in found}
+        entries = json.loads(self.call("container", "inspect", *names))
+        return {entry["Name"].lstrip("/"): dict(entry["Config"]["Labels"] or {}) for entry in entries}
 
     def remove(self, names: Sequence[str]) -> None:
         """Kill and remove containers."""
         if names:
             self.call("rm", "--force", "--volumes", *names, timeout=120)
-            realtime.give_back()
-            weight.give_back()
+            realtime.revoke_realtime()
+            weight.restore_weight()
 
-    def exec_command(self, name: str, command: Sequence[str], *, tty: bool = False) -> list[str]:
+    def build_exec_command(self, name: str, command: Sequence[str], *, tty: bool = False) -> list[str]:
         """Return the command line that runs `command` in a container."""
         return [*self.command, "exec", "--interactive", *(["--tty"] if tty else []), name, *WITHOUT_CLOCK, *command]
 
     def execute(self, name: str, *command: str, timeout: float = 60.0) -> tuple[int, str]:
         """Run a command in a container; return its exit code and standard output."""
-        done = run([*self.command, "exec", name, *WITHOUT_CLOCK, *command], timeout=timeout, check=False)
-        return done.returncode, done.stdout.strip()
+        result = run([*self.command, "exec", name, *WITHOUT_CLOCK, *command], timeout=timeout, check=False)
+        return result.returncode, result.stdout.strip()
 
 
 @lru_cache(maxsize=1)
 def find_engine() -> Engine:
-    """Return the engine: `STEADFAST_ENGINE`, else Podman, else Docker. LabError when there is none."""
+    """Return the engine: `STEADFAST_ENGINE`, else Podman, else Docker. Raises LabError when there is none."""
     wanted = os.environ.get("STEADFAST_ENGINE")
     for name in [wanted] if wanted else ["podman", "docker"]:
         if name and shutil.which(name):

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The one error a user of the lab sees, and the one way progress is told."""
+"""The lab's exception, and its progress output."""
 
 from __future__ import annotations
 
@@ -14,6 +14,6 @@ class LabError(RuntimeError):
     """Something the lab cannot do; the text says what happened and what to do next."""
 
 
-def say(text: str) -> None:
+def log_progress(text: str) -> None:
     """Print one progress line to standard error (standard output carries results only)."""
     print(f"lab {time.monotonic() - _START:6.1f}s  {text}", file=sys.stderr, flush=True)

@@ -1,8 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is broken on purpose: cuts, packet loss, unplugged cables; and the nftables rules that follow from it.
+"""Network faults (cuts, packet loss, unplugged cables) and their nftables rules.
 
-Pure except for `apply`. The whole rule set is worked out from the list of faults and replaced in one transaction, so
+Pure except for `apply_rules`. The whole rule set is worked out from the list of faults and replaced in one transaction,
+so
 that a fault starts and ends at one instant and nothing is left behind.
 """
 
@@ -45,7 +46,7 @@ class Faults:
             "unplugged": sorted([node, network] for node, network in self.unplugged),
         }
 
-    def unplugged_of(self, node: str) -> frozenset[str]:
+    def list_unplugged(self, node: str) -> frozenset[str]:
         """Return the networks whose cable at `node` is unplugged."""
         return frozenset(network for name, network in self.unplugged if name == node)
 
@@ -71,53 +72,55 @@ def make_cuts(
         raise LabError(f"{', '.join(sorted(set(first) & set(second)))} cannot be on both sides of a cut")
     wanted = {plan.network(name).name for name in networks} or {network.name for network in plan.networks}
     cuts: list[Cut] = []
-    for one in first:
-        for other in second:
-            shared = _networks_of(plan, one) & _networks_of(plan, other) & wanted
+    for source in first:
+        for target in second:
+            shared = _list_networks(plan, source) & _list_networks(plan, target) & wanted
             for network in sorted(shared):
-                cuts.append(Cut(one, other, network))
+                cuts.append(Cut(source, target, network))
                 if not one_way:
-                    cuts.append(Cut(other, one, network))
+                    cuts.append(Cut(target, source, network))
     if not cuts:
-        raise LabError(f"{', '.join(first)} and {', '.join(second)} share none of: {', '.join(sorted(wanted))}")
+        raise LabError(
+            f"{', '.join(first)} and {', '.join(second)} share none of these networks: {', '.join(sorted(wanted))}"
+        )
     return tuple(cuts)
 
 
-def _networks_of(plan: Plan, member: str) -> set[str]:
+def _list_networks(plan: Plan, member: str) -> set[str]:
     if member == ROUTER:
         return {network.name for network in plan.networks}
     return {cable.network for cable in plan.node(member).cables}
 
 
 def add_cuts(present: Sequence[Cut], new: Iterable[Cut]) -> tuple[Cut, ...]:
-    """Return the cuts without doubles, in the order in which they were made."""
+    """Return the cuts without duplicates, in the order in which they were made."""
     return tuple(dict.fromkeys([*present, *new]))
 
 
-def ruleset(plan: Plan, faults: Faults) -> str:
+def render_ruleset(plan: Plan, faults: Faults) -> str:
     """Return the nftables script that makes exactly these cuts and losses, whatever was there before."""
     forward: list[str] = []
     to_router: list[str] = []
     from_router: list[str] = []
 
-    def port(node: str, network: str) -> str:
+    def get_port(node: str, network: str) -> str:
         return plan.node(node).cable(network).port
 
     for cut in faults.cuts:
         if cut.source == ROUTER:
-            from_router.append(f'oifname "{port(cut.target, cut.network)}" drop')
+            from_router.append(f'oifname "{get_port(cut.target, cut.network)}" drop')
         elif cut.target == ROUTER:
-            to_router.append(f'iifname "{port(cut.source, cut.network)}" drop')
+            to_router.append(f'iifname "{get_port(cut.source, cut.network)}" drop')
         else:
-            source, target = port(cut.source, cut.network), port(cut.target, cut.network)
+            source, target = get_port(cut.source, cut.network), get_port(cut.target, cut.network)
             forward.append(f'iifname "{source}" oifname "{target}" drop')
     for (node, network), percent in sorted(faults.loss.items()):
-        name = port(node, network)
+        name = get_port(node, network)
         # nft refuses a comparison that is always true.
-        dice = f"numgen random mod 100 < {percent} " if percent < 100 else ""
+        random_match = f"numgen random mod 100 < {percent} " if percent < 100 else ""
         for direction, chains in (("iifname", (forward, to_router)), ("oifname", (forward, from_router))):
             for chain in chains:
-                chain.append(f'{direction} "{name}" {dice}drop')
+                chain.append(f'{direction} "{name}" {random_match}drop')
 
     lines = [f"add table bridge {TABLE}", f"delete table bridge {TABLE}"]
     if forward or to_router or from_router:
@@ -131,6 +134,6 @@ def ruleset(plan: Plan, faults: Faults) -> str:
     return "\n".join(lines) + "\n"
 
 
-def apply(namespace: str, plan: Plan, faults: Faults) -> None:
+def apply_rules(namespace: str, plan: Plan, faults: Faults) -> None:
     """Make the rules of the fabric equal to `faults`, in one transaction."""
-    run(["ip", "netns", "exec", namespace, "nft", "-f", "-"], stdin=ruleset(plan, faults), timeout=20)
+    run(["ip", "netns", "exec", namespace, "nft", "-f", "-"], stdin=render_ruleset(plan, faults), timeout=20)

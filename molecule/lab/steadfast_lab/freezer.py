@@ -12,7 +12,7 @@ from .errors import LabError
 ROOT = Path("/sys/fs/cgroup")
 
 
-def control_file(cgroup_text: str, root: Path = ROOT) -> tuple[Path, str, str]:
+def find_control_file(cgroup_text: str, root: Path = ROOT) -> tuple[Path, str, str]:
     """Return (file, word to freeze, word to thaw) for a process whose /proc/PID/cgroup is `cgroup_text`."""
     unified = ""
     for line in cgroup_text.splitlines():
@@ -27,21 +27,21 @@ def control_file(cgroup_text: str, root: Path = ROOT) -> tuple[Path, str, str]:
 
 
 def set_frozen(pid: int, frozen: bool, timeout: float = 5.0) -> None:
-    """Freeze or thaw the container whose init is `pid`, and wait until the kernel says so."""
-    path, freeze, thaw = control_file(Path(f"/proc/{pid}/cgroup").read_text(encoding="ascii"))
-    word = freeze if frozen else thaw
+    """Freeze or thaw the container whose init is `pid`, and wait until the kernel confirms it."""
+    path, freeze, thaw = find_control_file(Path(f"/proc/{pid}/cgroup").read_text(encoding="ascii"))
+    target_state = freeze if frozen else thaw
     try:
-        path.write_text(word, encoding="ascii")
+        path.write_text(target_state, encoding="ascii")
     except OSError as error:
         raise LabError(f"cannot {'freeze' if frozen else 'thaw'} by {path}: {error.strerror}") from None
     deadline = time.monotonic() + timeout
-    while _state(path) != word:
+    while _read_freezer_state(path) != target_state:
         if time.monotonic() > deadline:
-            raise LabError(f"{path} did not become {word} within {timeout:.0f} s")
+            raise LabError(f"{path} did not become {target_state} within {timeout:.0f} s")
         time.sleep(0.0005)
 
 
-def _state(path: Path) -> str:
+def _read_freezer_state(path: Path) -> str:
     if path.name == "freezer.state":
         return path.read_text(encoding="ascii").strip()
     events = path.with_name("cgroup.events").read_text(encoding="ascii").split()

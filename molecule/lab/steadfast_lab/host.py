@@ -9,8 +9,8 @@ import os
 import shutil
 from pathlib import Path
 
-from .errors import LabError, say
-from .identity import user_cache
+from .errors import LabError, log_progress
+from .identity import get_cache_directory
 from .state import write_private
 
 # Command -> Debian package.
@@ -32,12 +32,12 @@ SYSCTLS = {
 
 
 def require_root() -> None:
-    """LabError unless the driver may make containers and namespaces."""
+    """Raise LabError unless this process runs as root."""
     if os.geteuid() != 0:
         raise LabError("the lab makes network namespaces and system containers, which needs root; run it with sudo")
 
 
-def missing_packages() -> list[str]:
+def list_missing_packages() -> list[str]:
     """Return the Debian packages that are needed and not there."""
     missing = {package for command, package in REQUIRED.items() if not shutil.which(command)}
     if not shutil.which("podman") and not shutil.which("docker"):
@@ -45,48 +45,50 @@ def missing_packages() -> list[str]:
     return sorted(missing)
 
 
-def _sysctl_path(name: str) -> Path:
+def _get_sysctl_path(name: str) -> Path:
     return Path("/proc/sys") / name.replace(".", "/")
 
 
-def _record() -> Path:
-    return user_cache() / "host-changes.json"
+def _get_changes_file() -> Path:
+    return get_cache_directory() / "host-changes.json"
 
 
 def raise_limits() -> None:
     """Raise the host's limits where they are too low, and remember what they were."""
     try:
-        changes: dict[str, dict[str, int]] = json.loads(_record().read_text(encoding="utf-8"))
+        changes: dict[str, dict[str, int]] = json.loads(_get_changes_file().read_text(encoding="utf-8"))
     except (FileNotFoundError, ValueError):
         changes = {}
     for name, wanted in SYSCTLS.items():
-        path = _sysctl_path(name)
+        path = _get_sysctl_path(name)
         present = int(path.read_text(encoding="ascii"))
         if present >= wanted:
             continue
         before = changes.get(name, {}).get("before", present)
         changes[name] = {"before": before, "set": wanted}
         # Recorded first: a change that is not on record could not be undone.
-        write_private(_record(), json.dumps(changes, indent=2) + "\n")
+        write_private(_get_changes_file(), json.dumps(changes, indent=2) + "\n")
         try:
             path.write_text(str(wanted), encoding="ascii")
         except OSError as error:
-            say(f"cannot raise {name} from {present} ({error.strerror}); labs of more than a few nodes may not boot")
+            log_progress(
+                f"cannot raise {name} from {present} ({error.strerror}); labs of more than a few nodes may not boot"
+            )
 
 
-def restore() -> list[str]:
-    """Put back what `raise_limits` changed, unless somebody else has changed it since; return sentences about it."""
+def restore_limits() -> list[str]:
+    """Undo `raise_limits`, except for settings that were changed again. Return a message per setting."""
     try:
-        changes = json.loads(_record().read_text(encoding="utf-8"))
+        changes = json.loads(_get_changes_file().read_text(encoding="utf-8"))
     except (FileNotFoundError, ValueError):
         return []
-    told = []
+    messages = []
     for name, change in changes.items():
-        path = _sysctl_path(name)
+        path = _get_sysctl_path(name)
         if int(path.read_text(encoding="ascii")) == change["set"]:
             path.write_text(str(change["before"]), encoding="ascii")
-            told.append(f"{name} is {change['before']} again")
+            messages.append(f"{name} is {change['before']} again")
         else:
-            told.append(f"{name} was changed by somebody else since and stays as it is")
-    _record().unlink()
-    return told
+            messages.append(f"{name} was changed outside the lab and stays as it is")
+    _get_changes_file().unlink()
+    return messages

@@ -20,18 +20,18 @@ CHECKOUT_LABEL = "org.steadfast.checkout"
 LAB_LABEL = "org.steadfast.lab"
 
 
-def checkout_root() -> Path:
+def find_checkout_root() -> Path:
     """Return the top of the checkout this package lives in (`STEADFAST_ROOT` overrides it)."""
     override = os.environ.get("STEADFAST_ROOT")
     return Path(override).resolve() if override else Path(__file__).resolve().parents[3]
 
 
-def checkout_hash(root: Path) -> str:
+def hash_checkout(root: Path) -> str:
     """Return six hex digits that stand for the checkout's path."""
     return hashlib.sha256(str(root.resolve()).encode()).hexdigest()[:6]
 
 
-def user_cache() -> Path:
+def get_cache_directory() -> Path:
     """Return the directory for what all checkouts of one user share (packages, locks)."""
     base = os.environ.get("XDG_CACHE_HOME") or os.path.join(os.path.expanduser("~"), ".cache")
     return Path(base) / "steadfast-ha"
@@ -47,11 +47,11 @@ class Identity:
     @property
     def checkout(self) -> str:
         """Six hex digits of the checkout's path."""
-        return checkout_hash(self.root)
+        return hash_checkout(self.root)
 
     @property
     def stem(self) -> str:
-        """Start of every name this lab gives to something outside its own directory."""
+        """Prefix of the names of the lab's containers and namespace."""
         return f"{PREFIX}-{self.checkout}-{self.lab}"
 
     @property
@@ -60,7 +60,7 @@ class Identity:
         return self.stem
 
     def container(self, node: str) -> str:
-        """Return the container's name for a node; the dot stands in no lab's or node's name, so none can collide."""
+        """Return the container name of a node. It is unique, because lab and node names contain no dot."""
         return f"{self.stem}.{node}"
 
     @property

@@ -17,10 +17,10 @@ import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
-from .cache import PackageCache, mirror, serve_locally
+from .cache import PackageCache, find_mirror, serve_locally
 from .engine import Engine
-from .errors import LabError, say
-from .identity import user_cache
+from .errors import LabError, log_progress
+from .identity import get_cache_directory
 from .run import run
 
 REPOSITORY = "localhost/steadfast-lab"
@@ -76,9 +76,9 @@ FILES = {
 RECIPE_VERSION = 2
 
 
-def sources(release: str) -> list[str]:
+def list_apt_sources(release: str) -> list[str]:
     """Return the apt source lines of a release, and nothing but Debian's."""
-    base = mirror()
+    base = find_mirror()
     root = base.rsplit("/", 1)[0]
     return [
         f"deb {base} {release} main",
@@ -87,25 +87,25 @@ def sources(release: str) -> list[str]:
     ]
 
 
-def recipe(release: str) -> dict[str, object]:
+def build_recipe(release: str) -> dict[str, object]:
     """Return everything that decides what is in the image."""
     return {
         "version": RECIPE_VERSION,
         "release": release,
-        "sources": sources(release),
+        "sources": list_apt_sources(release),
         "packages": PACKAGES,
         "masked": MASKED,
         "files": FILES,
     }
 
 
-def image_name(release: str) -> str:
+def make_image_name(release: str) -> str:
     """Return the image's full name, with the hash of its recipe as part of the tag."""
-    text = json.dumps(recipe(release), sort_keys=True)
+    text = json.dumps(build_recipe(release), sort_keys=True)
     return f"{REPOSITORY}:{release}-{hashlib.sha256(text.encode()).hexdigest()[:12]}"
 
 
-def _keyring(release: str) -> Path:
+def _find_keyring(release: str) -> Path:
     """Return the keyring that verifies the release; the host's own must know the release's key."""
     directory = Path("/usr/share/keyrings")
     if not (directory / f"debian-archive-{release}-automatic.gpg").exists():
@@ -116,7 +116,7 @@ def _keyring(release: str) -> Path:
     return directory / "debian-archive-keyring.gpg"
 
 
-def mmdebstrap_command(release: str, target: str, files_root: str, keyring: Path) -> list[str]:
+def build_mmdebstrap_command(release: str, target: str, files_root: str, keyring: Path) -> list[str]:
     """Return the command that writes the root file system of a release to the tar file `target`."""
     command = [
         "mmdebstrap",
@@ -136,7 +136,7 @@ def mmdebstrap_command(release: str, target: str, files_root: str, keyring: Path
         release,
         target,
     ]
-    return command + sources(release)
+    return command + list_apt_sources(release)
 
 
 def ensure_image(engine: Engine, release: str) -> str:
@@ -144,15 +144,15 @@ def ensure_image(engine: Engine, release: str) -> str:
 
     One build at a time per user: a second caller waits and then finds the image.
     """
-    image = image_name(release)
-    if engine.image_exists(image):
+    image = make_image_name(release)
+    if engine.has_image(image):
         return image
-    user_cache().mkdir(parents=True, exist_ok=True)
-    with open(user_cache() / "images.lock", "w", encoding="ascii") as lock:
+    get_cache_directory().mkdir(parents=True, exist_ok=True)
+    with open(get_cache_directory() / "images.lock", "w", encoding="ascii") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        if engine.image_exists(image):
+        if engine.has_image(image):
             return image
-        say(f"building the node image for Debian {release} (once per machine) …")
+        log_progress(f"building the node image for Debian {release} (once per machine) …")
         with tempfile.TemporaryDirectory(prefix="steadfast-image-", dir="/var/tmp") as work:
             _write_files(Path(work) / "files", FILES)
             # mmdebstrap's apt runs as its own user and must reach the files.
@@ -160,11 +160,11 @@ def ensure_image(engine: Engine, release: str) -> str:
             target = f"{work}/root.tar"
             with serve_locally(PackageCache()) as proxy:
                 run(
-                    mmdebstrap_command(release, target, f"{work}/files", _keyring(release)),
+                    build_mmdebstrap_command(release, target, f"{work}/files", _find_keyring(release)),
                     timeout=900,
                     env={"http_proxy": proxy, "TMPDIR": "/var/tmp"},
                 )
-            say(f"importing {image} …")
+            log_progress(f"importing {image} …")
             engine.import_image(target, image)
     return image
 
@@ -179,7 +179,7 @@ def _write_files(root: Path, files: dict[str, str]) -> None:
 def remove_images(engine: Engine) -> tuple[Sequence[str], Sequence[str]]:
     """Remove all lab images; return those removed and those another lab still uses."""
     removed: list[str] = []
-    kept: list[str] = []
-    for image in engine.images(REPOSITORY):
-        (removed if engine.remove_image(image) else kept).append(image)
-    return removed, kept
+    in_use: list[str] = []
+    for image in engine.list_images(REPOSITORY):
+        (removed if engine.remove_image(image) else in_use).append(image)
+    return removed, in_use

@@ -14,12 +14,12 @@ from .topology import NodePlan, Plan
 POWER_PORT = 8440
 
 
-def network_facts(plan: Plan) -> dict[str, Any]:
+def build_network_facts(plan: Plan) -> dict[str, Any]:
     """Return `lab_networks`: per network its subnets, the router's addresses and addresses free for VIPs."""
     facts: dict[str, Any] = {}
     for network in plan.networks:
         ipv4, ipv6 = ipaddress.ip_network(network.ipv4), ipaddress.ip_network(network.ipv6)
-        span = range(addresses.FIRST_VIP_HOST, addresses.FIRST_VIP_HOST + addresses.VIP_COUNT)
+        vip_numbers = range(addresses.FIRST_VIP_HOST, addresses.FIRST_VIP_HOST + addresses.VIP_COUNT)
         facts[network.name] = {
             "ipv4": network.ipv4,
             "ipv6": network.ipv6,
@@ -27,13 +27,13 @@ def network_facts(plan: Plan) -> dict[str, Any]:
             "prefix6": ipv6.prefixlen,
             "router": network.router,
             "router6": network.router6,
-            "vips": [addresses.host_address(ipv4, host) for host in span],
-            "vips6": [addresses.host_address(ipv6, host) for host in span],
+            "vips": [addresses.format_host_address(ipv4, host) for host in vip_numbers],
+            "vips6": [addresses.format_host_address(ipv6, host) for host in vip_numbers],
         }
     return facts
 
 
-def host_vars(identity: Identity, node: NodePlan) -> dict[str, Any]:
+def build_host_vars(identity: Identity, node: NodePlan) -> dict[str, Any]:
     """Return the inventory variables of one host."""
     return {
         "ansible_host": identity.container(node.name),
@@ -52,7 +52,7 @@ def make_inventory(identity: Identity, plan: Plan, engine: str, power_token: str
     for node in plan.nodes:
         for group in node.groups:
             groups.setdefault(group, {"hosts": {}})["hosts"][node.name] = {}
-    first = plan.networks[0]
+    first_network = plan.networks[0]
     connection = "containers.podman.podman" if engine == "podman" else "community.docker.docker"
     variables: dict[str, Any] = {
         "ansible_connection": connection,
@@ -60,9 +60,9 @@ def make_inventory(identity: Identity, plan: Plan, engine: str, power_token: str
         "lab_name": plan.lab,
         "lab_release": plan.release,
         "lab_driver": str(identity.root / "molecule" / "lab" / "lab"),
-        "lab_networks": network_facts(plan),
-        "lab_power_url": f"http://{first.router}:{POWER_PORT}/v1/power",
+        "lab_networks": build_network_facts(plan),
+        "lab_power_url": f"http://{first_network.router}:{POWER_PORT}/v1/power",
         "lab_power_token": power_token,
     }
-    hosts = {node.name: host_vars(identity, node) for node in plan.nodes}
+    hosts = {node.name: build_host_vars(identity, node) for node in plan.nodes}
     return {"all": {"vars": variables, "hosts": hosts, "children": groups}}

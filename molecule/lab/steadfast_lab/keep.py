@@ -11,15 +11,15 @@ from collections.abc import Callable
 from pathlib import Path
 
 from .errors import LabError
-from .identity import user_cache
+from .identity import get_cache_directory
 
 
 def kept(system: str, version: str, recipe: str, make: Callable[[Path], None]) -> dict[str, str]:
-    """Return path, checksum and version of a system's archive, which `make` writes to a path when it is missing.
+    """Return path, checksum and version of a cached archive. Call `make` to write it if it is missing.
 
-    Another recipe takes the place of the former one of this version. LabError without Maven.
+    An archive with a new recipe replaces the old one of the same version. Raises LabError if Maven is missing.
     """
-    target = user_cache() / system / f"{system}-{version}-{recipe[:12]}.tar.gz"
+    target = get_cache_directory() / system / f"{system}-{version}-{recipe[:12]}.tar.gz"
     target.parent.mkdir(parents=True, exist_ok=True)
     with open(target.parent / "lock", "w", encoding="utf-8") as lock:
         # Scenarios of several checkouts may ask at the same time.

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Labs come and go: up, down, and the removal of what earlier runs left."""
+"""Creates and removes labs, and cleans up after earlier runs."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ import yaml
 
 from . import agent_process, cache, faults, freezer, host, images, process, state
 from .engine import Engine, find_engine
-from .errors import LabError, say
-from .fabric import Fabric, host_networks, namespaces
+from .errors import LabError, log_progress
+from .fabric import Fabric, list_host_networks, list_namespaces
 from .faults import Faults
-from .identity import CHECKOUT_LABEL, LAB_LABEL, PREFIX, Identity, checkout_hash
+from .identity import CHECKOUT_LABEL, LAB_LABEL, PREFIX, Identity, hash_checkout
 from .inventory import make_inventory
 from .lab import Lab
 from .nodes import Machines
@@ -30,7 +30,7 @@ PARALLEL_BOOTS = 4
 
 
 def read_topology(path: Path) -> Any:
-    """Return the parsed topology file; LabError when it cannot be read."""
+    """Return the parsed topology file. Raises LabError when it cannot be read."""
     try:
         return yaml.safe_load(path.read_text(encoding="utf-8"))
     except FileNotFoundError:
@@ -42,94 +42,98 @@ def read_topology(path: Path) -> Any:
 def up(root: Path, topology: Path, *, name: str | None = None, release: str | None = None) -> Lab:
     """Bring a lab up: every node on and ready, every cable plugged, no fault in force. Reuses what is there."""
     host.require_root()
-    missing = host.missing_packages()
+    missing = host.list_missing_packages()
     if missing:
         raise LabError(f"missing on this host: {', '.join(missing)}; run: make prerequisites")
     data = read_topology(topology)
-    plan = make_plan(data, seed=checkout_hash(root), taken=host_networks(), name=name, release=release)
+    plan = make_plan(data, seed=hash_checkout(root), taken=list_host_networks(), name=name, release=release)
     identity = Identity(root, plan.lab)
     engine = find_engine()
     host.raise_limits()
     image = images.ensure_image(engine, plan.release)
-    with state.locked(identity):
-        old = _state_or_none(identity)
-        if old is None and identity.directory.exists():
-            _remove(identity, engine)
-        if old is not None and (old.plan != plan or old.image != image or old.engine != engine.name):
-            say(f"lab {plan.lab} is to look different: making it anew")
-            _remove(identity, Engine(old.engine))
-            old = None
-        current = old or LabState(
+    with state.lock_lab(identity):
+        old_state = _try_load_state(identity)
+        if old_state is None and identity.directory.exists():
+            _remove_lab(identity, engine)
+        if old_state is not None and (
+            old_state.plan != plan or old_state.image != image or old_state.engine != engine.name
+        ):
+            log_progress(f"lab {plan.lab} has a new topology, image or engine: creating it again")
+            _remove_lab(identity, Engine(old_state.engine))
+            old_state = None
+        lab_state = old_state or LabState(
             plan=plan,
             image=image,
             engine=engine.name,
             power_token=secrets.token_hex(16),
             nodes={node.name: NodeState() for node in plan.nodes},
         )
-        state.save(identity, current)
-        _raise_lab(identity, engine, current)
-    lab = Lab(identity, current)
+        state.save(identity, lab_state)
+        _start_lab(identity, engine, lab_state)
+    lab = Lab(identity, lab_state)
     write_inventory(lab)
-    agent_process.ensure(identity)
-    boot_wait(lab, plan.nodes)
-    say(f"lab {plan.lab} (Debian {plan.release}) is up: {_overview(plan)}")
+    agent_process.ensure_running(identity)
+    wait_for_boot(lab, plan.nodes)
+    log_progress(f"lab {plan.lab} (Debian {plan.release}) is up: {_format_nodes(plan)}")
     return lab
 
 
-def _overview(plan: Plan) -> str:
+def _format_nodes(plan: Plan) -> str:
     return ", ".join(f"{node.name} {node.cables[0].ipv4}" for node in plan.nodes)
 
 
-def _raise_lab(identity: Identity, engine: Engine, current: LabState) -> None:
-    """Make what is missing, power on what is off, heal what is broken; the caller holds the lock."""
+def _start_lab(identity: Identity, engine: Engine, lab_state: LabState) -> None:
+    """Create missing containers, boot nodes that are off, and heal all faults. The caller holds the lock."""
     fabric = Fabric(identity.netns)
-    machines = Machines(identity, engine, fabric, current)
-    fabric.ensure(current.plan)
-    current.faults = Faults()
-    current.deadlines = {}
-    faults.apply(identity.netns, current.plan, current.faults)
-    there = engine.containers(f"{LAB_LABEL}={identity.lab}")
-    there = {name: labels for name, labels in there.items() if labels.get(CHECKOUT_LABEL) == identity.checkout}
-    wanted = {identity.container(node.name) for node in current.plan.nodes}
-    stray = [name for name in there if name not in wanted or engine.image_of(name) != current.image]
+    machines = Machines(identity, engine, fabric, lab_state)
+    fabric.ensure(lab_state.plan)
+    lab_state.faults = Faults()
+    lab_state.deadlines = {}
+    faults.apply_rules(identity.netns, lab_state.plan, lab_state.faults)
+    containers = engine.list_containers(f"{LAB_LABEL}={identity.lab}")
+    containers = {
+        name: labels for name, labels in containers.items() if labels.get(CHECKOUT_LABEL) == identity.checkout
+    }
+    wanted = {identity.container(node.name) for node in lab_state.plan.nodes}
+    stray = [name for name in containers if name not in wanted or engine.read_image_name(name) != lab_state.image]
     if stray:
-        say(f"removing {', '.join(stray)} of an earlier run")
+        log_progress(f"removing {', '.join(stray)} of an earlier run")
         engine.remove(stray)
 
-    links = fabric.links()
-    todo: list[NodePlan] = []
-    for node in current.plan.nodes:
-        whole = current.nodes[node.name].power == "on" and all(links.get(cable.port) for cable in node.cables)
-        if machines.is_running(node) and whole and identity.container(node.name) not in stray:
+    links = fabric.read_links()
+    nodes_to_boot: list[NodePlan] = []
+    for node in lab_state.plan.nodes:
+        is_intact = lab_state.nodes[node.name].power == "on" and all(links.get(cable.port) for cable in node.cables)
+        if machines.is_running(node) and is_intact and identity.container(node.name) not in stray:
             continue
-        todo.append(node)
-    if todo:
-        say(f"powering on {', '.join(node.name for node in todo)} …")
+        nodes_to_boot.append(node)
+    if nodes_to_boot:
+        log_progress(f"powering on {', '.join(node.name for node in nodes_to_boot)} …")
 
-    def bring(node: NodePlan) -> None:
+    def boot_node(node: NodePlan) -> None:
         container = identity.container(node.name)
-        found = engine.state(container)
-        if found["status"] == "absent":
+        container_state = engine.read_state(container)
+        if container_state["status"] == "absent":
             machines.create(node)
-        elif found["pid"]:
+        elif container_state["pid"]:
             # Running, but not as the state says: a paused or unplugged machine, or cables lost with the fabric.
-            _kill_container(engine, container, int(found["pid"]), current.nodes[node.name])
+            _kill_container(engine, container, int(container_state["pid"]), lab_state.nodes[node.name])
         machines.boot(node)
 
     try:
         with ThreadPoolExecutor(PARALLEL_BOOTS) as pool:
-            list(pool.map(bring, todo))
+            list(pool.map(boot_node, nodes_to_boot))
     finally:
-        state.save(identity, current)
+        state.save(identity, lab_state)
 
 
-def _kill_container(engine: Engine, container: str, pid: int, known: NodeState) -> None:
-    if known.power == "paused":
+def _kill_container(engine: Engine, container: str, pid: int, node_state: NodeState) -> None:
+    if node_state.power == "paused":
         freezer.set_frozen(pid, False)
-    process.kill(pid, process.start_time(pid), signal.SIGKILL, wait=10)
+    process.kill(pid, process.read_start_time(pid), signal.SIGKILL, wait=10)
 
 
-def boot_wait(lab: Lab, nodes: Iterable[NodePlan]) -> None:
+def wait_for_boot(lab: Lab, nodes: Iterable[NodePlan]) -> None:
     """Wait until all nodes are ready."""
     with ThreadPoolExecutor(PARALLEL_BOOTS) as pool:
         list(pool.map(lab.machines.wait_ready, nodes))
@@ -145,46 +149,46 @@ def write_inventory(lab: Lab) -> Path:
 
 
 def down(identity: Identity) -> bool:
-    """Take a lab down and forget it; tells whether there was anything. Works on half-made labs too."""
+    """Remove a lab and its state, also an incomplete one. Return whether it existed."""
     host.require_root()
-    with state.locked(identity):
-        return _remove(identity, find_engine())
+    with state.lock_lab(identity):
+        return _remove_lab(identity, find_engine())
 
 
-def _remove(identity: Identity, engine: Engine) -> bool:
+def _remove_lab(identity: Identity, engine: Engine) -> bool:
     agent_process.stop(identity)
-    labelled = engine.containers(f"{LAB_LABEL}={identity.lab}")
-    mine = [name for name, labels in labelled.items() if labels.get(CHECKOUT_LABEL) == identity.checkout]
-    current = _state_or_none(identity)
-    for name in mine:
-        # Killed directly: an orderly stop of systemd takes seconds, and nobody needs it any more.
-        pid = int(engine.state(name)["pid"])
+    labelled = engine.list_containers(f"{LAB_LABEL}={identity.lab}")
+    own_containers = [name for name, labels in labelled.items() if labels.get(CHECKOUT_LABEL) == identity.checkout]
+    lab_state = _try_load_state(identity)
+    for name in own_containers:
+        # Killed directly: an orderly stop of systemd takes seconds, and the disk is removed anyway.
+        pid = int(engine.read_state(name)["pid"])
         node = name[len(identity.stem) + 1 :]
-        known = current.nodes.get(node, NodeState()) if current else NodeState()
+        node_state = lab_state.nodes.get(node, NodeState()) if lab_state else NodeState()
         if pid:
-            _kill_container(engine, name, pid, known)
-    engine.remove(mine)
+            _kill_container(engine, name, pid, node_state)
+    engine.remove(own_containers)
     fabric = Fabric(identity.netns)
-    there = fabric.exists() or identity.directory.exists() or bool(mine)
+    has_existed = fabric.exists() or identity.directory.exists() or bool(own_containers)
     fabric.remove()
     shutil.rmtree(identity.directory, ignore_errors=True)
-    return there
+    return has_existed
 
 
-def _state_or_none(identity: Identity) -> LabState | None:
+def _try_load_state(identity: Identity) -> LabState | None:
     try:
         return state.load(identity)
     except LabError:
         return None
 
 
-def labs(root: Path) -> list[Identity]:
+def list_labs(root: Path) -> list[Identity]:
     """Return every lab of this checkout of which anything is left: state, containers or network namespace."""
     names = {path.parent.name for path in (root / "build" / "lab").glob("*/lab.json")}
-    listed = find_engine().containers(f"{CHECKOUT_LABEL}={checkout_hash(root)}")
-    names |= {labels[LAB_LABEL] for labels in listed.values() if LAB_LABEL in labels}
-    prefix = f"{PREFIX}-{checkout_hash(root)}-"
-    names |= {namespace[len(prefix) :] for namespace in namespaces(prefix)}
+    containers = find_engine().list_containers(f"{CHECKOUT_LABEL}={hash_checkout(root)}")
+    names |= {labels[LAB_LABEL] for labels in containers.values() if LAB_LABEL in labels}
+    prefix = f"{PREFIX}-{hash_checkout(root)}-"
+    names |= {namespace[len(prefix) :] for namespace in list_namespaces(prefix)}
     return [Identity(root, name) for name in sorted(names)]
 
 
@@ -195,31 +199,31 @@ def gc(root: Path, *, everything: bool = False) -> list[str]:
     """
     host.require_root()
     removed = []
-    for identity in labs(root):
-        whole = (
-            _state_or_none(identity) is not None
+    for identity in list_labs(root):
+        is_intact = (
+            _try_load_state(identity) is not None
             and Fabric(identity.netns).exists()
             and agent_process.is_running(identity)
         )
-        if everything or not whole:
-            say(f"removing lab {identity.lab}")
+        if everything or not is_intact:
+            log_progress(f"removing lab {identity.lab}")
             down(identity)
             removed.append(identity.lab)
     return removed
 
 
 def clean(root: Path) -> list[str]:
-    """Remove all labs of this checkout, images, package cache; restore host settings. Returns sentences about it."""
-    told = [f"lab {name} is gone" for name in gc(root, everything=True)]
+    """Remove all labs of this checkout, images, package cache; restore host settings. Return messages."""
+    messages = [f"lab {name} is gone" for name in gc(root, everything=True)]
     shutil.rmtree(root / "build" / "lab", ignore_errors=True)
     engine = find_engine()
-    removed, kept = images.remove_images(engine)
-    told += [f"image {image} is gone" for image in removed]
-    told += [f"image {image} stays: a lab of another checkout uses it" for image in kept]
+    removed, in_use = images.remove_images(engine)
+    messages += [f"image {image} is gone" for image in removed]
+    messages += [f"image {image} stays: a lab of another checkout uses it" for image in in_use]
     cache.PackageCache().clear()
-    told.append("the package cache is empty")
-    if namespaces(f"{PREFIX}-"):
-        told.append("host settings stay: labs of another checkout are up")
+    messages.append("the package cache is empty")
+    if list_namespaces(f"{PREFIX}-"):
+        messages.append("host settings stay: labs of another checkout are up")
     else:
-        told += host.restore()
-    return told
+        messages += host.restore_limits()
+    return messages

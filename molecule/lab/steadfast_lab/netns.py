@@ -21,27 +21,27 @@ CLONE_NEWNET = 0x40000000
 RUN_NETNS = Path("/run/netns")
 
 
-def path_of(name: str) -> Path:
+def get_path(name: str) -> Path:
     """Return the file that stands for a named namespace."""
     return RUN_NETNS / name
 
 
 def exists(name: str) -> bool:
-    """Tell whether a named namespace is there and really mounted (not a leftover file)."""
-    path = path_of(name)
+    """Return whether a named namespace is there and really mounted (not a leftover file)."""
+    path = get_path(name)
     try:
         return path.stat().st_dev != RUN_NETNS.stat().st_dev
     except OSError:
         return False
 
 
-def inside(path: str | Path, function: Callable[[], T]) -> T:
+def call_inside(path: str | Path, function: Callable[[], T]) -> T:
     """Call `function` in the network namespace at `path` and return its result; what it raises is raised here."""
     result: list[T] = []
     failure: list[BaseException] = []
     libc = ctypes.CDLL(None, use_errno=True)
 
-    def body() -> None:
+    def enter_and_call() -> None:
         try:
             descriptor = os.open(str(path), os.O_RDONLY | os.O_CLOEXEC)
             try:
@@ -54,7 +54,7 @@ def inside(path: str | Path, function: Callable[[], T]) -> T:
         except BaseException as error:  # handed to the caller's thread
             failure.append(error)
 
-    thread = threading.Thread(target=body, name="netns", daemon=True)
+    thread = threading.Thread(target=enter_and_call, name="netns", daemon=True)
     thread.start()
     thread.join()
     if failure:

@@ -12,10 +12,10 @@ from pathlib import Path
 from . import process, realtime, weight
 from .engine import Engine
 from .entering import BYTECODE, LIBRARIES, SCRIPTS
-from .errors import LabError, say
+from .errors import LabError, log_progress
 from .fabric import Fabric
+from .fork_client import find_ansible_parent
 from .identity import CHECKOUT_LABEL, LAB_LABEL, Identity
-from .readied import libraries
 from .run import run
 from .state import LabState
 from .topology import NodePlan
@@ -23,9 +23,8 @@ from .topology import NodePlan
 PACKAGE_PORT = 3142
 BOOT_SECONDS = 90.0
 CLIENT_GROUP = "lab_clients"
-# Run in the machine's own mount and pid namespaces before its init starts. Files that the engine mounts over the
-# machine's own are taken away, because what is mounted cannot be replaced atomically; a fresh boot id makes a power
-# cycle look like one (systemd-nspawn does the same).
+# Runs in the machine's mount and pid namespaces before init starts. It unmounts the engine's files, because a mounted
+# file cannot be replaced atomically. It sets a new boot id, as after a real power cycle (systemd-nspawn does the same).
 PREBOOT = """
 set -e
 for file in /etc/hostname /etc/hosts /etc/resolv.conf /var/log/journal; do
@@ -38,9 +37,9 @@ echo "Acquire::http::Proxy \\"$3\\";" > /etc/apt/apt.conf.d/01steadfast-lab
 """
 
 
-def _unit_names(listed: str) -> list[str]:
+def _parse_unit_names(output: str) -> list[str]:
     """Return the units of a `systemctl list-units --plain --no-legend`; a description may span several lines."""
-    return [words[0] for words in (line.split() for line in listed.splitlines()) if "." in (words or [""])[0]]
+    return [words[0] for words in (line.split() for line in output.splitlines()) if "." in (words or [""])[0]]
 
 
 class Machines:
@@ -53,51 +52,51 @@ class Machines:
         self.state = state
 
     def is_running(self, node: NodePlan) -> bool:
-        """Tell whether the init that the driver started is still there."""
-        known = self.state.nodes[node.name]
-        return process.is_alive(known.pid, known.started)
+        """Return whether the init that the driver started is still there."""
+        node_state = self.state.nodes[node.name]
+        return process.is_alive(node_state.pid, node_state.started)
 
     def create(self, node: NodePlan) -> None:
         """Make the machine's disk: a container that has not been started yet."""
         labels = {CHECKOUT_LABEL: self.identity.checkout, LAB_LABEL: self.identity.lab, "org.steadfast.node": node.name}
-        # What Ansible's connection has its processes import (see there).
+        # The fork server and the bytecode cache, for Ansible's connection.
         volumes = {str(Path(__file__).resolve().parents[1] / "inside"): f"{SCRIPTS}:ro"}
-        compiled = self.identity.directory.parents[1] / "bytecode" / "machines"
-        compiled.mkdir(parents=True, exist_ok=True)
-        volumes[str(compiled)] = BYTECODE
-        if found := libraries():
-            volumes[str(found / "ansible")] = f"{LIBRARIES}/ansible:ro"
+        bytecode_directory = self.identity.directory.parents[1] / "bytecode" / "machines"
+        bytecode_directory.mkdir(parents=True, exist_ok=True)
+        volumes[str(bytecode_directory)] = BYTECODE
+        if ansible_parent := find_ansible_parent():
+            volumes[str(ansible_parent / "ansible")] = f"{LIBRARIES}/ansible:ro"
         if self.state.plan.shared:
-            folder = self.identity.directory / "shared"
-            folder.mkdir(parents=True, exist_ok=True)
-            volumes[str(folder)] = self.state.plan.shared
+            directory = self.identity.directory / "shared"
+            directory.mkdir(parents=True, exist_ok=True)
+            volumes[str(directory)] = self.state.plan.shared
         self.engine.create(self.identity.container(node.name), self.state.image, node.hostname, labels, volumes)
 
     def boot(self, node: NodePlan) -> None:
-        """Give power: same disk, same addresses, a new boot id. Returns as soon as init runs."""
+        """Start a machine: same disk, same addresses, a new boot id. Returns as soon as init runs."""
         container = self.identity.container(node.name)
-        self._settle(container)
+        self._wait_until_stopped(container)
         pid = self.engine.prepare(container)
-        started = process.start_time(pid)
+        started = process.read_start_time(pid)
         try:
-            self.fabric.plug(self.state.plan, node, pid, self.state.faults.unplugged_of(node.name))
-            self._preboot(node, pid)
-            weight.lift(pid)
-            if CLIENT_GROUP in node.groups and not realtime.allow(pid):
-                say(f"{node.name}'s probes are not real-time: the kernel refuses")
+            self.fabric.plug(self.state.plan, node, pid, self.state.faults.list_unplugged(node.name))
+            self._run_preboot_script(node, pid)
+            weight.raise_weight(pid)
+            if CLIENT_GROUP in node.groups and not realtime.allow_realtime(pid):
+                log_progress(f"{node.name}'s probes are not real-time: the kernel refuses")
             self.engine.start(container)
         except BaseException:
             process.kill(pid, started, signal.SIGKILL, wait=5)
             raise
-        known = self.state.nodes[node.name]
-        known.pid, known.started, known.power = pid, started, "on"
-        known.boots += 1
+        node_state = self.state.nodes[node.name]
+        node_state.pid, node_state.started, node_state.power = pid, started, "on"
+        node_state.boots += 1
 
-    def _settle(self, container: str) -> None:
+    def _wait_until_stopped(self, container: str) -> None:
         """Wait until the engine has noticed that an earlier run of the container is over."""
         deadline = time.monotonic() + 30
         while True:
-            state = self.engine.state(container)
+            state = self.engine.read_state(container)
             if state["status"] == "absent":
                 raise LabError(f"container {container} is gone; run: lab up")
             if state["status"] == "initialized":
@@ -109,32 +108,35 @@ class Machines:
                 raise LabError(f"container {container} is {state['status']}, not off; run: lab down, then lab up")
             time.sleep(0.05)
 
-    def _preboot(self, node: NodePlan, pid: int) -> None:
+    def _run_preboot_script(self, node: NodePlan, pid: int) -> None:
         router = self.state.plan.network(node.cables[0].network).router
         proxy = f"http://{router}:{PACKAGE_PORT}"
         enter = ["nsenter", "-t", str(pid), "-m", "-p", "--", "/bin/sh", "-c", PREBOOT, "sh"]
         run([*enter, node.hostname, str(uuid.uuid4()), proxy])
 
     def wait_ready(self, node: NodePlan) -> str:
-        """Wait until systemd has finished booting; return `running` or `degraded`. LabError after BOOT_SECONDS."""
+        """Wait until systemd has finished booting; return `running` or `degraded`.
+
+        Raises LabError after BOOT_SECONDS.
+        """
         container = self.identity.container(node.name)
         deadline = time.monotonic() + BOOT_SECONDS
-        word = ""
+        systemd_state = ""
         while time.monotonic() < deadline:
             if not self.is_running(node):
                 raise LabError(f"{node.name} ended while booting; see: {self.engine.name} logs {container}")
-            _code, word = self.engine.execute(
+            _code, systemd_state = self.engine.execute(
                 container, "systemctl", "is-system-running", "--wait", timeout=BOOT_SECONDS
             )
-            if word == "degraded":
+            if systemd_state == "degraded":
                 _code, failed = self.engine.execute(
                     container, "systemctl", "list-units", "--failed", "--plain", "--no-legend"
                 )
-                say(f"{node.name} is up, but degraded: {' '.join(_unit_names(failed))}")
-            if word in ("running", "degraded"):
-                return word
+                log_progress(f"{node.name} is up, but degraded: {' '.join(_parse_unit_names(failed))}")
+            if systemd_state in ("running", "degraded"):
+                return systemd_state
             time.sleep(0.05)
         raise LabError(
-            f"{node.name} is not ready after {BOOT_SECONDS:.0f} s (systemd says {word or 'nothing'}); "
+            f"{node.name} is not ready after {BOOT_SECONDS:.0f} s (systemd state: {systemd_state or 'unknown'}); "
             f"look inside with: molecule/lab/lab exec --lab {self.identity.lab} {node.name} -- systemctl list-jobs"
         )

@@ -1,10 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Take power, freeze and thaw: the faults that stop a whole machine.
+"""Faults that stop a whole machine: power off and pause.
 
-Power off means power off. A process that is merely killed says goodbye: the kernel of a dying container still sends
-FIN or RST for its connections. So every port of the machine is disabled first, all in one system call; only then is
-its init killed, and with it – it is the init of a pid namespace – every process of the machine.
+The kernel sends FIN or RST for the connections of a killed process. A machine without power sends nothing. So all
+ports are disabled first, in one system call. Then init is killed, which ends all processes of its pid namespace.
 """
 
 from __future__ import annotations
@@ -19,70 +18,70 @@ from .rtnetlink import BR_STATE_DISABLED, BR_STATE_FORWARDING, LinkSocket
 from .state import NodeState
 from .topology import NodePlan
 
-DEATH_SECONDS = 20.0
+KILL_TIMEOUT_SECONDS = 20.0
 
 
 @dataclass(frozen=True)
-class Stamp:
+class Timestamp:
     """One instant on both clocks, in nanoseconds. The monotonic clock is shared by all processes of the host."""
 
     wall_ns: int
     monotonic_ns: int
 
     @classmethod
-    def now(cls) -> Stamp:
+    def now(cls) -> Timestamp:
         """Return the present instant."""
         return cls(time.time_ns(), time.monotonic_ns())
 
 
-def cut_ports(links: LinkSocket, ports: list[str]) -> Stamp:
+def cut_ports(links: LinkSocket, ports: list[str]) -> Timestamp:
     """Disable ports at once; return the instant from which no frame passes."""
     links.set_port_state(ports, BR_STATE_DISABLED)
-    return Stamp.now()
+    return Timestamp.now()
 
 
-def power_off(namespace: str, node: NodePlan, known: NodeState) -> Stamp:
-    """Cut every cable, then kill everything; return t0, from which on nobody hears of the machine."""
+def power_off(namespace: str, node: NodePlan, node_state: NodeState) -> Timestamp:
+    """Disable all ports, then kill all processes. Return t0, from which no frame passes."""
     with LinkSocket(namespace) as links:
-        ports = [cable.port for cable in node.cables if links.has(cable.port)]
+        ports = [cable.port for cable in node.cables if links.has_port(cable.port)]
         t0 = cut_ports(links, ports)
-        process.kill(known.pid, known.started, signal.SIGKILL)
+        process.kill(node_state.pid, node_state.started, signal.SIGKILL)
         links.set_links(ports, up=False)
-    if known.power == "paused":
-        # Frozen processes (cgroup v1) die only when they are thawed; nobody can hear them any more.
+    if node_state.power == "paused":
+        # Frozen processes (cgroup v1) die only when they are thawed. Their ports are already disabled.
         try:
-            freezer.set_frozen(known.pid, False, timeout=DEATH_SECONDS)
+            freezer.set_frozen(node_state.pid, False, timeout=KILL_TIMEOUT_SECONDS)
         except (OSError, LabError):
-            if process.is_alive(known.pid, known.started):
+            if process.is_alive(node_state.pid, node_state.started):
                 raise
-    if not process.kill(known.pid, known.started, signal.SIGKILL, wait=DEATH_SECONDS):
+    if not process.kill(node_state.pid, node_state.started, signal.SIGKILL, wait=KILL_TIMEOUT_SECONDS):
         raise LabError(
-            f"{node.name} did not die within {DEATH_SECONDS:.0f} s; a process hangs in the kernel, see dmesg"
+            f"{node.name} did not die within {KILL_TIMEOUT_SECONDS:.0f} s; a process hangs in the kernel, see dmesg"
         )
-    known.power = "off"
+    node_state.power = "off"
     return t0
 
 
-def pause(namespace: str, node: NodePlan, known: NodeState, *, kernel_alive: bool) -> Stamp:
+def pause(namespace: str, node: NodePlan, node_state: NodeState, *, kernel_alive: bool) -> Timestamp:
     """Freeze a machine and return t0.
 
     Normally it is as silent as a suspended virtual machine. With `kernel_alive` only its processes stand still; its
     kernel goes on answering pings and acknowledging TCP, as on a machine whose disk hangs.
     """
     with LinkSocket(namespace) as links:
-        t0 = Stamp.now()
+        t0 = Timestamp.now()
         if not kernel_alive:
-            t0 = cut_ports(links, [cable.port for cable in node.cables if links.has(cable.port)])
-        freezer.set_frozen(known.pid, True)
-    known.power = "paused"
+            t0 = cut_ports(links, [cable.port for cable in node.cables if links.has_port(cable.port)])
+        freezer.set_frozen(node_state.pid, True)
+    node_state.power = "paused"
     return t0
 
 
-def resume(namespace: str, node: NodePlan, known: NodeState, unplugged: frozenset[str]) -> Stamp:
+def resume(namespace: str, node: NodePlan, node_state: NodeState, unplugged: frozenset[str]) -> Timestamp:
     """Let a frozen machine go on, as if no time had passed for it; return the instant."""
     with LinkSocket(namespace) as links:
-        ports = [cable.port for cable in node.cables if cable.network not in unplugged and links.has(cable.port)]
+        ports = [cable.port for cable in node.cables if cable.network not in unplugged and links.has_port(cable.port)]
         links.set_port_state(ports, BR_STATE_FORWARDING)
-        freezer.set_frozen(known.pid, False)
-        known.power = "on"
-        return Stamp.now()
+        freezer.set_frozen(node_state.pid, False)
+        node_state.power = "on"
+        return Timestamp.now()

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Processes by pid, without mistaking a stranger for them: a pid counts only with its start time."""
+"""Identifies processes by pid and start time, because pids are reused."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import signal
 from pathlib import Path
 
 
-def start_time(pid: int) -> int:
+def read_start_time(pid: int) -> int:
     """Return the start time of a process in clock ticks since boot (proc(5), field 22), 0 when there is none."""
     try:
         text = Path(f"/proc/{pid}/stat").read_text(encoding="ascii", errors="replace")
@@ -21,12 +21,12 @@ def start_time(pid: int) -> int:
 
 
 def is_alive(pid: int, started: int) -> bool:
-    """Tell whether the very process is still there."""
-    return pid > 0 and started > 0 and start_time(pid) == started
+    """Return whether the process with this pid and start time still runs."""
+    return pid > 0 and started > 0 and read_start_time(pid) == started
 
 
 def kill(pid: int, started: int, number: signal.Signals, wait: float = 0.0) -> bool:
-    """Send a signal to the very process; wait up to `wait` seconds for its end. Tells whether it has ended."""
+    """Send a signal to the process; wait up to `wait` seconds for its end. Return whether it has ended."""
     try:
         descriptor = os.pidfd_open(pid)
     except (ProcessLookupError, ValueError, OSError):

@@ -35,7 +35,7 @@ _IFINFO = struct.Struct("=BxHiII")
 _ATTR = struct.Struct("=HH")
 
 
-def _attribute(kind: int, value: bytes) -> bytes:
+def _pack_attribute(kind: int, value: bytes) -> bytes:
     padding = b"\0" * (-len(value) % 4)
     return _ATTR.pack(_ATTR.size + len(value), kind) + value + padding
 
@@ -44,11 +44,11 @@ class LinkSocket:
     """A netlink socket inside one network namespace."""
 
     def __init__(self, namespace: str) -> None:
-        """Open the socket in the named namespace; LabError when that is gone."""
-        path = netns.path_of(namespace)
-        self._socket = netns.inside(path, lambda: socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, NETLINK_ROUTE))
+        """Open the socket in the named namespace. Raises LabError when that is gone."""
+        path = netns.get_path(namespace)
+        self._socket = netns.call_inside(path, lambda: socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, NETLINK_ROUTE))
         # if_nametoindex asks the namespace of the calling thread, so names are read where the socket lives.
-        self._indexes = netns.inside(path, lambda: {name: index for index, name in socket.if_nameindex()})
+        self._indexes = netns.call_inside(path, lambda: {name: index for index, name in socket.if_nameindex()})
         self._socket.settimeout(5.0)
         self._sequence = 0
 
@@ -62,8 +62,8 @@ class LinkSocket:
         """Close the socket."""
         self._socket.close()
 
-    def has(self, port: str) -> bool:
-        """Tell whether the interface was there when the socket was opened."""
+    def has_port(self, port: str) -> bool:
+        """Return whether the interface was there when the socket was opened."""
         return port in self._indexes
 
     def set_port_state(self, ports: Iterable[str], state: int) -> None:
@@ -73,22 +73,22 @@ class LinkSocket:
         an interface down may wait for; all links of a node die together. A port that is down already passes nothing
         and is left as it is.
         """
-        self._send(
-            [self._port_state(port, state) for port in ports],
-            accept=(errno.ENETDOWN,),
+        self._send_requests(
+            [self._pack_port_state(port, state) for port in ports],
+            ignored_errors=(errno.ENETDOWN,),
         )
 
     def wait_forwarding(self, ports: Sequence[str], timeout: float = 2.0) -> None:
         """Wait until the bridge passes frames through `ports` whose cables have just been put back.
 
         The kernel learns of a carrier in the background. A port whose other end is down in the machine itself never
-        gets there; that is no fault of the cable, and waiting ends without an error.
+        forwards. Then the wait times out without an error.
         """
         deadline = time.monotonic() + timeout
         for port in ports:
             while time.monotonic() < deadline:
                 try:
-                    self._send([self._port_state(port, BR_STATE_FORWARDING)])
+                    self._send_requests([self._pack_port_state(port, BR_STATE_FORWARDING)])
                     break
                 except OSError as error:
                     if error.errno != errno.ENETDOWN:
@@ -98,38 +98,38 @@ class LinkSocket:
     def set_links(self, ports: Iterable[str], up: bool) -> None:
         """Take the fabric ends of cables up or down: the node sees its carrier come or go."""
         flags = IFF_UP if up else 0
-        self._send(
+        self._send_requests(
             [
-                self._message(RTM_NEWLINK, _IFINFO.pack(socket.AF_UNSPEC, 0, self._indexes[port], flags, IFF_UP))
+                self._pack_message(RTM_NEWLINK, _IFINFO.pack(socket.AF_UNSPEC, 0, self._indexes[port], flags, IFF_UP))
                 for port in ports
             ]
         )
 
-    def _port_state(self, port: str, state: int) -> bytes:
-        return self._message(
+    def _pack_port_state(self, port: str, state: int) -> bytes:
+        return self._pack_message(
             RTM_SETLINK,
             _IFINFO.pack(socket.AF_BRIDGE, 0, self._indexes[port], 0, 0)
-            + _attribute(IFLA_PROTINFO | NLA_F_NESTED, _attribute(IFLA_BRPORT_STATE, bytes([state]))),
+            + _pack_attribute(IFLA_PROTINFO | NLA_F_NESTED, _pack_attribute(IFLA_BRPORT_STATE, bytes([state]))),
         )
 
-    def _message(self, kind: int, body: bytes) -> bytes:
+    def _pack_message(self, kind: int, body: bytes) -> bytes:
         self._sequence += 1
         return _HEADER.pack(_HEADER.size + len(body), kind, NLM_F_REQUEST | NLM_F_ACK, self._sequence, 0) + body
 
-    def _send(self, messages: Sequence[bytes], accept: Sequence[int] = ()) -> None:
+    def _send_requests(self, messages: Sequence[bytes], ignored_errors: Sequence[int] = ()) -> None:
         if not messages:
             return
         self._socket.sendto(b"".join(messages), (0, 0))
-        waiting = len(messages)
+        pending_acks = len(messages)
         failure = 0
-        while waiting:
+        while pending_acks:
             data = self._socket.recv(65536)
             while len(data) >= _HEADER.size:
                 length, kind, _flags, _sequence, _port = _HEADER.unpack_from(data)
                 if kind == NLMSG_ERROR:
-                    waiting -= 1
+                    pending_acks -= 1
                     number = -struct.unpack_from("=i", data, _HEADER.size)[0]
-                    if number not in accept:
+                    if number not in ignored_errors:
                         failure = failure or number
                 data = data[max(_HEADER.size, (length + 3) & ~3) :]
         if failure:

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run a command, bounded in time, with an error that shows what it said."""
+"""Runs a command with a timeout. An error includes the end of its output."""
 
 from __future__ import annotations
 
@@ -19,10 +19,13 @@ def run(
     check: bool = True,
     env: Mapping[str, str] | None = None,
 ) -> subprocess.CompletedProcess[str]:
-    """Run `command` and return it; LabError when it fails (and `check`), takes over `timeout` seconds or is missing."""
+    """Run `command`.
+
+    Raises LabError if it is missing, takes more than `timeout` seconds, or fails while `check` is set.
+    """
     environment = {**os.environ, "LC_ALL": "C.UTF-8", **(env or {})}
     try:
-        done = subprocess.run(
+        result = subprocess.run(
             list(command),
             input=stdin if stdin is not None else "",
             capture_output=True,
@@ -35,8 +38,8 @@ def run(
     except FileNotFoundError:
         raise LabError(f"{command[0]} is not installed; run: make prerequisites") from None
     except subprocess.TimeoutExpired:
-        raise LabError(f"no end after {timeout:.0f} s: {' '.join(command)}") from None
-    if check and done.returncode != 0:
-        said = "\n".join((done.stderr.strip() or done.stdout.strip()).splitlines()[-15:])
-        raise LabError(f"failed ({done.returncode}): {' '.join(command)}\n{said}")
-    return done
+        raise LabError(f"command timed out after {timeout:.0f} s: {' '.join(command)}") from None
+    if check and result.returncode != 0:
+        output = "\n".join((result.stderr.strip() or result.stdout.strip()).splitlines()[-15:])
+        raise LabError(f"failed ({result.returncode}): {' '.join(command)}\n{output}")
+    return result

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lab's memory: `build/lab/<lab>/lab.json`, written whole, read whole, changed under one lock."""
+"""The lab's state file, `build/lab/<lab>/lab.json`. It is replaced atomically, under a lock."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ LOCK_SECONDS = 180.0
 
 @dataclass
 class NodeState:
-    """What the driver last did to a node. `power` is what the switch says: on, off or paused."""
+    """The last known state of a node. `power` is on, off or paused."""
 
     power: str = "off"
     pid: int = 0
@@ -36,7 +36,7 @@ class NodeState:
 
 @dataclass
 class LabState:
-    """Content of the state file. `deadlines`: what the agent ends by itself -> when (monotonic clock, seconds)."""
+    """Content of the state file. `deadlines`: fault -> when the agent ends it (monotonic seconds)."""
 
     plan: Plan
     image: str
@@ -61,7 +61,10 @@ class LabState:
 
 
 def load(identity: Identity) -> LabState | None:
-    """Return the lab's state, or None when there is none; LabError when an other version of the driver wrote it."""
+    """Return the lab's state, or None when there is none.
+
+    Raises LabError when another version of the driver wrote it.
+    """
     path = identity.directory / "lab.json"
     try:
         data = json.loads(path.read_text(encoding="utf-8"))
@@ -79,7 +82,7 @@ def load(identity: Identity) -> LabState | None:
     except FileNotFoundError:
         return None
     except (ValueError, KeyError, TypeError, AttributeError):
-        raise LabError(f"{path} is of another version of the driver; run: lab up (which makes the lab anew)") from None
+        raise LabError(f"{path} is of another version of the driver; run: lab up (which recreates the lab)") from None
 
 
 def save(identity: Identity, state: LabState) -> None:
@@ -102,8 +105,8 @@ def write_private(path: Path, text: str) -> None:
 
 
 @contextlib.contextmanager
-def locked(identity: Identity) -> Iterator[None]:
-    """Hold the lab's lock: one change at a time, whoever makes it. LabError after `LOCK_SECONDS`."""
+def lock_lab(identity: Identity) -> Iterator[None]:
+    """Hold the lab's lock. Raises LabError if it is not free within `LOCK_SECONDS`."""
     directory = identity.root / "build" / "lab" / ".locks"
     directory.mkdir(parents=True, exist_ok=True)
     with open(directory / identity.lab, "a+", encoding="ascii") as file:

@@ -16,8 +16,8 @@ VERSION = "9.0.98"
 COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy"
 
 
-def _fetch(version: str, target: Path) -> None:
-    """Have Maven fetch the archive; it appears by a rename, whole. LabError with Maven's own words."""
+def _fetch_archive(version: str, target: Path) -> None:
+    """Download the archive with Maven and move it to `target` atomically. Raises LabError."""
     with tempfile.TemporaryDirectory(dir=target.parent) as work:
         artefact = f"org.apache.tomcat:tomcat:{version}:tar.gz"
         run(["mvn", "-B", "-q", COPY, f"-Dartifact={artefact}", f"-DoutputDirectory={work}"], timeout=600)
@@ -25,5 +25,5 @@ def _fetch(version: str, target: Path) -> None:
 
 
 def archive(version: str = VERSION) -> dict[str, str]:
-    """Fetch the archive if it is missing; return its path, checksum and version. LabError when Maven fails."""
-    return kept("tomcat", version, "published", lambda target: _fetch(version, target))
+    """Fetch the archive if it is missing; return its path, checksum and version. Raises LabError when Maven fails."""
+    return kept("tomcat", version, "published", lambda target: _fetch_archive(version, target))

@@ -71,7 +71,7 @@ class NodePlan:
     variables: Mapping[str, Any] = field(default_factory=dict)
 
     def cable(self, network: str) -> CablePlan:
-        """Return the cable to `network`; LabError when there is none."""
+        """Return the cable to `network`. Raises LabError when there is none."""
         for cable in self.cables:
             if cable.network == network:
                 return cable
@@ -88,17 +88,17 @@ class Plan:
     networks: tuple[NetworkPlan, ...]
     nodes: tuple[NodePlan, ...]
     shared: str = ""
-    """Path of a folder that all machines have in common, as of a file server; none when empty."""
+    """Path of a directory that all machines share. Empty if there is none."""
 
     def node(self, name: str) -> NodePlan:
-        """Return a node by name; LabError lists the names there are."""
+        """Return a node by name. Raises LabError if it is unknown."""
         for node in self.nodes:
             if node.name == name:
                 return node
         raise LabError(f"no node {name!r} in lab {self.lab}; there are: {', '.join(n.name for n in self.nodes)}")
 
     def network(self, name: str) -> NetworkPlan:
-        """Return a network by name; LabError lists the names there are."""
+        """Return a network by name. Raises LabError if it is unknown."""
         for network in self.networks:
             if network.name == name:
                 return network
@@ -129,22 +129,22 @@ def plan_from_dict(data: Mapping[str, Any]) -> Plan:
     )
 
 
-def _require(condition: bool, place: str, text: str) -> None:
+def _require(condition: bool, location: str, text: str) -> None:
     if not condition:
-        raise LabError(f"topology: {place}: {text}")
+        raise LabError(f"topology: {location}: {text}")
 
 
-def _names(value: Any, place: str, pattern: re.Pattern[str]) -> tuple[str, ...]:
-    _require(isinstance(value, (list, tuple)), place, "must be a list of names")
+def _parse_names(value: Any, location: str, pattern: re.Pattern[str]) -> tuple[str, ...]:
+    _require(isinstance(value, (list, tuple)), location, "must be a list of names")
     for item in value:
-        _require(isinstance(item, str) and bool(pattern.fullmatch(item)), place, f"{item!r} is not a valid name")
-    _require(len(set(value)) == len(value), place, "a name occurs twice")
+        _require(isinstance(item, str) and bool(pattern.fullmatch(item)), location, f"{item!r} is not a valid name")
+    _require(len(set(value)) == len(value), location, "a name occurs twice")
     return tuple(value)
 
 
-def _unknown_keys(data: Mapping[str, Any], known: Iterable[str], place: str) -> None:
+def _check_keys(data: Mapping[str, Any], known: Iterable[str], location: str) -> None:
     unknown = sorted(set(data) - set(known))
-    _require(not unknown, place, f"unknown key {', '.join(unknown)}; known: {', '.join(sorted(known))}")
+    _require(not unknown, location, f"unknown key {', '.join(unknown)}; known: {', '.join(sorted(known))}")
 
 
 def make_plan(
@@ -161,7 +161,7 @@ def make_plan(
     `name` and `release` override the file. Raises LabError with the place of the first mistake.
     """
     _require(isinstance(data, Mapping), "file", "must be a mapping with the keys lab, release, nodes")
-    _unknown_keys(data, ("lab", "release", "networks", "nodes", "shared"), "file")
+    _check_keys(data, ("lab", "release", "networks", "nodes", "shared"), "file")
     lab = name or data.get("lab")
     _require(
         isinstance(lab, str) and bool(LAB_NAME.fullmatch(str(lab))),
@@ -169,9 +169,9 @@ def make_plan(
         f"{lab!r} is not a valid name (a-z, 0-9, -, _)",
     )
     lab = str(lab)
-    chosen = release or data.get("release", RELEASES[0])
-    _require(chosen in RELEASES, "release", f"{chosen!r} is not one of {', '.join(RELEASES)}")
-    network_names = _names(data.get("networks", ["service", "cluster"]), "networks", NETWORK_NAME)
+    release_name = release or data.get("release", RELEASES[0])
+    _require(release_name in RELEASES, "release", f"{release_name!r} is not one of {', '.join(RELEASES)}")
+    network_names = _parse_names(data.get("networks", ["service", "cluster"]), "networks", NETWORK_NAME)
     _require(bool(network_names), "networks", "at least one network is needed")
 
     lab_seed = f"{seed}/{lab}"
@@ -186,9 +186,9 @@ def make_plan(
                 name=network_name,
                 ipv4=str(ipv4),
                 ipv6=str(ipv6),
-                router=addresses.host_address(ipv4, addresses.ROUTER_HOST),
-                router6=addresses.host_address(ipv6, addresses.ROUTER_HOST),
-                router_mac=addresses.mac_address(lab_seed, "router", network_name),
+                router=addresses.format_host_address(ipv4, addresses.ROUTER_HOST),
+                router6=addresses.format_host_address(ipv6, addresses.ROUTER_HOST),
+                router_mac=addresses.make_mac_address(lab_seed, "router", network_name),
             )
         )
 
@@ -199,40 +199,42 @@ def make_plan(
     limit = addresses.FIRST_VIP_HOST - addresses.FIRST_NODE_HOST
     _require(len(raw_nodes) <= limit, "nodes", f"more than {limit} nodes")
     nodes = tuple(
-        _node_plan(str(node_name), spec or {}, index, networks, lab_seed)
+        _make_node_plan(str(node_name), spec or {}, index, networks, lab_seed)
         for index, (node_name, spec) in enumerate(raw_nodes.items())
     )
-    return Plan(lab=lab, release=str(chosen), networks=tuple(networks), nodes=nodes, shared=shared)
+    return Plan(lab=lab, release=str(release_name), networks=tuple(networks), nodes=nodes, shared=shared)
 
 
-def _node_plan(name: str, spec: Any, index: int, networks: list[NetworkPlan], seed: str) -> NodePlan:
-    place = f"nodes.{name}"
-    _require(bool(NODE_NAME.fullmatch(name)), place, "is not a valid node name (a-z, 0-9, -)")
-    _require(name not in RESERVED, place, f"{name!r} is reserved")
-    _require(isinstance(spec, Mapping), place, "must be a mapping")
-    _unknown_keys(spec, ("groups", "networks", "hostname", "vars"), place)
+def _make_node_plan(name: str, spec: Any, index: int, networks: list[NetworkPlan], seed: str) -> NodePlan:
+    location = f"nodes.{name}"
+    _require(bool(NODE_NAME.fullmatch(name)), location, "is not a valid node name (a-z, 0-9, -)")
+    _require(name not in RESERVED, location, f"{name!r} is reserved")
+    _require(isinstance(spec, Mapping), location, "must be a mapping")
+    _check_keys(spec, ("groups", "networks", "hostname", "vars"), location)
     hostname = spec.get("hostname", name)
     _require(
-        isinstance(hostname, str) and bool(HOST_NAME.fullmatch(hostname)), place, f"hostname {hostname!r} is not valid"
+        isinstance(hostname, str) and bool(HOST_NAME.fullmatch(hostname)),
+        location,
+        f"hostname {hostname!r} is not valid",
     )
     variables = spec.get("vars", {})
-    _require(isinstance(variables, Mapping), f"{place}.vars", "must be a mapping")
-    wanted = _names(spec.get("networks", [n.name for n in networks]), f"{place}.networks", NETWORK_NAME)
-    _require(bool(wanted), f"{place}.networks", "a node needs at least one network")
+    _require(isinstance(variables, Mapping), f"{location}.vars", "must be a mapping")
+    network_names = _parse_names(spec.get("networks", [n.name for n in networks]), f"{location}.networks", NETWORK_NAME)
+    _require(bool(network_names), f"{location}.networks", "a node needs at least one network")
     by_name = {network.name: network for network in networks}
-    for network_name in wanted:
-        _require(network_name in by_name, f"{place}.networks", f"{network_name!r} is not among {', '.join(by_name)}")
+    for network_name in network_names:
+        _require(network_name in by_name, f"{location}.networks", f"{network_name!r} is not among {', '.join(by_name)}")
     host = addresses.FIRST_NODE_HOST + index
     cables = tuple(
         CablePlan(
             network=network_name,
             interface=f"eth{position}",
-            port=addresses.port_name(name, f"eth{position}", index),
-            mac=addresses.mac_address(seed, name, network_name),
-            ipv4=addresses.host_address(ipaddress.ip_network(by_name[network_name].ipv4), host),
-            ipv6=addresses.host_address(ipaddress.ip_network(by_name[network_name].ipv6), host),
+            port=addresses.make_port_name(name, f"eth{position}", index),
+            mac=addresses.make_mac_address(seed, name, network_name),
+            ipv4=addresses.format_host_address(ipaddress.ip_network(by_name[network_name].ipv4), host),
+            ipv6=addresses.format_host_address(ipaddress.ip_network(by_name[network_name].ipv6), host),
         )
-        for position, network_name in enumerate(wanted)
+        for position, network_name in enumerate(network_names)
     )
-    groups = _names(spec.get("groups", []), f"{place}.groups", GROUP_NAME)
+    groups = _parse_names(spec.get("groups", []), f"{location}.groups", GROUP_NAME)
     return NodePlan(name=name, hostname=hostname, groups=groups, cables=cables, variables=dict(variables))

@@ -3,5 +3,5 @@
 """The fault matrix: every fault, on the serving node and on an idle one, in the first example of each system.
 
 ``cells`` says what is played, ``play`` plays one cell with the drill, ``judge`` says whether it holds, ``records``
-keeps the results, and ``page`` writes docs/matrix.md from them.
+keeps the results, and ``page`` writes docs/drills/matrix.md from them.
 """

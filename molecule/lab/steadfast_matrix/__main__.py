@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Plays the cells that have no good record for the present code, and writes docs/matrix.md. Needs root."""
+"""Plays the cells that have no good record for the present code, and writes docs/drills/matrix.md. Needs root."""
 
 from __future__ import annotations
 
@@ -97,7 +97,10 @@ def main() -> int:
         for name in arguments.system or SYSTEMS
     ]
     if not any(chosen):
-        sys.exit(f"No cell is called {', '.join(arguments.cell)}. A name looks like power/serving; see docs/matrix.md.")
+        sys.exit(
+            f"No cell is called {', '.join(arguments.cell)}. A name looks like power/serving; "
+            "see docs/drills/matrix.md."
+        )
     signal.signal(signal.SIGINT, _interrupt)
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(arguments.jobs) as pool:
         directory = Path(scratch) if arguments.no_record else RECORDS

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Writes docs/matrix.md from the records."""
+"""Writes docs/drills/matrix.md from the records."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from .judge import list_failures, list_harm
 from .limits import LIMITS, find_limit, list_all_cells
 from .records import RECORDS, Record, Step, load_records
 
-PAGE = ROOT / "docs" / "matrix.md"
+PAGE = ROOT / "docs/drills/matrix.md"
 
 
 def format_result(cell: Cell, record: Record | None) -> str:

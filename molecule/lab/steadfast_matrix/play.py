@@ -111,7 +111,7 @@ def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
         "fault": fault.kind,
         "target": hosts[0 if is_serving else 1],
         "options": _build_options(example, cell),
-        # The dead man's switch must not end an outage that would last.
+        # The auto-heal timer must not end an outage that would last.
         "max_seconds": 300,
         "from": ["others"] if fault.kind == "cut" and "peers" not in fault.options else [],
     }

@@ -14,7 +14,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from steadfast_examples import Example
-from steadfast_lab.entering import groups_of
+from steadfast_lab.entering import list_cgroup_files
 
 _INTERVAL_S = 0.1
 _LOCAL_ADDRESS = re.compile(r"-- ([\d.]+)\n(?:.*(?:link|universe).*\n)* +/32 host LOCAL")
@@ -69,7 +69,7 @@ def read_holdings(pid: int, unit: str) -> set[str]:
     addresses = [*map(ipaddress.ip_address, ipv4), *map(ipaddress.ip_address, ipv6)]
     holdings = {str(address) for address in addresses if not (address.is_loopback or address.is_link_local)}
     if unit:
-        roots = [path.parent.parent for path in groups_of(pid) if path.parent.name == "init.scope"]
+        roots = [path.parent.parent for path in list_cgroup_files(pid) if path.parent.name == "init.scope"]
         groups = [root / "system.slice" / unit / "cgroup.procs" for root in roots[:1]]
         holdings.update(unit for group in groups if group.exists() and group.read_text(encoding="ascii"))
     return holdings

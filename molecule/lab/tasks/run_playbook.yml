@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Runs a playbook as an operator does, so that the output counts too. scenario_arguments: for ansible-playbook.
-# scenario_passes: whether it has to end well. scenario_once: a pattern that the output has exactly once.
+# Runs ansible-playbook as an operator does, and checks its output. scenario_arguments: the arguments.
+# scenario_passes: whether the run must succeed. scenario_once: a pattern that must match the output exactly once.
 - name: Run {{ scenario_arguments | first }}
   ansible.builtin.command:
     argv: "{{ ['ansible-playbook'] + scenario_arguments + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}"

@@ -24,7 +24,7 @@ def play(lab: Lab) -> Callable[..., str]:
         sources = [lab.identity.directory / "inventory.yml", SCENARIO.parent / "lab/inventory", SCENARIO / "inventory"]
         sources += [f"{variables['target']},"] if "target" in variables else []
         name = playbook if isinstance(playbook, Path) else f"steadfast.ha.{playbook}"
-        arguments = [*(f"--inventory={one}" for one in sources), name]
+        arguments = [*(f"--inventory={source}" for source in sources), name]
         return ansible_playbook(lab, *arguments, **{**(SSH if by_ssh else {}), **variables})
 
     return run

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What needs a kernel of its own, in the virtual machine of files/guest. The tests build on each other."""
+"""Test the features that need their own kernel, in the VM of files/guest. The tests depend on their order."""
 
 from __future__ import annotations
 
@@ -56,26 +56,26 @@ def guest(client: Host) -> Iterator[Call]:
 
 @pytest.fixture
 def run(play: Call, guest: Call) -> Call:
-    patience = {"node_rollback_seconds": 600, "ansible_ssh_timeout": 60}
-    return functools.partial(play, "node", by_ssh=True, target=GUEST, node_manage_hosts=False, **patience)
+    timeouts = {"node_rollback_seconds": 600, "ansible_ssh_timeout": 60}
+    return functools.partial(play, "node", by_ssh=True, target=GUEST, node_manage_hosts=False, **timeouts)
 
 
-def lost_without(client: Host, port: str) -> int:
+def count_lost_pings(client: Host, port: str) -> int:
     """Pull the cable of a port during 500 pings, 20 ms apart; return how many are lost. The last have to return."""
     tap = port.replace("eth", "tap")
     cable = f"ip link set {tap} {{}}; echo set_link {tap} {{}} > /var/guest/monitor.in"
     wait_for(client, f"ping -c1 {ON_BOND}")
-    said = client.check_output(f"(sleep 1; {cable.format('down', 'off')}) & ping -c600 -i0.02 {ON_BOND}; wait")
+    output = client.check_output(f"(sleep 1; {cable.format('down', 'off')}) & ping -c600 -i0.02 {ON_BOND}; wait")
     client.check_output(cable.format("up", "on"))
-    lost = set(range(1, 501)) - set(map(int, re.findall(r"icmp_seq=(\d+) ttl", said)))
+    lost = set(range(1, 501)) - set(map(int, re.findall(r"icmp_seq=(\d+) ttl", output)))
     print(f"without {port}: {len(lost)} pings lost")
     assert 500 not in lost
     return len(lost)
 
 
 def test_the_disk_of_another_cluster_is_refused(run: Call, guest: Call) -> None:
-    said = run(fails=True, **STORAGE, node_shared_disks=[{"name": "data", "wwid": FOREIGN}])
-    assert "the disk holds ext4 other, so another cluster may use it" in said
+    output = run(fails=True, **STORAGE, node_shared_disks=[{"name": "data", "wwid": FOREIGN}])
+    assert "the disk holds ext4 other, so another cluster may use it" in output
     assert guest("ls /dev/mapper") in ("", "control")
 
 
@@ -106,7 +106,7 @@ def test_an_active_backup_bond_survives_its_active_cable(guest: Call, client: Ho
         probe = pool.submit(client.run, "timeout 300 python3 -c %s", requests)
         for _turn in range(2):
             active.append(guest("cat /sys/class/net/habond/bonding/active_slave"))
-            lost_without(client, active[-1])
+            count_lost_pings(client, active[-1])
         client.check_output("touch /run/enough")
     assert sorted(active) == ["eth1", "eth2"]
     assert (probe.result().rc, probe.result().stderr) == (0, "")
@@ -114,15 +114,17 @@ def test_an_active_backup_bond_survives_its_active_cable(guest: Call, client: Ho
 
 def test_all_is_undone(run: Call, guest: Call) -> None:
     run(node_allow_unsafe_change=True)
-    left = "/sys/class/net/habond /dev/watchdog /dev/disk/cluster/* /sys/block/sd? /sys/block/dm-* /etc/steadfast/*"
-    assert guest(f"ls -d {left}; grep -s redis /var/lib/selinux/default/active/*.local; true") == ""
+    leftovers = (
+        "/sys/class/net/habond /dev/watchdog /dev/disk/cluster/* /sys/block/sd? /sys/block/dm-* /etc/steadfast/*"
+    )
+    assert guest(f"ls -d {leftovers}; grep -s redis /var/lib/selinux/default/active/*.local; true") == ""
     assert guest("getsebool httpd_can_network_connect; getenforce").split()[-2:] == ["off", "Permissive"]
 
 
 @pytest.mark.parametrize("manager", ["ifupdown", "NetworkManager"])
 def test_a_broadcast_bond_loses_no_probe(manager: str, run: Call, guest: Call, client: Host) -> None:
     run(**BOND, node_network_manager=manager, node_bond_mode="broadcast")
-    assert [lost_without(client, port) for port in ("eth1", "eth2")] == [0, 0]
+    assert [count_lost_pings(client, port) for port in ("eth1", "eth2")] == [0, 0]
     run(node_allow_unsafe_change=True)
     assert "habond" not in guest("ip link")
 

@@ -2,5 +2,5 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Machines come from the lab's own inventory; this one only brings the group's variables beside it.
+# The lab's generated inventory lists the machines. This one only adds group variables.
 pacemaker: {}

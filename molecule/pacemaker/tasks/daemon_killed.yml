@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# One daemon, on the node that serves. Variable: daemon. Adds to daemons_seen.
-- name: Wait until all is well
+# Kills one daemon on the serving node. Variable: daemon. Adds an entry to daemon_outcomes.
+- name: Wait until the cluster is healthy
   steadfast.ha.pacemaker_info:
     wait: 120
   register: daemons_before
@@ -15,8 +15,8 @@
   ansible.builtin.set_fact:
     daemon_node: "{{ daemons_before.results[0].resources['web-vip'].nodes | first }}"
 
-# asked by way of the driver: a node that is being fenced can't be reached, and that is an answer
-- name: Note which process it is
+# This goes through the lab driver, because Ansible cannot reach a fenced node.
+- name: Read the process id of the daemon
   ansible.builtin.command: &process
     cmd: "{{ lab_driver }} exec --lab {{ lab_name }} {{ daemon_node }} -- pidof {{ daemon }}"
   register: daemon_process
@@ -30,7 +30,7 @@
     steady_ms: "{{ drill_baseline_ms }}"
   delegate_to: "{{ drill_client }}"
 
-- name: Kill it
+- name: Kill the daemon
   steadfast.ha.drill_fault:
     id: "killed-{{ daemon }}"
     kind: process_kill
@@ -42,7 +42,7 @@
   delegate_to: "{{ daemon_node }}"
   register: daemon_fault
 
-- name: Wait until there is another one, or the node is off
+- name: Wait until the daemon has restarted or the node is off
   ansible.builtin.command: *process
   register: daemon_after
   changed_when: false
@@ -51,7 +51,7 @@
   retries: 60
   delay: 1
 
-- name: Wait until the others know what to make of it
+- name: Wait until the other nodes have settled
   steadfast.ha.pacemaker_info:
   register: daemon_view
   until:
@@ -63,8 +63,8 @@
   delay: 1
   delegate_to: "{{ groups.pacemaker | reject('equalto', daemon_node) | first }}"
 
-# as long as the loss of a node takes to be noticed, agreed on and answered by fencing, so that none comes after this
-- name: Wait until nothing has happened for a while
+# Long enough to detect and fence a lost node, so that no fencing follows later.
+- name: Wait until the service is steady
   steadfast.ha.drill_probe:
     run_id: "killed-{{ daemon }}"
     state: collected
@@ -73,35 +73,35 @@
   delegate_to: "{{ drill_client }}"
   register: daemon_samples
 
-- name: Ask who has power
+- name: Read the power state of the nodes
   ansible.builtin.command:
     cmd: "{{ lab_driver }} status --json --lab {{ lab_name }}"
   register: daemon_power
   changed_when: false
 
-# a daemon that went with it may not have been started again, see module_utils/systems/pacemaker/daemons.py
-- name: Look whether all daemons are there again
+# Other daemons may have exited too, without a restart. See module_utils/systems/pacemaker/daemons.py.
+- name: Check for missing daemons
   steadfast.ha.pacemaker_info:
     wait: 30
   register: daemon_state
   delegate_to: "{{ daemon_node }}"
   when: (daemon_power.stdout | from_json).nodes[daemon_node].power != 'off'
 
-- name: Have those started that pacemakerd has given up
+- name: Restart pacemakerd if daemons are missing
   ansible.builtin.command:
     argv: [systemctl, kill, --kill-whom=main, --signal=KILL, pacemaker.service]
   changed_when: true
   delegate_to: "{{ daemon_node }}"
   when: daemon_state.missing_daemons | default([]) | length > 0
 
-- name: Decide what became of it
+- name: Record the outcome
   ansible.builtin.set_fact:
-    daemons_seen: "{{ daemons_seen | default({}) | combine({daemon: daemon_outcome}) }}"
+    daemon_outcomes: "{{ daemon_outcomes | default({}) | combine({daemon: daemon_outcome}) }}"
     daemon_is_fenced: "{{ daemon_outcome == 'node fenced' }}"
   vars:
     daemon_outcome: "{{ ((daemon_power.stdout | from_json).nodes[daemon_node].power == 'off') | ternary('node fenced', 'respawned') }}"
 
-- name: Judge
+- name: Write the report
   steadfast.ha.drill_report:
     report_dir: "{{ scenario_proof }}"
     title: "{{ drill_title }}"
@@ -114,25 +114,25 @@
       at_ns: "{{ daemon_fault.t0.wall_ns }}"
       text: >-
         {{ [daemon_fault.words, 'given up by pacemakerd: ' ~ daemon_state.missing_daemons | join(', ') if daemon_state.missing_daemons | default([]) else '',
-            daemons_seen[daemon]] | select | join('; ') }}
-    # a daemon that comes back touches nothing; a node that is fenced costs what a power loss costs
+            daemon_outcomes[daemon]] | select | join('; ') }}
+    # A restart of a daemon must affect nothing. Fencing may cost as much as a power loss.
     budgets: "{{ daemon_is_fenced | bool | ternary(drill_allowed.lost, drill_allowed.untouched) }}"
-  register: daemon_judged
+  register: daemon_report
 
-# pacemaker-fenced takes the monitor of a device with it that runs there: the cluster has started the device again, and the failure is remembered
-- name: Forget what has failed with it
+# Killing pacemaker-fenced fails the monitor of a local fence device. The cluster restarts the device, but keeps the failure.
+- name: Clean up the failures
   steadfast.ha.pacemaker_node:
     action: cleanup
   delegate_to: "{{ groups.pacemaker | reject('equalto', daemon_node) | first }}"
 
-- name: Give the node its power back
+- name: Power the node on
   ansible.builtin.command:
     cmd: "{{ lab_driver }} power on {{ daemon_node }} --lab {{ lab_name }}"
   changed_when: true
   when: daemon_is_fenced | bool
 
-- name: Fail unless it was within its budget
+- name: Fail unless the drill met its budgets
   ansible.builtin.assert:
-    that: daemon_judged.verdict == 'pass'
-    fail_msg: "{{ daemon }} came out as {{ daemon_judged.verdict }}, {{ daemons_seen[daemon] }}. {{ daemon_judged.result | default('') }}"
+    that: daemon_report.verdict == 'pass'
+    fail_msg: "{{ daemon }} has the verdict {{ daemon_report.verdict }}, {{ daemon_outcomes[daemon] }}. {{ daemon_report.result | default('') }}"
     quiet: true

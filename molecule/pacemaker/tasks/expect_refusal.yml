@@ -2,28 +2,28 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# One request that has to be refused with these words. What one node is asked on behalf of all is told by the first.
+# Runs the role, and expects an error that matches case.refusal. The first node reports the error for all.
 
 - name: Expect a refusal
   block:
-    - name: Ask for {{ asked.words }}
+    - name: Run the role
       ansible.builtin.include_role:
         name: steadfast.ha.pacemaker
       vars:
-        pacemaker_resources: "{{ asked.resources | default([]) }}"
-        pacemaker_scope: "{{ asked.scope | default('additive') }}"
+        pacemaker_resources: "{{ case.resources | default([]) }}"
+        pacemaker_scope: "{{ case.scope | default('additive') }}"
 
-    - name: Note that nobody objected
+    - name: Record that the role passed
       ansible.builtin.set_fact:
         refusal: ""
   rescue:
-    - name: Note what was said
+    - name: Record the error message
       ansible.builtin.set_fact:
         refusal: "{{ ansible_failed_result.msg | default('') }}"
 
-- name: Fail unless it was refused in these words
+- name: Fail unless the error message matches
   ansible.builtin.assert:
-    that: refusal is search(asked.words)
-    fail_msg: "Expected a refusal with '{{ asked.words }}', found '{{ refusal | default('none', true) }}'."
+    that: refusal is search(case.refusal)
+    fail_msg: "Expected a refusal with '{{ case.refusal }}', found '{{ refusal | default('none', true) }}'."
     quiet: true
   run_once: true

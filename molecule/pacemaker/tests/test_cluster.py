@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Truths about the running cluster, asked on the machines and seen from a client."""
+"""Check the running cluster, on the nodes and from a client."""
 
 from __future__ import annotations
 
@@ -31,13 +31,13 @@ def views(hosts: dict[str, Host]) -> dict[str, ElementTree.Element]:
     }
 
 
-def places(view: ElementTree.Element, resource: str) -> list[str]:
-    """Where a resource is active."""
+def find_active_nodes(view: ElementTree.Element, resource: str) -> list[str]:
+    """Return the nodes on which a resource is started."""
     return [
         str(node.get("name"))
-        for found in view.iter("resource")
-        if found.get("id") == resource and found.get("role") == "Started"
-        for node in found.iter("node")
+        for element in view.iter("resource")
+        if element.get("id") == resource and element.get("role") == "Started"
+        for node in element.iter("node")
     ]
 
 
@@ -60,14 +60,14 @@ def test_fencing_is_on_and_its_device_runs(views: dict[str, ElementTree.Element]
         options = view.find("./summary/cluster_options")
         assert options is not None
         assert options.get("stonith-enabled") == "true"
-        assert len(places(view, "power")) == 1
+        assert len(find_active_nodes(view, "power")) == 1
 
 
 def test_the_service_runs_on_one_node_and_the_client_reaches_it(
     views: dict[str, ElementTree.Element], hosts: dict[str, Host], client: Host, lab: Lab
 ) -> None:
-    (holder,) = places(views["node1"], "web-vip")
-    assert places(views["node1"], "web-server") == [holder]
+    (holder,) = find_active_nodes(views["node1"], "web-vip")
+    assert find_active_nodes(views["node1"], "web-server") == [holder]
     network = next(network for network in lab.state.plan.networks if network.name == "service")
     vip = network.ipv4.rsplit(".", 1)[0] + ".200"
     for name in NODES:
@@ -93,14 +93,14 @@ def test_packets_are_signed_and_encrypted_on_two_links(node: Host) -> None:
     keys = node.check_output("corosync-cmapctl")
     assert "totem.crypto_cipher (str) = aes256" in keys
     assert "totem.crypto_hash (str) = sha256" in keys
-    said = node.check_output("corosync-cfgtool -s")
-    assert re.findall(r"^LINK ID (\d)", said, re.MULTILINE) == ["0", "1"]
-    assert "disconnected" not in said
+    output = node.check_output("corosync-cfgtool -s")
+    assert re.findall(r"^LINK ID (\d)", output, re.MULTILINE) == ["0", "1"]
+    assert "disconnected" not in output
 
 
 def test_pcs_reaches_every_node(node: Host) -> None:
-    said = node.check_output("pcs pcsd status node1 node2 node3")
-    assert said.count(": Online") == len(NODES)
+    output = node.check_output("pcs pcsd status node1 node2 node3")
+    assert output.count(": Online") == len(NODES)
 
 
 def test_no_secret_is_in_the_clusters_configuration(node: Host) -> None:

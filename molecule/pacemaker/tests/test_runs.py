@@ -13,6 +13,6 @@ if TYPE_CHECKING:
 
 
 def test_check_mode_on_bare_nodes_predicts_the_first_run(runs: Runs) -> None:
-    done = runs.first("converge")
-    assert any(play.changed for play in done)
-    assert differences(runs.first("converge-check"), done, {}) == []
+    first_run = runs.first("converge")
+    assert any(play.changed for play in first_run)
+    assert differences(runs.first("converge-check"), first_run, {}) == []

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Truths about the running pair: it has a third party that votes."""
+"""Check the running pair and its quorum device."""
 
 from __future__ import annotations
 
@@ -16,23 +16,23 @@ if TYPE_CHECKING:
 
 @pytest.mark.groups("pacemaker")
 def test_the_device_votes(node: Host) -> None:
-    said = node.check_output("corosync-quorumtool -s")
-    assert re.search(r"^Quorate:\s+Yes", said, re.MULTILINE)
-    assert re.search(r"^Total votes:\s+3", said, re.MULTILINE)
-    assert re.search(r"^Flags:.*Qdevice", said, re.MULTILINE)
+    output = node.check_output("corosync-quorumtool -s")
+    assert re.search(r"^Quorate:\s+Yes", output, re.MULTILINE)
+    assert re.search(r"^Total votes:\s+3", output, re.MULTILINE)
+    assert re.search(r"^Flags:.*Qdevice", output, re.MULTILINE)
 
 
 @pytest.mark.groups("pacemaker")
-def test_nodes_and_third_party_have_proven_who_they_are(node: Host) -> None:
-    said = node.check_output("corosync-qdevice-tool -s -v")
-    assert re.search(r"State:\s+Connected", said)
-    assert re.search(r"TLS active:\s+Yes \(client certificate sent\)", said)
+def test_nodes_authenticate_to_qnetd_by_tls(node: Host) -> None:
+    output = node.check_output("corosync-qdevice-tool -s -v")
+    assert re.search(r"State:\s+Connected", output)
+    assert re.search(r"TLS active:\s+Yes \(client certificate sent\)", output)
 
 
-def test_the_third_party_knows_both(hosts: dict[str, Host]) -> None:
-    said = hosts["arbiter"].check_output("corosync-qnetd-tool -l")
-    assert 'Cluster "pair"' in said
-    assert len(re.findall(r"Node ID \d", said)) == 2
+def test_qnetd_lists_both_nodes(hosts: dict[str, Host]) -> None:
+    output = hosts["arbiter"].check_output("corosync-qnetd-tool -l")
+    assert 'Cluster "pair"' in output
+    assert len(re.findall(r"Node ID \d", output)) == 2
 
 
 def test_check_mode_on_bare_nodes_predicts_the_first_run(runs: Runs) -> None:

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the side effects have left of the pair: what its runs changed, and what the drills have measured."""
+"""Check the playbook runs and the drills of the side effects."""
 
 from __future__ import annotations
 
@@ -23,15 +23,15 @@ def test_a_run_after_a_failover_changes_nothing(runs: Runs) -> None:
 @pytest.mark.full_list
 def test_check_mode_predicts_another_setting_of_the_device(runs: Runs, proof: Path) -> None:
     predicted = [play for play in Runs.read(proof / "predicted").first("pacemaker-check") if play.name == PLAYS[1]]
-    done = runs.behind("See that nothing was changed by it", PLAYS[1])
-    assert differences(tuple(predicted), (done,), {}) == []
-    restarted = [host for host, task in done.changed if "Stop the daemons of this node" in task]
+    real_run = runs.behind("Check that check mode has changed nothing", PLAYS[1])
+    assert differences(tuple(predicted), (real_run,), {}) == []
+    restarted = [host for host, task in real_run.changed if "Stop the daemons of this node" in task]
     assert sorted(restarted) == ["node1", "node2"]
-    assert runs.behind("See that the device's clients run with it", PLAYS[1]).changed == ()
+    assert runs.behind("Check that corosync-qdevice has the new timeout", PLAYS[1]).changed == ()
 
 
 def test_every_kind_of_failure_was_measured(drills: Drills, is_full: bool) -> None:
-    wanted = {
+    expected = {
         "Clean stop of the serving node",
         "Start of the stopped node",
         "Power loss of the serving node",
@@ -40,7 +40,7 @@ def test_every_kind_of_failure_was_measured(drills: Drills, is_full: bool) -> No
         "Return of the fenced node",
     }
     if is_full:
-        wanted |= {
+        expected |= {
             "The quorum device goes and comes",
             "The serving host is renamed",
             "Loss of the third party",
@@ -51,4 +51,4 @@ def test_every_kind_of_failure_was_measured(drills: Drills, is_full: bool) -> No
             "The pacemaker cluster becomes a heartbeat pair again",
         }
     assert {drill["verdict"] for drill in drills.values()} == {"pass"}
-    assert drills.keys() == wanted
+    assert drills.keys() == expected

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Truths about the running cluster, asked on the machines and seen from a client."""
+"""Check the running cluster, on the nodes and from a client."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ NODES = ("node1", "node2", "node3")
 PORTS = (7000, 7001)
 
 
-def cli(host: Host, port: int, words: str) -> str:
-    """The answer of an instance, asked as an operator would."""
+def run_cli(host: Host, port: int, command: str) -> str:
+    """Run a command with redis-cli on the socket of an instance. Return the reply."""
     program = "$(command -v valkey-cli || command -v redis-cli)"
     secret = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password)"
-    answer: str = host.check_output(f"{secret} {program} -s /run/steadfast-redis/{port}/socket {words}")
+    answer: str = host.check_output(f"{secret} {program} -s /run/steadfast-redis/{port}/socket {command}")
     return answer
 
 
@@ -30,29 +30,29 @@ def parse_fields(text: str) -> dict[str, str]:
 
 
 @pytest.mark.parametrize("port", PORTS)
-def test_instances_run_and_will_at_boot(node: Host, port: int) -> None:
+def test_instances_run_and_are_enabled(node: Host, port: int) -> None:
     service = node.service(f"steadfast-redis@{port}")
     assert service.is_running
     assert service.is_enabled
 
 
-def test_the_distributions_own_instance_does_not(node: Host) -> None:
+def test_the_distributions_own_instance_does_not_run(node: Host) -> None:
     for name in ("redis-server", "valkey-server"):
         assert node.run("systemctl is-active %s", name).stdout.strip() == "inactive"
-        # what it prints of a unit that there is not depends on systemd's version
+        # The output for a missing unit depends on the version of systemd.
         assert node.run("systemctl is-enabled %s", name).rc != 0
 
 
 @pytest.mark.parametrize("port", PORTS)
 def test_every_instance_sees_all_slots_served(node: Host, port: int) -> None:
-    fields = parse_fields(cli(node, port, "cluster info"))
+    fields = parse_fields(run_cli(node, port, "cluster info"))
     assert fields["cluster_state"] == "ok"
     assert fields["cluster_slots_ok"] == "16384"
     assert fields["cluster_known_nodes"] == "6"
     assert fields["cluster_size"] == "3"
 
 
-def test_the_projects_own_check_agrees(hosts: dict[str, Host], lab: Lab) -> None:
+def test_the_cluster_check_of_redis_cli_passes(hosts: dict[str, Host], lab: Lab) -> None:
     address = lab.state.plan.node("node1").cable("service").ipv4
     text = hosts["node1"].check_output(
         "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password) $(command -v valkey-cli || command -v redis-cli) "
@@ -63,7 +63,7 @@ def test_the_projects_own_check_agrees(hosts: dict[str, Host], lab: Lab) -> None
 
 
 def test_no_machine_has_a_master_and_its_replica_or_most_masters(hosts: dict[str, Host]) -> None:
-    rows = [row.split() for row in cli(hosts["node1"], 7000, "cluster nodes").splitlines()]
+    rows = [row.split() for row in run_cli(hosts["node1"], 7000, "cluster nodes").splitlines()]
     machine = {row[0]: row[1].split(":")[0] for row in rows}
     masters = [row[0] for row in rows if "master" in row[2]]
     assert len({machine[name] for name in masters}) == 3
@@ -73,15 +73,15 @@ def test_no_machine_has_a_master_and_its_replica_or_most_masters(hosts: dict[str
 
 
 @pytest.mark.parametrize("port", PORTS)
-def test_replicas_are_in_step(node: Host, port: int) -> None:
-    fields = parse_fields(cli(node, port, "info replication"))
+def test_replicas_are_connected(node: Host, port: int) -> None:
+    fields = parse_fields(run_cli(node, port, "info replication"))
     if fields["role"] == "slave":
         assert fields["master_link_status"] == "up"
     else:
         assert fields["connected_slaves"] == "1"
 
 
-def test_secrets_are_roots_and_the_daemons(node: Host) -> None:
+def test_only_root_and_the_daemon_can_read_secrets(node: Host) -> None:
     assert node.file("/etc/steadfast-redis/password").mode == 0o600
     for name in ("7000.conf", "7000.acl", "7001.conf", "7001.acl"):
         file = node.file(f"/etc/steadfast-redis/{name}")
@@ -92,26 +92,26 @@ def test_secrets_are_roots_and_the_daemons(node: Host) -> None:
     assert password not in node.check_output("ps -eo args")
 
 
-def test_nobody_gets_in_without_a_password(client: Host, lab: Lab) -> None:
+def test_a_client_without_a_password_is_refused(client: Host, lab: Lab) -> None:
     address = lab.state.plan.node("node1").cable("service").ipv4
-    ask = (
+    script = (
         "import socket, sys; s = socket.create_connection((sys.argv[1], 7000), 5); "
         "s.sendall(b'PING\\r\\n'); print(s.recv(99))"
     )
-    assert "NOAUTH" in client.check_output("python3 -c %s %s", ask, address)
+    assert "NOAUTH" in client.check_output("python3 -c %s %s", script, address)
 
 
 def test_the_bus_is_closed_for_clients(client: Host, lab: Lab) -> None:
     address = lab.state.plan.node("node1").cable("service").ipv4
-    ask = "import socket, sys; socket.create_connection((sys.argv[1], int(sys.argv[2])), 2)"
-    assert client.run("python3 -c %s %s 7000", ask, address).rc == 0
-    assert client.run("python3 -c %s %s 17000", ask, address).rc != 0
+    script = "import socket, sys; socket.create_connection((sys.argv[1], int(sys.argv[2])), 2)"
+    assert client.run("python3 -c %s %s 7000", script, address).rc == 0
+    assert client.run("python3 -c %s %s 17000", script, address).rc != 0
 
 
 def test_config_rewrite_has_a_file_of_its_own(node: Host) -> None:
     before = node.file("/etc/steadfast-redis/7000.conf").content
-    cli(node, 7000, "config set lfu-decay-time 3")
-    assert cli(node, 7000, "config rewrite") == "OK"
+    run_cli(node, 7000, "config set lfu-decay-time 3")
+    assert run_cli(node, 7000, "config rewrite") == "OK"
     assert "lfu-decay-time 3" in node.file("/var/lib/steadfast-redis/7000/redis.conf").content_string
     assert node.file("/etc/steadfast-redis/7000.conf").content == before
 

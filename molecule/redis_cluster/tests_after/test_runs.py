@@ -1,9 +1,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What runs of the playbook changed among the side effects: nothing after failovers, replicas first."""
+"""Check what the playbook changed during the side effects."""
 
 from __future__ import annotations
 
+import json
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
@@ -16,7 +18,12 @@ PLAY = "Redis cluster"
 
 
 def test_a_run_after_failovers_changes_nothing(runs: Runs) -> None:
-    assert runs.side_effects(PLAY)[0].changed == ()
+    assert runs.behind("Read the shards after the failovers", PLAY).changed == ()
+
+
+def test_a_run_after_failovers_moves_nothing(proof: Path) -> None:
+    shards = json.loads((proof / "rerun.record.json").read_text())
+    assert shards["after"] == shards["before"]
 
 
 @pytest.mark.full_list
@@ -29,8 +36,8 @@ def test_instances_that_have_left_are_stopped_and_keep_their_data(hosts: dict[st
 
 @pytest.mark.full_list
 def test_restarts_go_replicas_first_and_one_machine_at_a_time(runs: Runs) -> None:
-    plays = runs.side_effects(PLAY)
-    restarts = [[host for host, task in play.changed if ": Restart " in task] for play in plays]
-    rolled = next(hosts for hosts in restarts if len(hosts) == 6)
-    assert len(set(rolled[:3])) == 3
-    assert len(set(rolled[3:])) == 3
+    play = runs.behind("Start watching: restart", PLAY)
+    order = [host for host, task in play.changed if ": Restart " in task]
+    assert len(order) == 6
+    assert len(set(order[:3])) == 3
+    assert len(set(order[3:])) == 3

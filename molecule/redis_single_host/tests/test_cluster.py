@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The tutorial's six instances on one machine: its own commands agree."""
+"""Check the tutorial's six instances with the tutorial's own commands."""
 
 from __future__ import annotations
 
@@ -33,12 +33,12 @@ def test_the_tutorials_check_agrees(node: Host) -> None:
     assert "[OK] All 16384 slots covered." in node.check_output(f"{CLI} --cluster check 127.0.0.1:7000")
 
 
-def test_the_tutorials_password_opens_nothing(node: Host) -> None:
+def test_the_tutorials_password_is_refused(node: Host) -> None:
     answer = node.run("REDISCLI_AUTH=jijiji $(command -v valkey-cli || command -v redis-cli) -p 7000 ping")
     assert "PONG" not in answer.stdout
 
 
 def test_check_mode_on_a_bare_machine_predicts_the_first_run(runs: Runs) -> None:
-    done = runs.first("converge")
-    assert any(play.changed for play in done)
-    assert differences(runs.first("converge-check"), done, {}) == []
+    first_run = runs.first("converge")
+    assert any(play.changed for play in first_run)
+    assert differences(runs.first("converge-check"), first_run, {}) == []

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the side effects have left on the tutorial's machine: an instance that stands alone, a server that was built."""
+"""Check the standalone instance and the built server after the side effects."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def test_a_run_after_failures_changes_nothing(runs: Runs) -> None:
     assert runs.side_effects("Redis cluster")[0].changed == ()
 
 
-def test_an_instance_that_stands_alone_knows_of_no_cluster(node: Host) -> None:
+def test_the_standalone_instance_has_cluster_mode_off(node: Host) -> None:
     text = node.check_output(f"{CLI} -s /run/steadfast-redis/7100/socket info")
     assert "cluster_enabled:0" in text
     assert "role:master" in text
@@ -38,7 +38,7 @@ def test_the_server_runs_with_the_template_of_the_user(node: Host) -> None:
 
 @pytest.mark.full_list
 @pytest.mark.parametrize("port", [*PORTS, 7100])
-def test_all_came_to_the_server_that_was_built(node: Host, port: int) -> None:
+def test_all_instances_run_the_built_server(node: Host, port: int) -> None:
     text = node.check_output(f"{CLI} -s /run/steadfast-redis/{port}/socket info server")
     assert "redis_version:8.0.2" in text
     assert "executable:/opt/redis-8.0.2/bin/redis-server" in text

@@ -6,11 +6,11 @@
   ansible.builtin.include_role:
     name: steadfast.ha.mod_jk
   vars:
-    mod_jk_balancer_options: {recover_time: 2, sticky_session: true, sticky_session_force: "{{ asked.force }}"}
+    mod_jk_balancer_options: {recover_time: 2, sticky_session: true, sticky_session_force: "{{ case.force }}"}
 
-- name: Ask with a session of the worker that is away
+- name: Send a request with a session of the stopped worker
   ansible.builtin.uri:
     url: http://127.0.0.1/demo/count?n=1
     headers: {Cookie: JSESSIONID=begin.app1}
-    status_code: "{{ asked.status }}"
+    status_code: "{{ case.status }}"
   when: inventory_hostname in groups.mod_jk

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What runs of the playbooks changed among the side effects: nothing after failures, one worker at a time."""
+"""Check what the playbooks changed during the side effects."""
 
 from __future__ import annotations
 
@@ -20,5 +20,5 @@ def test_a_run_after_failures_changes_nothing(runs: Runs, name: str, is_full: bo
 
 @pytest.mark.full_list
 def test_a_new_version_goes_through_the_workers_in_turn(runs: Runs) -> None:
-    play = runs.behind("Send nobody to a worker", "Tomcats and balancers")
+    play = runs.behind("Drain a worker", "Tomcats and balancers")
     assert [host for host, task in play.changed if "Start Tomcat" in task] == ["app1", "app2", "app3"]

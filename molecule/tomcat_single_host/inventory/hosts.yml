@@ -2,6 +2,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Machines come from the lab's own inventory; this one only brings the groups' variables beside it.
+# The lab's generated inventory lists the machines. This one only adds group variables.
 tomcat: {}
 mod_jk: {}

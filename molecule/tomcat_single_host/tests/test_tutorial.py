@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The tutorial's Apache and two Tomcats on one machine: its ports, its settings, and its own proof."""
+"""Check the ports, settings and sessions of the tutorial's Apache and two Tomcats."""
 
 from __future__ import annotations
 
@@ -27,8 +27,8 @@ for _ in range(6):
 """
 
 
-def sessions(node: Host, path: str) -> list[tuple[str, str]]:
-    """(session, route) of a user who reloads a page through Apache."""
+def reload_page(node: Host, path: str) -> list[tuple[str, str]]:
+    """Reload a page through Apache. Return (session, route) for each request."""
     rows = node.check_output("python3 -c %s %s", RELOAD, f"http://127.0.0.1{path}").splitlines()
     return [(row.split(".")[0], row.split(".")[1]) for row in rows]
 
@@ -45,12 +45,12 @@ def test_both_tomcats_run(node: Host, name: str) -> None:
 def test_their_ports_are_those_of_the_tutorial_and_on_loopback_only(node: Host, name: str, ports: set[int]) -> None:
     pid = node.check_output("systemctl show --property=MainPID --value %s", f"steadfast-tomcat@{name}.service")
     rows = [row.split() for row in node.check_output("ss --tcp --listening --numeric --processes").splitlines()]
-    found = [row[3] for row in rows if f"pid={pid}," in row[-1]]
-    assert {int(place.rsplit(":", 1)[1]) for place in found} == ports
-    assert all("127.0.0.1" in place for place in found)
+    listeners = [row[3] for row in rows if f"pid={pid}," in row[-1]]
+    assert {int(listener.rsplit(":", 1)[1]) for listener in listeners} == ports
+    assert all("127.0.0.1" in listener for listener in listeners)
 
 
-def test_the_tutorials_settings_mean_what_they_mean_today(node: Host) -> None:
+def test_the_tutorials_settings_are_translated_to_current_names(node: Host) -> None:
     fetch = "import sys, urllib.request; print(urllib.request.urlopen(sys.argv[1]).read().decode())"
     # As mod_jk has read them, with what they inherit.
     workers = node.check_output("python3 -c %s %s", fetch, "http://127.0.0.1:8019/jk-status?cmd=dump&mime=prop").split()
@@ -75,38 +75,38 @@ def test_the_tutorials_settings_mean_what_they_mean_today(node: Host) -> None:
 
 
 def test_with_a_cluster_the_session_stays_from_hop_to_hop(node: Host) -> None:
-    found = sessions(node, "/demo/test.jsp")
-    assert {route for _session, route in found} == {"worker1", "worker2"}
-    assert len({session for session, _route in found}) == 1
+    sessions = reload_page(node, "/demo/test.jsp")
+    assert {route for _session, route in sessions} == {"worker1", "worker2"}
+    assert len({session for session, _route in sessions}) == 1
 
 
-def test_without_distributable_it_changes_from_hop_to_hop(node: Host) -> None:
-    found = sessions(node, "/local/test.jsp")
-    assert {route for _session, route in found} == {"worker1", "worker2"}
-    assert len({session for session, _route in found}) > 1
+def test_without_distributable_the_session_changes_from_hop_to_hop(node: Host) -> None:
+    sessions = reload_page(node, "/local/test.jsp")
+    assert {route for _session, route in sessions} == {"worker1", "worker2"}
+    assert len({session for session, _route in sessions}) > 1
 
 
 def test_each_call_is_a_line_on_one_console(node: Host) -> None:
-    def lines() -> int:
+    def count_log_lines() -> int:
         node.check_output("journalctl --sync")
         text = node.check_output("journalctl --unit 'steadfast-tomcat@*' --output cat --no-pager")
         return len(re.findall(r"^call test\.jsp$", text, re.MULTILINE))
 
-    before = lines()
-    assert len(sessions(node, "/demo/test.jsp")) == 6
-    assert lines() - before == 6
+    before = count_log_lines()
+    assert len(reload_page(node, "/demo/test.jsp")) == 6
+    assert count_log_lines() - before == 6
 
 
 def test_jsp_pages_and_the_hello_application_are_mounted(node: Host) -> None:
-    assert sessions(node, "/helloapp/index.jsp")
-    assert sessions(node, "/local/test.jsp")
-    # what is not mounted is Apache's own, which has nothing of the kind; a Tomcat would serve it
+    assert reload_page(node, "/helloapp/index.jsp")
+    assert reload_page(node, "/local/test.jsp")
+    # Apache handles an unmounted path itself and has no such file. Tomcat would serve it.
     fetch = "import sys, urllib.request; print(urllib.request.urlopen(sys.argv[1]).read().decode())"
     assert "HTTP Error 404" in node.run("python3 -c %s http://127.0.0.1/local/count", fetch).stderr
     assert "served by" in node.check_output("python3 -c %s http://127.0.0.1:8080/local/count", fetch)
 
 
 def test_check_mode_on_a_bare_machine_predicts_the_first_run(runs: Runs) -> None:
-    done = runs.first("converge")
-    assert any(play.changed for play in done)
-    assert differences(runs.first("converge-check"), done, EXCEPTIONS) == []
+    first_run = runs.first("converge")
+    assert any(play.changed for play in first_run)
+    assert differences(runs.first("converge-check"), first_run, EXCEPTIONS) == []

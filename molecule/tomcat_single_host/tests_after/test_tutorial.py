@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the side effects have left of the tutorial: what runs of the playbooks changed, and what its user lost."""
+"""Check the playbook runs and the drills of the side effects."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ def test_a_wrong_template_changes_nothing(runs: Runs) -> None:
 def test_a_second_run_from_an_archive_or_a_source_changes_nothing(runs: Runs) -> None:
     plays = runs.first("full")
     changed = [bool(play.changed) for play in plays if play.name == "Tomcats and balancers"]
-    # Tomcat 9 twice, back; what the tutorial does not have twice, without others' status page, back; HTTPS twice, back
+    # archive.yml: twice, restore. options.yml: twice, close the status page, restore. shop.yml: twice, restore.
     assert changed == [True, False, True, True, False, True, True, True, False, True]
-    (built,) = [play for play in plays if play.name == "Have mod_jk built in place of the package's"]
+    (built,) = [play for play in plays if play.name == "Replace the packaged mod_jk with a build from source"]
     (again,) = [play for play in plays if play.name == "Run the role again"]
     assert built.changed
     assert again.changed == ()
@@ -34,7 +34,7 @@ def test_nothing_confirmed_was_lost(drills: Drills) -> None:
     assert {drill["fault"]["kind"] for drill in drills.values()} == {"process_kill", "service_stop"}
     for title, drill in drills.items():
         (user,) = drill["probes"]
-        found = user["measures"]
-        assert (found["lost_writes"], found["lost_sessions"], found["wrong"]) == (0, 0, 0), title
-        # requests went in turn, so both had him
-        assert found["moves"] > 1, title
+        measures = user["measures"]
+        assert (measures["lost_writes"], measures["lost_sessions"], measures["wrong"]) == (0, 0, 0), title
+        # The requests alternate, so both Tomcats served the user.
+        assert measures["moves"] > 1, title

@@ -63,9 +63,9 @@ elasticsearch:
   replaced: {192.168.1.184: $a1, 192.168.1.185: $a2, 192.168.1.186: $a3, 192.168.1.0/24: $client}
   # the reasons are in molecule/elasticsearch/inventory
   variables:
-    built: "{{ lookup('ansible.builtin.file', '$folder/elasticsearch.json') | from_json }}"
+    lab_archive: "{{ lookup('ansible.builtin.file', '$directory/elasticsearch.json') | from_json }}"
     elasticsearch_install: archive
-    elasticsearch_source: {file: "{{ built.path }}", checksum: "{{ built.checksum }}"}
+    elasticsearch_source: {file: "{{ lab_archive.path }}", checksum: "{{ lab_archive.checksum }}"}
     elasticsearch_java_packages: [default-jre-headless]
     elasticsearch_heap: 256m
     elasticsearch_jvm_options:
@@ -94,7 +94,7 @@ redis:
 tomcat:
   system: tomcat
   inventory: tomcat_tutorial
-  replaced: {192.0.2.31: $a1, /builds: $folder/applications}
+  replaced: {192.0.2.31: $a1, /builds: $directory/applications}
   wrong: {mod_jk_worker_options: {lbfactor: nonsense}}
   wrong_for_program: {tomcat_java_options: "-XX:+nonsense"}
   installed: Tomcat, Apache, applications

@@ -16,7 +16,7 @@ import pytest
 import yaml
 from steadfast_lab import Lab
 from steadfast_lab.entering import LIBRARIES, SCRIPTS
-from steadfast_lab.inventory import network_facts
+from steadfast_lab.inventory import build_network_facts
 from steadfast_playbooks import BY_SSH, ansible_playbook
 from testinfra.host import Host
 
@@ -39,70 +39,70 @@ CONFIGURATION = "cat /etc/hosts; uname -n; nft list ruleset; getent passwd tomca
 FETCH = "import sys, urllib.request; print(urllib.request.urlopen(sys.argv[1], timeout=60).read().decode())"
 
 
-def for_lab(lab: Lab, name: str, machines: list[str]) -> dict[str, Any]:
+def adapt_tutorial(lab: Lab, name: str, machines: list[str]) -> dict[str, Any]:
     """Return a tutorial with the addresses of this lab."""
-    plan, service = lab.state.plan, network_facts(lab.state.plan)["service"]
-    words = {"vip": service["vips"][list(TUTORIALS).index(name)], "router": service["router"]}
-    words.update(client=plan.node("client").cable("service").ipv4, folder=lab.identity.directory)
+    plan, service = lab.state.plan, build_network_facts(lab.state.plan)["service"]
+    values = {"vip": service["vips"][list(TUTORIALS).index(name)], "router": service["router"]}
+    values.update(client=plan.node("client").cable("service").ipv4, directory=lab.identity.directory)
     for number, machine in enumerate(machines, 1):
-        words.update({f"{letter}{number}": cable.ipv4 for letter, cable in zip("ab", plan.node(machine).cables)})
-    return dict(json.loads(Template(json.dumps(TUTORIALS[name])).substitute(words)))
+        values.update({f"{letter}{number}": cable.ipv4 for letter, cable in zip("ab", plan.node(machine).cables)})
+    return dict(json.loads(Template(json.dumps(TUTORIALS[name])).substitute(values)))
 
 
-def copy_of(inventory: str, replaced: Mapping[str, str], folder: Path) -> Path:
+def copy_inventory(inventory: str, replaced: Mapping[str, str], directory: Path) -> Path:
     pattern = "|".join(rf"{re.escape(text)}\b" for text in replaced)
     for source in (INVENTORIES / inventory.partition("/")[0]).rglob("*.yml"):
-        copy = folder / source.relative_to(INVENTORIES)
+        copy = directory / source.relative_to(INVENTORIES)
         copy.parent.mkdir(parents=True, exist_ok=True)
         copy.write_text(re.sub(pattern, lambda match: replaced[match[0]], source.read_text()))
-    return folder / inventory
+    return directory / inventory
 
 
-def changes(output: str) -> list[int]:
+def parse_change_counts(output: str) -> list[int]:
     return [int(number) for number in re.findall(r" changed=(\d+) ", output)]
 
 
-def test_every_tutorial_is_played() -> None:
+def test_every_shipped_tutorial_is_tested() -> None:
     shipped = {str(path.relative_to(INVENTORIES)) for path in INVENTORIES.glob("*_tutorial*/*.yml")}
-    assert {name.removesuffix("/hosts.yml") for name in shipped} == {one["inventory"] for one in TUTORIALS.values()}
+    assert {name.removesuffix("/hosts.yml") for name in shipped} == {entry["inventory"] for entry in TUTORIALS.values()}
 
 
 @pytest.mark.parametrize("name", TUTORIALS)
 def test_one_play_sets_it_up(name: str, lab: Lab, hosts: dict[str, Host], client: Host, tmp_path: Path) -> None:
     machines = [node.name for node in lab.state.plan.nodes if name in node.groups]
-    tutorial = for_lab(lab, name, machines)
+    tutorial = adapt_tutorial(lab, name, machines)
 
-    def ask(*command: str) -> list[str]:
+    def run_on_all(*command: str) -> list[str]:
         return [hosts[machine].check_output(*command) for machine in machines]
 
-    ask("echo %s >> /root/.ssh/authorized_keys", client.check_output("cat /root/.ssh/id_ed25519.pub"))
+    run_on_all("echo %s >> /root/.ssh/authorized_keys", client.check_output("cat /root/.ssh/id_ed25519.pub"))
     if tutorial.get("has_firewall"):
-        ask("apt-get install --yes --no-install-recommends nftables && echo %s | nft --file -", FIREWALL)
+        run_on_all("apt-get install --yes --no-install-recommends nftables && echo %s | nft --file -", FIREWALL)
     system, play = f"steadfast.ha.{tutorial['system']}", tmp_path / "site.yml"
     play.write_text(json.dumps([{"hosts": "all", "gather_facts": True, "roles": ["steadfast.ha.node", system]}]))
-    inventory = copy_of(tutorial["inventory"], tutorial["replaced"], tmp_path)
+    inventory = copy_inventory(tutorial["inventory"], tutorial["replaced"], tmp_path)
     run = functools.partial(ansible_playbook, lab, "-i", inventory, **BY_SSH, **tutorial.get("variables", {}))
 
     def read_fingerprints() -> set[str]:
-        outputs = zip(machines, ask(FINGERPRINT))
+        outputs = zip(machines, run_on_all(FINGERPRINT))
         return {f"{machine}: {line}" for machine, output in outputs for line in output.splitlines()}
 
     bare = read_fingerprints()
     assert "nonsense" in run(play, fails=True, **tutorial["wrong"])
-    assert min(changes(run(play, "--check", "--diff"))) > 0
+    assert min(parse_change_counts(run(play, "--check", "--diff"))) > 0
     differing = sorted(read_fingerprints() ^ bare)
     assert not differing, "\n".join(differing)
 
     if "wrong_for_program" in tutorial:
-        configuration = ask(CONFIGURATION)
+        configuration = run_on_all(CONFIGURATION)
         output = " ".join(run(play, fails=True, **tutorial["wrong_for_program"]).split())
         assert re.search(rf"has done only this: [^.]*install {tutorial['installed']}\..*nonsense", output), output
-        assert ask(CONFIGURATION) == configuration
+        assert run_on_all(CONFIGURATION) == configuration
 
     run(play)
     assert hosts[machines[0]].check_output(tutorial["node"]).split() == tutorial["prints"].split()
     if "url" in tutorial:
         assert tutorial["answer"] in client.check_output("python3 -c %s %s", FETCH, tutorial["url"])
-    assert set(changes(run(play, system, f"{system}_verify"))) == {0}
+    assert set(parse_change_counts(run(play, system, f"{system}_verify"))) == {0}
     for machine in machines:
         lab.power_off(machine)

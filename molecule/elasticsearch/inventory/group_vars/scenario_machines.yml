@@ -10,7 +10,7 @@ elasticsearch_version: "{{ scenario_archive.version }}"
 elasticsearch_install: archive
 elasticsearch_source: "{{ scenario_source }}"
 elasticsearch_java_packages: ["openjdk-{{ '21' if lab_release == 'trixie' else '17' }}-jre-headless"]
-# three ways to say lab_addresses.service
+# Three ways to set lab_addresses.service.
 elasticsearch_address: "{{ {'node2': '_eth0_', 'node3': '0.0.0.0'}[inventory_hostname] | default(lab_addresses.service) }}"
 elasticsearch_client_sources: ["{{ hostvars.client.lab_addresses.service }}"]
 elasticsearch_repository_paths: [/srv/shared/snapshots]
@@ -22,19 +22,19 @@ elasticsearch_index_templates:
 elasticsearch_snapshot_repositories:
   disk: {type: fs, settings: {location: /srv/shared/snapshots}}
 
-# Three nodes and all that breaks them share two cores.
+# Three nodes and the drills share two cores.
 elasticsearch_settle_timeout: 300
 elasticsearch_heap: 256m
 elasticsearch_jvm_options:
   - -XX:TieredStopAtLevel=1
-  # The build machine's limit of open files can't be raised to what a node asks for. Without jdk.management Java does not know it,
-  # and what is not known is not refused. On your machines leave this out, and elasticsearch_limit_nofile alone.
+  # The build machine cannot raise the limit of open files as far as Elasticsearch requires. Without jdk.management, Java cannot read the
+  # limit and the check is skipped. On real machines, set neither this option nor elasticsearch_limit_nofile.
   - --limit-modules=java.se,jdk.unsupported,jdk.zipfs,jdk.crypto.ec,jdk.charsets,jdk.localedata,jdk.naming.dns
 elasticsearch_limit_nofile: 10000
-# what containers share with their host is the host's
+# Do not change kernel settings that containers share with their host.
 elasticsearch_sysctl: {}
 
-# A node that says nothing for 2 * (0.5 s + 1.5 s) is out, and a new master waits 2 s for it.
+# A node is removed after 2 * (0.5 s + 1.5 s) without an answer. A new master waits 2 s for it.
 elasticsearch_fault_interval_ms: 500
 elasticsearch_fault_timeout_ms: 1500
 elasticsearch_fault_retries: 2

@@ -8,7 +8,7 @@ ansible_become: false
 heartbeat_links:
   - {type: ucast, network: "{{ lab_networks.cluster.ipv4 }}"}
   - {type: ucast, network: "{{ lab_networks.service.ipv4 }}"}
-# facts tell these too, but not while a node is down
+# Ansible cannot read the addresses of a node that is down.
 heartbeat_link_addresses: "{{ {lab_networks.cluster.ipv4: lab_addresses.cluster, lab_networks.service.ipv4: lab_addresses.service} }}"
 heartbeat_keepalive: 100ms
 heartbeat_deadtime: 500ms
@@ -18,17 +18,17 @@ scenario_addresses:
   - {ip: "{{ lab_networks.service.vips[0] }}", prefix: "{{ lab_networks.service.prefix }}", device: "{{ lab_interfaces.service }}"}
   - {ip: "{{ lab_networks.service.vips6[0] }}", prefix: "{{ lab_networks.service.prefix6 }}", device: "{{ lab_interfaces.service }}"}
   - {ip: "{{ lab_networks.service.vips[2] }}", prefix: "{{ lab_networks.service.prefix }}", device: "{{ lab_interfaces.service }}"}
-scenario_homes: [node1, node2]
+scenario_preferred_nodes: [node1, node2]
 heartbeat_vip_groups:
   # nginx runs on both nodes outside of the group, so that only the addresses move
-  - node: "{{ scenario_homes[0] }}"
+  - node: "{{ scenario_preferred_nodes[0] }}"
     addresses: "{{ scenario_addresses if scenario_has_third_address | bool else scenario_addresses[:2] }}"
-  # this one has its service inside
-  - node: "{{ scenario_homes[1] }}"
+  # this group includes its service
+  - node: "{{ scenario_preferred_nodes[1] }}"
     addresses:
       - {ip: "{{ lab_networks.service.vips[1] }}", prefix: "{{ lab_networks.service.prefix }}", device: "{{ lab_interfaces.service }}"}
     services: [steadfast-page]
-# who cannot reach the router hands over to who can
+# A node that cannot reach the router hands over to one that can.
 heartbeat_pings: ["{{ lab_networks.service.router }}"]
 heartbeat_ipfail_enabled: true
 heartbeat_deadping: "1"

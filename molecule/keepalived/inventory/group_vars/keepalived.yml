@@ -6,7 +6,7 @@
 ansible_become: false
 
 keepalived_instances:
-  # dual stack, so two coupled instances; unicast; the addresses stay where they are
+  # Dual stack, which gives two coupled instances. Unicast, no preemption.
   - name: web
     virtual_router_id: 51
     version: 3
@@ -15,10 +15,10 @@ keepalived_instances:
     addresses:
       - {ip: "{{ lab_networks.service.vips[0] }}", prefix: "{{ lab_networks.service.prefix }}"}
       - {ip: "{{ lab_networks.service.vips6[0] }}", prefix: "{{ lab_networks.service.prefix6 }}"}
-    # after two masters have become one, clients that had believed the other are told within so many seconds
-    garp: &told_again {master_refresh: 1, master_refresh_repeat: 1}
+    # After a split brain, clients learn the remaining master within this many seconds.
+    garp: &repeated_garp {master_refresh: 1, master_refresh_repeat: 1}
     track_scripts: [chk_nginx]
-  # as in the classic tutorial: multicast, VRRP version 2, a password; the address goes home
+  # As in the classic tutorial: multicast, VRRP version 2, a password, preemption.
   - name: balancer
     virtual_router_id: 52
     mode: multicast
@@ -27,22 +27,22 @@ keepalived_instances:
     auth: {password: "{{ lab_power_token[:8] }}"}
     network: "{{ lab_networks.service.ipv4 }}"
     addresses: "{{ [{'ip': lab_networks.service.vips[1], 'prefix': lab_networks.service.prefix}] + scenario_more_addresses }}"
-    garp: *told_again
+    garp: *repeated_garp
     track_scripts: [chk_haproxy]
-# With adverts so fast, backups ten apart would wait almost equally long: who takes over were a matter of luck.
+# With such fast adverts and a step of ten, the backups would wait almost equally long. The next master would be random.
 keepalived_priority_start: 200
 keepalived_priority_step: 50
-# and adverts so fast must not wait for a busy machine
+# Fast adverts must not be delayed by a busy machine.
 keepalived_global_options:
   vrrp_priority: -20
 keepalived_scripts:
-  # Three nodes, their client and the controller share two cores: a check that is slow once is no reason to move.
+  # Three nodes, the client and the controller share two cores. One slow check must not cause a failover.
   - {name: chk_nginx, service: nginx.service, interval: 1, timeout: 3, fall: 2}
   - {name: chk_haproxy, service: haproxy.service, interval: "{{ scenario_haproxy_interval }}", timeout: 3, fall: 2}
-# the scenario changes these on the way
-scenario_haproxy_interval: 2
+# The scenario changes these two.
+scenario_haproxy_interval: 1
 scenario_more_addresses: []
-# a node tells these itself, but not while it is down
+# Ansible cannot read the addresses of a node that is down.
 keepalived_addresses:
   web: ["{{ lab_addresses.service }}", "{{ lab_addresses6.service }}"]
 node_addresses: ["{{ lab_addresses.service }}", "{{ lab_addresses6.service }}"]

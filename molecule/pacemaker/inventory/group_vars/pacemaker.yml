@@ -11,10 +11,10 @@ pacemaker_addresses: "{{ scenario_addresses.get(inventory_hostname, [lab_address
 pacemaker_links:
   - {number: 0, priority: 10}
   - {number: 1, priority: 5}
-# Three nodes, their client and the controller share two cores: a token that is late once is no reason to fence.
+# Three nodes, the client and the controller share two cores. One late token must not cause fencing.
 pacemaker_totem: "{{ scenario_totem }}"
 
-# nothing but what the scenario uses: all fence agents of Debian are a gigabyte
+# Only what the scenario uses. All fence agents of Debian take a gigabyte.
 pacemaker_agent_packages: [resource-agents]
 # containers share the clock of the machine
 pacemaker_manage_time_sync: false
@@ -28,17 +28,17 @@ pacemaker_fence_devices:
       token_file: /etc/steadfast-lab.token
     operations:
       - {action: monitor, interval: 30s, timeout: 20s}
-# so that a drill says when power comes back
+# A fenced node stays off until the drill powers it on.
 pacemaker_properties:
   stonith-action: "off"
-  # the lab's power service tells when the node is dead; nobody has to wait longer
+  # The lab's power service confirms that the node is off, so no longer timeout is needed.
   stonith-timeout: 30s
 pacemaker_web_servers:
   - name: web
     address: "{{ lab_networks.service.vips[0] }}/{{ lab_networks.service.prefix }}"
     device: eth0
     unit: nginx.service
-    # looked at after 800 ms
+    # Pacemaker checks the unit after 800 ms
     start_timeout: 8s
     # after 1000 ms
     stop_timeout: 10s
@@ -46,7 +46,7 @@ pacemaker_web_servers:
 
 node_addresses: ["{{ lab_addresses.service }}"]
 node_manage_firewall: true
-# the scenario changes these on the way
+# The side effects change these.
 scenario_totem: {token: 1500, token_coefficient: 500}
 scenario_addresses: {}
 scenario_links: 2

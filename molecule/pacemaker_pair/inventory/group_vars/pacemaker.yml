@@ -11,15 +11,15 @@ pacemaker_addresses: "{{ scenario_addresses.get(inventory_hostname, [lab_address
 pacemaker_links:
   - {number: 0, priority: 10}
   - {number: 1, priority: 5}
-# Two nodes, the third party, their client and the controller share two cores: a token that is late once is no reason to fence.
+# Two nodes, qnetd, the client and the controller share two cores. One late token must not cause fencing.
 pacemaker_totem: {token: 2000}
-# the third party that votes
+# the third vote
 pacemaker_qdevice:
   host: "{{ hostvars.arbiter.lab_addresses.service }}"
   qnetd: arbiter
   algorithm: ffsplit
-  # qnetd knows that a node is gone 1.2 times this after its last word, and before that it lets nobody go on: long before the nodes agree on who
-  # is left, so nobody has to wait for it
+  # qnetd declares a node lost after 1.2 times this timeout, and gives no vote before that. corosync needs much longer to form the new
+  # membership, so this adds no delay.
   timeout: "{{ scenario_device_timeout }}"
 
 # nothing but what the scenario uses
@@ -36,7 +36,7 @@ pacemaker_fence_devices:
       token_file: /etc/steadfast-lab.token
     operations:
       - {action: monitor, interval: 30s, timeout: 20s}
-# so that a drill says when power comes back
+# A fenced node stays off until the drill powers it on.
 pacemaker_properties:
   stonith-action: "off"
 pacemaker_web_servers:
@@ -44,14 +44,14 @@ pacemaker_web_servers:
     address: "{{ lab_networks.service.vips[0] }}/{{ lab_networks.service.prefix }}"
     device: eth0
     unit: nginx.service
-    # looked at after 800 ms
+    # Pacemaker checks the unit after 800 ms
     start_timeout: 8s
     # after 1000 ms
     stop_timeout: 10s
 
 node_addresses: ["{{ lab_addresses.service }}"]
 node_manage_firewall: true
-# the scenario changes these on the way
+# The side effects change these.
 scenario_device_timeout: 2000
 scenario_addresses: {}
 scenario_links: 2

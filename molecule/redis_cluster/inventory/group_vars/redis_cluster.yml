@@ -19,14 +19,14 @@ redis_cluster_users:
   - name: probe
     passwords: ["{{ scenario_probe_password }}"]
     rules: ~* &* +@all -@admin
-# what containers share with their host is the host's
+# Do not change kernel settings that containers share with their host.
 redis_cluster_sysctl:
   net.core.somaxconn: 1024
 redis_cluster_transparent_hugepages: unmanaged
 redis_cluster_limit_nofile: 10000
 node_addresses: ["{{ lab_addresses.service }}"]
 node_manage_firewall: true
-# for what the scenario asks by itself
+# For the scenario's own queries.
 scenario_nodes:
   - {name: "{{ inventory_hostname }}:7000", host: "{{ lab_addresses.service }}", port: 7000, machine: "{{ inventory_hostname }}"}
   - {name: "{{ inventory_hostname }}:7001", host: "{{ lab_addresses.service }}", port: 7001, machine: "{{ inventory_hostname }}"}

@@ -17,7 +17,7 @@ redis_cluster_users:
   - name: probe
     passwords: ["{{ scenario_probe_password }}"]
     rules: ~* &* +@all -@admin
-# what containers share with their host is the host's
+# Do not change kernel settings that containers share with their host.
 redis_cluster_sysctl:
   net.core.somaxconn: 1024
 redis_cluster_transparent_hugepages: unmanaged

@@ -16,6 +16,6 @@ keepalived_global_options:
   vrrp_priority: -20
 keepalived_scripts:
   - {name: chk_apache, service: apache2.service, interval: 1, timeout: 3, fall: 2}
-# a node tells these itself, but not while it is down
+# Ansible cannot read the addresses of a node that is down.
 keepalived_addresses:
   web: ["{{ lab_addresses.service }}"]

@@ -14,5 +14,5 @@ mod_jk_balancer_options: {recover_time: 2}
 mod_jk_maintain_seconds: 2
 mod_jk_verify_pages:
   - {path: /demo/test.jsp}
-  # what is in a session has to arrive with it
+  # the content of the session must be replicated too
   - {path: "/demo/count?n=17", read: /demo/numbers}

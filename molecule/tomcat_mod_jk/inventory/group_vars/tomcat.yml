@@ -9,8 +9,8 @@ tomcat_applications:
   - {name: demo, file: "{{ demo_dir }}/demo-1.war", pages: [/, /test.jsp, /count]}
   # its sessions are not replicated: the same sources without <distributable/>
   - {name: local, file: "{{ demo_dir }}/local.war", pages: [/count]}
-# Three Java machines share two cores with everything else: small ones, that compile quickly rather than well.
+# Three JVMs share two cores with the rest of the lab. So they get a small heap and only the fast compiler.
 tomcat_java_options: -Xms48m -Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1
-# refusals ask for others
+# refusals.yml changes these.
 tomcat_instances: "{{ scenario_instances | default([{'name': 'main'}]) }}"
 tomcat_ports: "{{ scenario_ports | default({}) }}"

@@ -1,1 +1,1 @@
-../../../../../inventories/lab/elasticsearch/demo.yml
+../../../../lab/drills/elasticsearch/demo.yml

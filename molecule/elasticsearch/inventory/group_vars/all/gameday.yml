@@ -1,1 +1,1 @@
-../../../../../inventories/lab/elasticsearch/gameday.yml
+../../../../lab/drills/elasticsearch/gameday.yml

@@ -2,12 +2,18 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Beside this file: the demo's drill set.
+# The other files here link to molecule/lab/drills.
 drill_baseline_ms: 1000
 drill_steady_ms: 1500
 
 # Where records of runs and drills are kept.
 scenario_proof: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/{{ lab_name }}"
+# For the tasks in molecule/lab/tasks.
+scenario_system: elasticsearch
+scenario_url: http://127.0.0.1:9200
+scenario_fingerprint: |
+  stat --format '%n %Y %s' /etc/elasticsearch/* /etc/systemd/system/elasticsearch.service /opt/elasticsearch-*
+  systemctl show --property=Id,MainPID elasticsearch.service
 # `make test-all` runs everything, `make test` the core of it.
 scenario_is_full: "{{ lookup('ansible.builtin.env', 'STEADFAST_FULL') | default('', true) | bool }}"
 # The archive that prepare.yml has built.
@@ -19,40 +25,40 @@ scenario_source:
   file: "{{ scenario_archive.path }}"
   checksum: "{{ scenario_archive.checksum }}"
 
-# The plugin in the archive of the version that is asked for; prepare.yml unpacks it.
+# The plugin from the archive of the requested version. prepare.yml unpacks it.
 scenario_plugin: "{{ scenario_archive_file | dirname }}/elasticsearch-{{ elasticsearch_version }}/lab-plugin.zip"
 scenario_plugins:
   - name: lab-plugin
     file: "{{ scenario_plugin }}"
     checksum: "sha256:{{ lookup('ansible.builtin.pipe', 'sha256sum ' ~ scenario_plugin | quote) | split | first }}"
-# Makes an index as soon as one node has another version than the others, as a log cluster does every day.
-scenario_late: |
+# Creates an index as soon as the nodes have different versions. A log cluster creates one every day.
+scenario_index_script: |
   import time, urllib.request as web, sys
-  for at in [f"http://{address}:9200" for address in sys.argv[1:]] * 600:
+  for url in [f"http://{address}:9200" for address in sys.argv[1:]] * 600:
       time.sleep(0.5)
       try:
-          if len(set(web.urlopen(at + "/_cat/nodes?h=version", timeout=5).read().split())) > 1:
-              web.urlopen(web.Request(at + "/late", b'{"settings":{"number_of_shards":6}}', {"Content-Type": "application/json"}, method="PUT"))
+          if len(set(web.urlopen(url + "/_cat/nodes?h=version", timeout=5).read().split())) > 1:
+              web.urlopen(web.Request(url + "/late", b'{"settings":{"number_of_shards":6}}', {"Content-Type": "application/json"}, method="PUT"))
               break
       except OSError:
           pass
-# Succeeds when the node refuses a document since it has no master, whatever else it says or does not say.
-scenario_refused: |
+# Succeeds only if the node refuses a document because it has no master.
+scenario_no_master_script: |
   import json, sys, urllib.error, urllib.request as web
-  at = f"http://{sys.argv[1]}:9200/scenario-minority/_doc/1?timeout=1s"
-  ask = web.Request(at, json.dumps({"number": 1}).encode(), {"Content-Type": "application/json"}, method="PUT")
+  url = f"http://{sys.argv[1]}:9200/scenario-minority/_doc/1?timeout=1s"
+  request = web.Request(url, json.dumps({"number": 1}).encode(), {"Content-Type": "application/json"}, method="PUT")
   try:
-      sys.exit("acknowledged: " + web.urlopen(ask, timeout=5).read().decode())
+      sys.exit("acknowledged: " + web.urlopen(request, timeout=5).read().decode())
   except urllib.error.HTTPError as error:
-      told = error.read().decode()
-      sys.exit(None if error.code == 503 and ("no master" in told or "master_not_discovered" in told) else told)
-# Writes a hundred documents into an index that a template is for.
-scenario_writes: |
+      body = error.read().decode()
+      sys.exit(None if error.code == 503 and ("no master" in body or "master_not_discovered" in body) else body)
+# Writes a hundred documents into an index that matches an index template.
+scenario_write_script: |
   import json, sys, urllib.request as web
   rows = "".join(json.dumps({"index": {"_id": n}}) + "\n" + json.dumps({"number": n}) + "\n" for n in range(100))
-  ask = web.Request(f"http://{sys.argv[1]}:9200/logs-scenario/_bulk?refresh=true", rows.encode(), {"Content-Type": "application/x-ndjson"})
-  sys.exit(json.load(web.urlopen(ask, timeout=60))["errors"] or None)
-# A planned change: an application with patience notices nothing, one without for as long as an election takes.
+  request = web.Request(f"http://{sys.argv[1]}:9200/logs-scenario/_bulk?refresh=true", rows.encode(), {"Content-Type": "application/x-ndjson"})
+  sys.exit(json.load(web.urlopen(request, timeout=60))["errors"] or None)
+# The budgets of a planned change. A client that retries notices nothing. Other clients fail for the time of an election.
 scenario_planned:
   documents: {outage_ms: 0, blind_ms: 10000, lost_writes: 0}
   writes: {outage_ms: "{{ drill_room * drill_promised.death }}", lost_writes: 0}

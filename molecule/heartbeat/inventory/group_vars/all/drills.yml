@@ -1,1 +1,1 @@
-../../../../../inventories/lab/heartbeat/demo.yml
+../../../../lab/drills/heartbeat/demo.yml

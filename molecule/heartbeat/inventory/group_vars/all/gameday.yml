@@ -1,1 +1,1 @@
-../../../../../inventories/lab/heartbeat/gameday.yml
+../../../../lab/drills/heartbeat/gameday.yml

@@ -2,13 +2,13 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Beside this file: the demo's drill set and the game day.
+# The other files here link to molecule/lab/drills.
 drill_baseline_ms: 1000
 drill_steady_ms: 1500
 
 # Where records of runs and drills are kept.
 scenario_proof: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/{{ lab_name }}"
-# One address of the first group is taken away on the way.
+# The side effects remove one address of the first group.
 scenario_has_third_address: true
 scenario_is_full: "{{ lookup('ansible.builtin.env', 'STEADFAST_FULL') | default('', true) | bool }}"
-scenario_inventory: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/lab/{{ lab_name }}/inventory.yml"
+scenario_system: heartbeat

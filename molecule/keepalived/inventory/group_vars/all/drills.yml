@@ -1,1 +1,1 @@
-../../../../../inventories/lab/keepalived/demo.yml
+../../../../lab/drills/keepalived/demo.yml

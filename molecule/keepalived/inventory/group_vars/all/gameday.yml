@@ -1,1 +1,1 @@
-../../../../../inventories/lab/keepalived/gameday.yml
+../../../../lab/drills/keepalived/gameday.yml

@@ -2,10 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Beside this file: the demo's drill set and the game day.
+# The other files here link to molecule/lab/drills.
 drill_baseline_ms: 1000
 drill_steady_ms: 1500
 
 # Where records of runs and drills are kept.
 scenario_proof: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/{{ lab_name }}"
-scenario_inventory: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/lab/{{ lab_name }}/inventory.yml"
+# For the tasks in molecule/lab/tasks.
+scenario_system: keepalived
+scenario_fingerprint: sha256sum /etc/keepalived/keepalived.conf; stat --format %y /etc/keepalived/keepalived.conf

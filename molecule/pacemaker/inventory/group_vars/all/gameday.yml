@@ -1,1 +1,1 @@
-../../../../../inventories/lab/pacemaker/gameday.yml
+../../../../lab/drills/pacemaker/gameday.yml

@@ -1,1 +1,1 @@
-../../../../../inventories/lab/pacemaker/demo.yml
+../../../../lab/drills/pacemaker/demo.yml

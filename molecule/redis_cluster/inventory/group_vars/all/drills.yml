@@ -1,1 +1,1 @@
-../../../../../inventories/lab/redis_cluster/demo.yml
+../../../../lab/drills/redis_cluster/demo.yml

@@ -1,1 +1,1 @@
-../../../../../inventories/lab/redis_cluster/gameday.yml
+../../../../lab/drills/redis_cluster/gameday.yml

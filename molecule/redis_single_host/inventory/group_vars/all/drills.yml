@@ -2,11 +2,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# With one machine there is only its processes to break.
+# With one machine, drills can only break processes.
 drill_title: "Redis cluster on one machine: what the loss of a master costs"
 drill_client: client
 drill_nodes: redis_cluster
-# what is broken is one process of six
+# A drill breaks only one of six processes.
 drill_accept_quorum_loss: yes, I accept losing quorum
 
 drill_settled_command: >-

@@ -7,10 +7,13 @@ drill_steady_ms: 1500
 
 # Where records of runs and drills are kept.
 scenario_proof: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/{{ lab_name }}"
+# For the tasks in molecule/lab/tasks.
+scenario_system: redis_cluster
+scenario_fingerprint: systemctl show --property=MainPID 'steadfast-redis@700*.service' | sort | grep MainPID
 # Made once per lab; the client's probes use it.
 scenario_probe_password: >-
   {{ lookup('ansible.builtin.password', (lab_driver | dirname | dirname | dirname) ~ '/build/lab/' ~ lab_name ~ '/probe.password', length=24) }}
-# The way that the lab's machines have to Debian's archive, and what they fetch there.
+# The lab's proxy to the Debian mirror, and the source archive there.
 scenario_proxy: {http_proxy: "http://{{ lab_networks.service.router }}:3142"}
 scenario_source:
   url: "{{ scenario_archive }}/pool/main/r/redis/redis_8.0.2.orig.tar.gz"

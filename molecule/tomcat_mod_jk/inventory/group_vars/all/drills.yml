@@ -1,1 +1,1 @@
-../../../../../inventories/lab/tomcat/demo.yml
+../../../../lab/drills/tomcat/demo.yml

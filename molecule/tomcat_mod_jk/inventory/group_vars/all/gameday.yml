@@ -1,1 +1,1 @@
-../../../../../inventories/lab/tomcat/gameday.yml
+../../../../lab/drills/tomcat/gameday.yml

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Beside this file: the demo's drill set and the game day.
+# The other files here link to molecule/lab/drills.
 drill_baseline_ms: 1000
 drill_steady_ms: 1500
 
@@ -18,8 +18,8 @@ demo_dir: "{{ lab_driver | dirname | dirname | dirname }}/build/lab/{{ lab_name 
 node_addresses: ["{{ lab_addresses.cluster }}"]
 node_manage_firewall: true
 
-# No wrong answer, no session lost, nothing lost of what was confirmed. It takes minutes, so each outage counts and not their sum:
-# an answer that takes more than the pace of a tenth of a second is one. A user who did not get to ask has lost nothing.
+# No wrong answer, no lost session, no lost write. A change takes minutes, so the budget is for the longest outage, not for the sum. An
+# answer that takes over 100 ms is an outage. A request that the probe could not send is not a loss.
 scenario_planned:
   "*": {longest_outage_ms: 1500, wrong: 0, lost_writes: 0, lost_sessions: 0, blind_ms: 1000}
   ping: {longest_outage_ms: 150, blind_ms: 500}

@@ -2,21 +2,21 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# With one machine there is only its processes to break.
+# With one machine, drills can only break processes.
 drill_title: "Two Tomcats on one machine: what a user loses"
 drill_client: client
 drill_nodes: tomcat
-# what is broken is one process of two
+# A drill breaks only one of two processes.
 drill_accept_quorum_loss: yes, I accept losing quorum
 
 drill_settled_command: >-
   python3 -c 'import re, urllib.request as web;
   [web.urlopen("http://127.0.0.1:%d/demo/count" % port, timeout=5) for port in (8080, 8180)];
-  told = web.urlopen("http://127.0.0.1:8019/jk-status?cmd=list&mime=prop", timeout=5).read().decode();
-  raise SystemExit(bool(re.search(r"state=ERR\s", told)))' 2>/dev/null
+  status = web.urlopen("http://127.0.0.1:8019/jk-status?cmd=list&mime=prop", timeout=5).read().decode();
+  raise SystemExit(bool(re.search(r"state=ERR\s", status)))' 2>/dev/null
 ha_system: tomcat
 
-# Every request goes to the other one of two.
+# The requests alternate between the two Tomcats.
 drill_probes:
   - name: user
     kind: session
@@ -28,8 +28,7 @@ drill_probes:
     expect_body: "numbers"
     timeout_ms: 20000
 
-# A process that is gone is noticed at once, and so is one that is not there yet: nothing is seen of either, and budgets leave
-# what a busy machine may need.
+# mod_jk detects a missing process at once, so users should notice nothing. The budgets allow for a busy machine.
 drill_series:
   - title: One Tomcat of two killed
     fault: process_kill

@@ -15,5 +15,5 @@ scenario_proof: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') 
 scenario_applications: "{{ lab_driver | dirname | dirname | dirname }}/build/lab/{{ lab_name }}/applications"
 demo_dir: "{{ scenario_applications }}"
 scenario_javax_dir: "{{ scenario_applications }}/javax"
-# what the lab says of the archive that it fetched
+# path, version and checksum of the downloaded archive
 scenario_archive: "{{ hostvars.localhost.scenario_fetched.stdout | from_json }}"

@@ -13,7 +13,7 @@ tomcat_membership: multicast
 tomcat_membership_options: {address: 228.0.0.4, port: 45564, frequency: 500, dropTime: 3000}
 tomcat_manager_options: {expireSessionsOnShutdown: false, notifyListenersOnReplication: true}
 tomcat_receiver_options: {selectorTimeout: 5000, maxThreads: 6}
-# by the name of its time; both of the interceptors that the tutorial has
+# The two interceptors of the tutorial, with their old names.
 tomcat_interceptors:
   - {class: TcpFailureDetector}
   - {class: MessageDispatch15Interceptor}
@@ -22,7 +22,7 @@ tomcat_applications:
   # the tutorial's state before <distributable/>: its session changes from hop to hop
   - {name: local, file: "{{ demo_dir }}/local.war", pages: [/test.jsp]}
   - {name: helloapp, file: "{{ demo_dir }}/demo-1.war", pages: [/]}
-# Two Java machines share two cores with everything else: small ones, that compile quickly rather than well.
+# Two JVMs share two cores with the rest of the lab. So they get a small heap and only the fast compiler.
 tomcat_java_options: -Xms48m -Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1
 
 mod_jk_addresses: [127.0.0.1]
@@ -43,5 +43,5 @@ mod_jk_log_level: debug
 # requests go from one to the other, and the session stays the same
 mod_jk_verify_pages:
   - {path: /demo/test.jsp, sticky: false}
-  # with what is in it
+  # the content of the session stays too
   - {path: "/demo/count?n=17", read: /demo/numbers, sticky: false}
