@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# `make` alone prints what there is. Every target has a `##` text; `##@` starts a group.
+# `make` alone lists the targets. Every target has a `##` text; `##@` starts a group.
 
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
@@ -18,7 +18,7 @@ SPREAD := --numprocesses auto --dist worksteal
 # Everything that `make test` leaves out runs in `make test-all`, which sets MARKS to nothing, and STEADFAST_FULL for scenarios.
 MARKS ?= not slow
 LAB := molecule/lab/lab
-# Where a stage needs root and we are not: without a terminal nobody could type a password.
+# For stages that need root. In CI, sudo cannot ask for a password.
 AS_ROOT := $(if $(filter 0,$(shell id -u)),,sudo $(if $(CI),--non-interactive) --preserve-env)
 
 export ANSIBLE_INJECT_FACT_VARS := false
@@ -38,7 +38,7 @@ gameday: prepare ## Every fault of a system, one after the other: make gameday [
 
 ##@ Prepare
 .PHONY: prepare prerequisites setup
-prepare: prerequisites setup ## Everything a fresh Debian machine lacks (the other targets do this themselves)
+prepare: prerequisites setup ## Install what a fresh Debian machine lacks (the other targets do this themselves)
 
 prerequisites: ## Install missing Debian packages (sudo when not root)
 	@$(TOOLS)/prerequisites
@@ -48,15 +48,15 @@ setup: prerequisites ## Make .venv with the pinned tools, link the checkout as s
 
 ##@ Check
 .PHONY: test test-all examples matrix matrix-sample lint ansible-lint unit plays simulation integration soak fuzz bench compare-runs sanity molecule format
-# What a person waits for, cheap to dear; and what CI adds. `~`: with the processor time that the others leave.
-# `=`: two at a time, the longest first. Redis runs alone: on a busy machine its probes see outages that are none.
+# QUICK is `make test`, fastest first. EVERYTHING is for CI. `~`: in the background, with idle processor time.
+# `=`: two at a time, the longest first. Redis runs alone: on a busy machine its probes see false outages.
 QUICK := setup build lint+unit ~ansible-lint simulation integration =scenario:heartbeat
 REST := $(addprefix =scenario:,tomcat_mod_jk elasticsearch pacemaker pacemaker_pair tomcat_single_host keepalived \
 	heartbeat_interop) scenario:redis_cluster scenario:redis_single_host
 EVERYTHING := $(QUICK:integration=~sanity integration soak+fuzz plays) $(REST) matrix-sample
 # Only in test-all.
 SELDOM := =scenario:heartbeat_devices =scenario:node =scenario:tutorials examples matrix
-test: ## What a change must pass, cheap to dear; CI=1 adds the rest of the scenarios, and checks that take long
+test: ## Run the checks that a change must pass, fastest first; CI=1 adds the rest of the scenarios, and checks that take long
 	@MINUTES=1 SEED=1 WITHOUT=lab python3 $(TOOLS)/stages.py $(if $(CI),$(EVERYTHING),$(QUICK))
 
 test-all: ## The same with the slow tests, all drills of every scenario, and on every Debian release
@@ -72,7 +72,7 @@ ansible-lint: setup ## Roles and playbooks: ansible-lint, and their syntax
 PLAYS := tests/unit/roles $(addprefix tests/unit/,systems/pacemaker/test_role_plays.py \
 	modules/test_mod_jk_worker.py)
 
-unit: setup ## Pure functions, recorded datagrams, the house rules
+unit: setup ## Pure functions, recorded datagrams, the project's conventions
 	@$(PYTEST) $(SPREAD) -m "$(MARKS)" $(PLAYS:%=--ignore=%) tests/unit
 
 plays: setup ## Our roles, playbooks and modules, run by Ansible with stand-ins for what touches a machine
@@ -84,7 +84,7 @@ simulation: setup ## Whole clusters on a virtual clock under seeded faults
 integration: setup ## The real daemon in network namespaces (root)
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider --numprocesses 2 --durations=10 -m "$(MARKS)" tests/integration
 
-# In a run of all stages the artefact is built once: to build it anew would take it away from the scenario that runs beside.
+# In a run of all stages the artefact is built once: a new build would remove it while a scenario uses it.
 BUILD := $(if $(STEADFAST_BUILT),,build)
 
 soak: setup $(if $(findstring lab,$(WITHOUT))$(PLAY),,$(BUILD)) ## Random operations on live clusters, then in the lab (root): make soak [MINUTES=30] [SEED=n] [WITHOUT=flap,lab]
@@ -93,7 +93,7 @@ soak: setup $(if $(findstring lab,$(WITHOUT))$(PLAY),,$(BUILD)) ## Random operat
 fuzz: setup ## Damaged datagrams and files for the daemon's parsers and decisions: make fuzz [MINUTES=30] [SEED=n]
 	@$(PYTHON_ENV) tests/soak/fuzz.py --minutes $(or $(MINUTES),30) $(SEED:%=--seed %)
 
-bench: setup ## Tight figures, for a quiet machine: writes the tables of docs/bench (root)
+bench: setup ## Run the benchmarks on an idle machine, and write the tables of docs/bench (root)
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider tests/bench
 
 compare-runs: $(BUILD) ## Processor time of a run with nothing to do, against a revision (root): make compare-runs REVISION=main [SYSTEM=heartbeat]
@@ -115,18 +115,18 @@ matrix: $(BUILD) ## Every fault on every system; goes on where it stopped (root)
 matrix-sample: $(BUILD) ## Two cells of the matrix, for CI; changes no record (root)
 	@$(AS_ROOT) $(MATRIX) --no-record --system keepalived --cell service-kill/serving --cell cable-eth0/serving
 
-format: setup ## Let ruff put the Python files into shape
+format: setup ## Format the Python files with ruff
 	@$(BIN)/ruff check --quiet --fix . && $(BIN)/ruff format --quiet .
 
 ##@ Ship
 .PHONY: build docs figures changelog release
-build: setup ## The collection's artefact in build/, checked and installed into build/collections
+build: setup ## Build and check the collection's artefact, and install it into build/collections
 	@$(PYTHON_ENV) $(TOOLS)/artefact.py build
 
-figures: prepare build ## Example reports and the picture in docs/, from runs of now: make figures [SYSTEM=heartbeat] [PART=demo|gameday|full]
-	@$(TOOLS)/figures $(or $(SYSTEM),heartbeat) $(PART)
+figures: prepare build ## Run the demo, and write the example report and the README's picture
+	@$(TOOLS)/figures
 
-docs: setup ## Write the tables of docs/roles and docs/daemon-faults.md from argument specs and tests
+docs: setup ## Write the tables of docs/roles and docs/daemon/faults.md from argument specs and tests
 	@$(PYTHON_ENV) $(TOOLS)/role_docs.py write
 	@$(PYTHON_ENV) $(TOOLS)/daemon_faults.py
 	@$(PYTHON_ENV) $(TOOLS)/node_platforms.py
@@ -135,7 +135,7 @@ docs: setup ## Write the tables of docs/roles and docs/daemon-faults.md from arg
 changelog: setup ## Write CHANGELOG.md from changelogs/fragments
 	@$(TOOLS)/changelog
 
-release: ## Check, build and sign off a release; publishing stays a person's step
+release: ## Check and build a release, without publishing it
 	@$(TOOLS)/release
 
 ##@ Clean up

@@ -9,8 +9,8 @@ readme: README.md
 authors:
   - the steadfast.ha authors
 description: >-
-  High-availability clusters that are provisioned by roles and proven by drills: heartbeat pairs with a VIP
-  today, on a memory-safe heartbeat daemon that speaks the Linux-HA 3.0.6 wire protocol
+  Builds high-availability clusters and proves with drills that they fail over: heartbeat, keepalived,
+  corosync/Pacemaker, Redis Cluster, Elasticsearch, and Tomcat behind Apache mod_jk
 license:
   - GPL-3.0-or-later
 tags:
@@ -46,12 +46,8 @@ build_ignore:
   - "__pycache__"
   - "*/__pycache__"
   - changelogs/.plugin-cache.yaml
-  # Reports of drills would be more than half of the collection. That of `make demo` stays as an example.
-  - docs/reports/[!h]*
-  - docs/reports/heartbeat-*
   # tests and the lab: they need the checkout around them
   - molecule
-  - inventories/lab
   # everything under tests/ except tests/sanity and tests/config.yml; patterns cannot say "except"
   - tests/[!sc]*
   - tests/simulation

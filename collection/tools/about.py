@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where a figure was measured, as one JSON object: machine, kernel and versions belong beside every number."""
+"""Prints machine, kernel and versions as JSON, to be stored with measurements."""
 
 from __future__ import annotations
 
@@ -13,35 +13,35 @@ from importlib import metadata
 from pathlib import Path
 
 
-def processor() -> str:
-    """The processor's name, as the kernel has it."""
-    found = re.search(r"^model name\s*:\s*(.+)$", Path("/proc/cpuinfo").read_text(encoding="utf-8"), re.MULTILINE)
-    return found.group(1).strip() if found else platform.machine()
+def read_processor_name() -> str:
+    """Return the processor's name, as the kernel has it."""
+    match = re.search(r"^model name\s*:\s*(.+)$", Path("/proc/cpuinfo").read_text(encoding="utf-8"), re.MULTILINE)
+    return match.group(1).strip() if match else platform.machine()
 
 
-def memory_gib() -> int:
-    """Memory of the machine, rounded to GiB."""
+def read_memory_gib() -> int:
+    """Return the machine's memory, rounded to GiB."""
     return round(os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 2**30)
 
 
-def version() -> str:
-    """The collection's version, from galaxy.yml."""
+def read_version() -> str:
+    """Return the collection's version, from galaxy.yml."""
     text = Path(__file__, "../../../galaxy.yml").resolve().read_text(encoding="utf-8")
-    found = re.search(r"^version:\s*(\S+)", text, re.MULTILINE)
-    return found.group(1) if found else "unknown"
+    match = re.search(r"^version:\s*(\S+)", text, re.MULTILINE)
+    return match.group(1) if match else "unknown"
 
 
-def facts() -> dict[str, str]:
-    """All of it, as text."""
+def collect_facts() -> dict[str, str]:
+    """Return all facts as text."""
     return {
-        "machine": f"{os.cpu_count()} x {processor()}, {memory_gib()} GiB",
+        "machine": f"{os.cpu_count()} x {read_processor_name()}, {read_memory_gib()} GiB",
         "kernel": platform.release(),
         "load before": f"{os.getloadavg()[0]:.1f}",
-        "steadfast.ha": version(),
+        "steadfast.ha": read_version(),
         "ansible-core": metadata.version("ansible-core"),
         "python of the controller": platform.python_version(),
     }
 
 
 if __name__ == "__main__":
-    json.dump(facts(), sys.stdout)
+    json.dump(collect_facts(), sys.stdout)

@@ -29,7 +29,7 @@ COLLECTIONS = BUILD / "collections"
 #: ansible-galaxy of the virtual environment that runs us
 GALAXY = Path(sys.executable).with_name("ansible-galaxy")
 
-#: Everything that may stand at the top of the artefact. A new entry is a decision; see build_ignore in galaxy.yml.
+#: Everything that is allowed at the top of the artefact. A new entry is a decision; see build_ignore in galaxy.yml.
 ALLOWED = frozenset(
     "CHANGELOG.md CONTRIBUTING.md FILES.json LICENSE MANIFEST.json README.md bindep.txt changelogs docs examples "
     "inventories meta playbooks plugins roles tests".split()
@@ -38,28 +38,26 @@ REQUIRED = frozenset(
     "CHANGELOG.md FILES.json LICENSE MANIFEST.json README.md docs meta/runtime.yml "
     "plugins/module_utils/daemon/__init__.py".split()
 )
-#: Never in an artefact, at any depth: caches, the tests that need the checkout around them, and all reports but one.
+#: Never in an artefact, at any depth: caches, and the tests that need the checkout.
 FORBIDDEN = re.compile(
     r"(^|/)(__pycache__|\.[^/]+|[^/]+\.py[co]|[^/]+\.retry)(/|$)"
     r"|^tests/(?!config\.yml$|sanity(/|$))[^/]+"
-    r"|^inventories/lab(/|$)"
-    r"|^docs/reports/(?!heartbeat\.\w+$)"
 )
 
 
-def objections(names: list[str]) -> list[str]:
-    """Return one sentence per thing that is wrong with an artefact holding these paths; none means good."""
-    found = [f"{name}: does not belong into the artefact" for name in names if FORBIDDEN.search(name)]
+def check_contents(names: list[str]) -> list[str]:
+    """Return an error for each forbidden path in `names`, and for each required path that is missing."""
+    errors = [f"{name}: does not belong into the artefact" for name in names if FORBIDDEN.search(name)]
     tops = {name.split("/", 1)[0] for name in names}
-    found += [f"{top}: not in the list of what may be in the artefact" for top in sorted(tops - ALLOWED)]
-    found += [f"{name}: missing from the artefact" for name in sorted(REQUIRED - set(names))]
-    return found
+    errors += [f"{top}: not in the list of what may be in the artefact" for top in sorted(tops - ALLOWED)]
+    errors += [f"{name}: missing from the artefact" for name in sorted(REQUIRED - set(names))]
+    return errors
 
 
-def galaxy(*arguments: str | Path) -> None:
+def run_galaxy(*arguments: str | Path) -> None:
     """Run ansible-galaxy quietly, aware of our collections path.
 
-    Raises subprocess.CalledProcessError when it fails, after it has said why on standard error.
+    Raises subprocess.CalledProcessError when it fails. The reason is on standard error.
     """
     subprocess.run(
         [GALAXY, "collection", *arguments],
@@ -69,7 +67,7 @@ def galaxy(*arguments: str | Path) -> None:
     )
 
 
-def version_between(release: str, commit_time: str, is_clean: bool, now: float) -> str:
+def make_dev_version(release: str, commit_time: str, is_clean: bool, now: float) -> str:
     """Return the version of a build on the way to ``release``: below it, and above that of every older commit.
 
     ``commit_time`` is in seconds, or empty outside of git. With changes that are not committed, ``now`` counts.
@@ -78,14 +76,14 @@ def version_between(release: str, commit_time: str, is_clean: bool, now: float) 
     return f"{release}-dev.{time.strftime('%Y%m%d%H%M%S', time.gmtime(seconds))}"
 
 
-def git(*arguments: str) -> str:
-    """What git says about this checkout; empty when there is none."""
-    done = subprocess.run(["git", "-C", ROOT, *arguments], capture_output=True, text=True, check=False)
-    return done.stdout.strip() if done.returncode == 0 else ""
+def run_git(*arguments: str) -> str:
+    """Run git in this checkout and return its output, or an empty string if it fails."""
+    result = subprocess.run(["git", "-C", ROOT, *arguments], capture_output=True, text=True, check=False)
+    return result.stdout.strip() if result.returncode == 0 else ""
 
 
-def renamed(artefact: Path, version: str) -> Path:
-    """Give an artefact another version; return its new path. The version stands in its manifest only."""
+def set_version(artefact: Path, version: str) -> Path:
+    """Give an artefact another version; return its new path. The version is in its manifest only."""
     path = artefact.with_name(f"steadfast-ha-{version}.tar.gz")
     with tarfile.open(artefact) as old, tarfile.open(path, "w:gz") as new:
         for member in old:
@@ -100,24 +98,24 @@ def renamed(artefact: Path, version: str) -> Path:
     return path
 
 
-def build() -> Path:
+def build_artefact() -> Path:
     """Build the artefact into ``build/`` and return its path; older ones are removed first."""
     for old in BUILD.glob("steadfast-ha-*.tar.gz"):
         old.unlink()
-    galaxy("build", "--force", "--output-path", BUILD, ROOT)
+    run_galaxy("build", "--force", "--output-path", BUILD, ROOT)
     (artefact,) = BUILD.glob("steadfast-ha-*.tar.gz")
     if os.environ.get("STEADFAST_RELEASE_BUILD"):
         return artefact
     release = artefact.name.removeprefix("steadfast-ha-").removesuffix(".tar.gz")
-    is_clean = not git("status", "--porcelain")
-    return renamed(artefact, version_between(release, git("log", "-1", "--format=%ct"), is_clean, time.time()))
+    is_clean = not run_git("status", "--porcelain")
+    return set_version(artefact, make_dev_version(release, run_git("log", "-1", "--format=%ct"), is_clean, time.time()))
 
 
-def install(artefact: Path) -> Path:
-    """Install the artefact into an empty collections path, as a user would, and return the installed folder."""
+def install_artefact(artefact: Path) -> Path:
+    """Install the artefact into an empty collections path, as a user would, and return the installed directory."""
     shutil.rmtree(COLLECTIONS, ignore_errors=True)
     COLLECTIONS.mkdir(parents=True)
-    galaxy("install", "--offline", "--force", "--collections-path", COLLECTIONS, artefact)
+    run_galaxy("install", "--offline", "--force", "--collections-path", COLLECTIONS, artefact)
     return COLLECTIONS / "ansible_collections" / "steadfast" / "ha"
 
 
@@ -127,15 +125,15 @@ def main(arguments: list[str]) -> int:
         print("usage: artefact.py build", file=sys.stderr)
         return 2
     BUILD.mkdir(exist_ok=True)
-    artefact = build()
+    artefact = build_artefact()
     with tarfile.open(artefact) as archive:
         names = archive.getnames()
-    wrong = objections(names)
-    if wrong:
-        shown = wrong[:20] + ([f"... and {len(wrong) - 20} more"] if len(wrong) > 20 else [])
-        print("\n".join(f"artefact: {objection}" for objection in shown), file=sys.stderr)
+    errors = check_contents(names)
+    if errors:
+        first_errors = errors[:20] + ([f"... and {len(errors) - 20} more"] if len(errors) > 20 else [])
+        print("\n".join(f"artefact: {error}" for error in first_errors), file=sys.stderr)
         return 1
-    installed = install(artefact)
+    installed = install_artefact(artefact)
     print(f"{artefact.relative_to(ROOT)}: {len(names)} entries, {artefact.stat().st_size // 1024} KiB")
     print(f"installed into {installed.relative_to(ROOT)}")
     return 0

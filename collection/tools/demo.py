@@ -4,7 +4,7 @@
 """From nothing to a proven failover: a lab, a system provisioned by its role, its drills, a verdict.
 
 Usage: ``demo.py demo|gameday SYSTEM``. A demo breaks the system in a few ways. A game day uses every fault of
-``inventories/lab/SYSTEM/gameday.yml``, and continues where it stopped. Both run the files of the system's Molecule
+``molecule/lab/drills/SYSTEM/gameday.yml``, and continues where it stopped. Both run the files of the system's Molecule
 scenario, on a lab of their own that stays.
 """
 
@@ -21,8 +21,8 @@ from pathlib import Path
 import progress
 import yaml
 
-#: What sudo lets through.
-KEPT = "CI,STEADFAST_RELEASE,STEADFAST_ROOM,XDG_CACHE_HOME"
+#: Environment variables that sudo preserves.
+PRESERVED_VARIABLES = "CI,STEADFAST_RELEASE,STEADFAST_ROOM,XDG_CACHE_HOME"
 
 
 @dataclass(frozen=True)
@@ -45,31 +45,33 @@ class Demo:
 
     @property
     def report(self) -> Path:
-        """Folder of the drills' report."""
+        """Directory of the drills' report."""
         return Path("build/drill") if self.kind == "demo" else Path("build/gameday", self.system, "latest")
 
-    def steps(self) -> list[progress.Step]:
-        """Everything that is to be run, in order."""
-        drills = f"inventories/lab/{self.system}"
+    def list_steps(self) -> list[progress.Step]:
+        """Return the steps in order."""
+        drills = f"molecule/lab/drills/{self.system}"
         if self.kind == "demo":
-            what = f"4/4 Break {self.system} and measure what a client sees"
+            title = f"4/4 Break {self.system} and measure what a client sees"
             playbook = ["playbooks/drill.yml", "--extra-vars", f"@{drills}/demo.yml"]
-            folder = {"drill_report_dir": str(self.report.absolute())}
+            report_variables = {"drill_report_dir": str(self.report.absolute())}
         else:
-            what = f"4/4 Break {self.system} in every way and measure what a client sees"
+            title = f"4/4 Break {self.system} in every way and measure what a client sees"
             sets = ["--extra-vars", f"@{drills}/demo.yml", "--extra-vars", f"@{drills}/gameday.yml"]
             playbook = ["playbooks/gameday.yml", *sets]
-            folder = {"drill_report_dir": str(self.report.parent.absolute())}
-        confirmed = json.dumps({"drill_confirm": True, **folder})
+            report_variables = {"drill_report_dir": str(self.report.parent.absolute())}
+        extra_vars = json.dumps({"drill_confirm": True, **report_variables})
         up = ["molecule/lab/lab", "up", f"{self.scenario}/lab.yml", "--name", self.lab]
         return [
             progress.Step(f"1/4 Boot the machines for {self.system}, in containers", up),
-            self._play(f"2/4 Prepare the machines for {self.system}", f"{self.scenario}/prepare.yml"),
-            self._play(f"3/4 Build the cluster with the role {self.system}", f"{self.scenario}/converge.yml"),
-            self._play(what, *playbook, "--extra-vars", confirmed),
+            self._make_playbook_step(f"2/4 Prepare the machines for {self.system}", f"{self.scenario}/prepare.yml"),
+            self._make_playbook_step(
+                f"3/4 Build the cluster with the role {self.system}", f"{self.scenario}/converge.yml"
+            ),
+            self._make_playbook_step(title, *playbook, "--extra-vars", extra_vars),
         ]
 
-    def _play(self, title: str, *arguments: str) -> progress.Step:
+    def _make_playbook_step(self, title: str, *arguments: str) -> progress.Step:
         inventories = [f"build/lab/{self.lab}/inventory.yml", "molecule/lab/inventory", f"{self.scenario}/inventory"]
         command = [".venv/bin/ansible-playbook", *(f"--inventory={path}" for path in inventories), *arguments]
         # As Molecule does, over the lab's own connection: podman exec takes several times as long.
@@ -77,8 +79,8 @@ class Demo:
         environment = {"PYTHONPATH": str(lab), "ANSIBLE_CONNECTION_PLUGINS": f"{lab}/connection"}
         return progress.Step(title, command, {**environment, "ANSIBLE_PIPELINING": "true"})
 
-    def next_steps(self) -> str:
-        """What a person can do afterwards."""
+    def format_next_steps(self) -> str:
+        """Return the files and commands that the user may want next."""
         machine = next(iter(yaml.safe_load((self.scenario / "lab.yml").read_text(encoding="utf-8"))["nodes"]))
         report = [
             (f"{self.report}/report.html", "the timeline, to look at"),
@@ -93,61 +95,61 @@ class Demo:
             (f"make {self.kind} SYSTEM={self.system}", "run it again, on the same lab"),
             ("make clean", "remove everything"),
         ]
-        width = max(len(what) for what, _ in lines)
-        return "\n".join(f"  {what:<{width}}  {why}" for what, why in lines)
+        width = max(len(item) for item, _ in lines)
+        return "\n".join(f"  {item:<{width}}  {description}" for item, description in lines)
 
 
-def find(kind: str, system: str) -> Demo:
+def find_demo(kind: str, system: str) -> Demo:
     """Find the scenario of a system: the one whose drills are the system's demo. Raises LookupError."""
-    drills = Path("inventories/lab", system, "demo.yml")
+    drills = Path("molecule/lab/drills", system, "demo.yml")
     if not drills.with_name(f"{kind}.yml").exists():
-        known = sorted(path.parent.name for path in Path("inventories/lab").glob(f"*/{kind}.yml"))
+        known = sorted(path.parent.name for path in Path("molecule/lab/drills").glob(f"*/{kind}.yml"))
         raise LookupError(f"no system called '{system}'; choose one of: {' '.join(known)}")
-    for linked in Path("molecule").glob("*/inventory/group_vars/all/drills.yml"):
-        if linked.samefile(drills):
-            return Demo(kind, system, linked.parents[3])
+    for link in Path("molecule").glob("*/inventory/group_vars/all/drills.yml"):
+        if link.samefile(drills):
+            return Demo(kind, system, link.parents[3])
     raise LookupError(f"no scenario links its drills.yml to {drills}")
 
 
-def hold(demo: Demo, screen: progress.Screen) -> int:
+def run_demo(demo: Demo, screen: progress.Screen) -> int:
     """Run all steps, then show the verdict and what to do next. Return the exit code of the step that failed, or 0."""
-    steps = demo.steps()
-    usual = progress.usual_seconds([step.title for step in steps])
+    steps = demo.list_steps()
+    usual = progress.estimate_seconds([step.title for step in steps])
     demo.log.unlink(missing_ok=True)
     if demo.kind == "demo":
         # A report is about this run, not about those before it.
         shutil.rmtree(demo.report, ignore_errors=True)
-    screen.say(f"Full log: {demo.log}")
+    screen.print_line(f"Full log: {demo.log}")
     if usual:
-        screen.say(f"All steps usually take {progress.clock(usual)} minutes.")
+        screen.print_line(f"All steps usually take {progress.format_duration(usual)} minutes.")
     code = 0
     for step in steps:
-        code = progress.run(step, demo.log, screen)
+        code = progress.run_step(step, demo.log, screen)
         if code:
             break
-    text = demo.report / "report.txt"
-    if step is steps[-1] and text.exists():
-        screen.say(f"\n{text.read_text(encoding='utf-8').rstrip()}")
-    screen.say(f"\n{demo.next_steps()}")
+    report_file = demo.report / "report.txt"
+    if step is steps[-1] and report_file.exists():
+        screen.print_line(f"\n{report_file.read_text(encoding='utf-8').rstrip()}")
+    screen.print_line(f"\n{demo.format_next_steps()}")
     return code
 
 
 def main(kind: str, system: str) -> int:
-    """Hold a demo or a game day, as root."""
+    """Run a demo or a game day, as root."""
     os.chdir(progress.ROOT)
     try:
-        demo = find(kind, system)
+        demo = find_demo(kind, system)
     except LookupError as error:
         print(f"{kind}: {error.args[0]}", file=sys.stderr)
         return 2
     if os.geteuid() != 0:
-        os.execvp("sudo", ["sudo", f"--preserve-env={KEPT}", sys.executable, __file__, kind, system])
+        os.execvp("sudo", ["sudo", f"--preserve-env={PRESERVED_VARIABLES}", sys.executable, __file__, kind, system])
     try:
-        return hold(demo, progress.Screen(sys.stdout))
+        return run_demo(demo, progress.Screen(sys.stdout))
     except KeyboardInterrupt:
         return 130
     finally:
-        # Whoever called sudo wants to read and remove what lies in the checkout.
+        # The user who called sudo must be able to read and remove the results.
         if user := os.environ.get("SUDO_UID"):
             subprocess.run(["chown", "-R", f"{user}:{os.environ.get('SUDO_GID', user)}", "build"], check=False)
 

@@ -8,9 +8,9 @@ import json
 import sys
 from pathlib import Path
 
+from module_utils.drill.report.formatting import find_longest_outage_us
 from module_utils.drill.report.picture import render_picture
 from module_utils.drill.report.schema import check_report
-from module_utils.drill.report.words import find_longest_outage_us
 
 if __name__ == "__main__":
     report = check_report(json.loads(Path(sys.argv[1]).read_text(encoding="utf-8")))

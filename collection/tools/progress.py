@@ -24,14 +24,14 @@ from typing import TextIO
 
 ROOT = Path(__file__).resolve().parents[2]
 #: Seconds by title of a step. What this machine took the last time counts more than what is committed.
-USUAL = ROOT / "collection" / "tools" / "usual_seconds.json"
-MEASURED = Path("build", "usual_seconds.json")
+DEFAULT_DURATIONS = ROOT / "collection" / "tools" / "usual_seconds.json"
+LOCAL_DURATIONS = Path("build", "usual_seconds.json")
 
 #: The line that a drill prints with its verdict. It is shown as soon as it is there.
 RESULT = re.compile(r"^(?:PASS|FAIL|INCONCLUSIVE|MEASURED)  \S")
 
 LONGEST_LINE = 10_000
-SIGN_OF_LIFE_SECONDS = 15.0
+STATUS_INTERVAL_SECONDS = 15.0
 
 HEADER = re.compile(r"^(?:PLAY|TASK|RUNNING HANDLER) \[(.*)\] \*{3,}$")
 OUTCOME = re.compile(r"^(ok|changed|fatal|failed): \[([^\]]+)\]")
@@ -40,58 +40,58 @@ RECAP = re.compile(r"^(\S+) +: ok=\d+ .*\bunreachable=(\d+) +failed=(\d+)")
 NOISE = re.compile(r"\x1b\[[0-9;?]*[A-Za-z]|^lab +[\d.]+s +")
 
 
-def clock(seconds: float) -> str:
-    """Minutes and seconds: 1:05."""
+def format_duration(seconds: float) -> str:
+    """Format seconds as minutes and seconds, for example 1:05."""
     return f"{int(seconds) // 60}:{int(seconds) % 60:02}"
 
 
 def shorten(text: str, limit: int) -> str:
-    """At most ``limit`` characters, an ellipsis for the rest."""
+    """Cut a text to ``limit`` characters, and mark the cut with an ellipsis."""
     return text if len(text) <= limit else text[: limit - 1] + "…"
 
 
 @dataclass
-class Outcome:
-    """What a task came to on a host, with the indented lines that Ansible prints below it."""
+class TaskResult:
+    """The result of a task on a host, with the indented lines that Ansible prints below it."""
 
-    word: str
+    status: str
     host: str
     task: str
     lines: list[str] = field(default_factory=list)
 
-    def value(self, name: str) -> str:
+    def read_field(self, name: str) -> str:
         """Return a field of the result, read from Ansible's YAML; empty where there is none."""
         indent = self.lines[0][: -len(self.lines[0].lstrip())] if self.lines else ""
-        found: list[str] = []
+        field_lines: list[str] = []
         for line in self.lines:
-            if found and line.strip() and not line.startswith((indent + " ", indent + "- ")):
+            if field_lines and line.strip() and not line.startswith((indent + " ", indent + "- ")):
                 break
-            if found or line.startswith(f"{indent}{name}:"):
-                found.append(line.strip())
-        first, *rest = found or [""]
+            if field_lines or line.startswith(f"{indent}{name}:"):
+                field_lines.append(line.strip())
+        first, *rest = field_lines or [""]
         first = first[len(name) + 1 :].strip()
         if first[:1] in ("|", ">"):
             return "\n".join(rest).strip()
         text = " ".join([first, *rest]).strip()
         return text[1:-1].replace("''", "'") if text[:1] in ("'", '"') else text
 
-    def reason(self) -> list[str]:
-        """Why it failed: the message, and the end of what the program said, if there was one."""
-        said = self.value("stderr") or self.value("module_stderr") or self.value("stdout")
-        lines = (self.value("msg") or self.value("censored")).splitlines()[:10] + said.splitlines()[-5:]
+    def describe_error(self) -> list[str]:
+        """Return the error message and the last lines of the program's output."""
+        output = self.read_field("stderr") or self.read_field("module_stderr") or self.read_field("stdout")
+        lines = (self.read_field("msg") or self.read_field("censored")).splitlines()[:10] + output.splitlines()[-5:]
         return [shorten(line, 500) for line in dict.fromkeys(lines) if line]
 
 
-class Output:
-    """Reads what a command prints: Ansible's output by its meaning, any other by its last line. Touches nothing."""
+class OutputParser:
+    """Finds the current task and the failures in Ansible's output. Of other output it keeps the last lines."""
 
     def __init__(self) -> None:
-        self.now = ""
+        self.activity = ""
         self._unfinished = b""
         self._in_play = False
         self._task = ""
-        self._outcome: Outcome | None = None
-        self._failures: list[Outcome] = []
+        self._outcome: TaskResult | None = None
+        self._failures: list[TaskResult] = []
         self._failures_before = 0
         self._last_lines: deque[str] = deque(maxlen=8)
 
@@ -99,26 +99,26 @@ class Output:
         """Take the next piece, cut anywhere. Return the results of drills in it."""
         *lines, unfinished = (self._unfinished + data).split(b"\n")
         self._unfinished = unfinished[:LONGEST_LINE]
-        return [result for line in lines for result in self._read(line[:LONGEST_LINE].decode(errors="replace"))]
+        return [result for line in lines for result in self._parse_line(line[:LONGEST_LINE].decode(errors="replace"))]
 
-    def end(self) -> list[str]:
-        """Read what nothing follows: a last line that was not ended. Return the results of drills."""
+    def flush(self) -> list[str]:
+        """Parse a last line that has no newline. Return the results of drills in it."""
         return self.feed(b"\n")
 
-    def why(self) -> list[str]:
+    def describe_failure(self) -> list[str]:
         """Return what failed: the last failed tasks with hosts and messages, or the last lines if no task did."""
-        found: dict[tuple[str, ...], list[str]] = {}
+        hosts_by_failure: dict[tuple[str, ...], list[str]] = {}
         for failure in self._failures:
-            found.setdefault((failure.task, *failure.reason()), []).append(failure.host)
-        if not found:
+            hosts_by_failure.setdefault((failure.task, *failure.describe_error()), []).append(failure.host)
+        if not hosts_by_failure:
             return list(self._last_lines)
         return [
             line
-            for (task, *reason), hosts in list(found.items())[-2:]
+            for (task, *reason), hosts in list(hosts_by_failure.items())[-2:]
             for line in (f'Task "{task}" on {", ".join(dict.fromkeys(hosts))}:', *(f"  {text}" for text in reason))
         ]
 
-    def _read(self, raw: str) -> Iterable[str]:
+    def _parse_line(self, raw: str) -> Iterable[str]:
         # what a carriage return has overwritten is of no interest, and nothing may reach the terminal but text
         text = NOISE.sub("", raw.rstrip("\r").rpartition("\r")[2].expandtabs())
         line = "".join(char if char.isprintable() else " " for char in text).rstrip()
@@ -126,44 +126,44 @@ class Output:
             if self._outcome:
                 self._outcome.lines.append(line)
             elif line:
-                self._plain(line)
+                self._record_plain_line(line)
             return
-        done, self._outcome = self._outcome, None
+        previous, self._outcome = self._outcome, None
         if RESULT.match(line):
             yield line
         if header := HEADER.match(line):
             if not self._in_play:
                 self._failures_before = len(self._failures)
             self._in_play = True
-            self.now = self._task = header[1]
+            self.activity = self._task = header[1]
         elif outcome := OUTCOME.match(line):
-            self._outcome = Outcome(outcome[1], outcome[2], self._task)
+            self._outcome = TaskResult(outcome[1], outcome[2], self._task)
             if outcome[1] in ("fatal", "failed"):
                 self._failures.append(self._outcome)
-        elif line == "...ignoring" and done:
-            self._forgive(lambda failure: (failure.task, failure.host) == (done.task, done.host))
+        elif line == "...ignoring" and previous:
+            self._discard_failures(lambda failure: (failure.task, failure.host) == (previous.task, previous.host))
         elif line.startswith("PLAY RECAP"):
             self._in_play = False
         elif recap := RECAP.match(line):
-            # a host that ended well was rescued from its failures
+            # If the recap shows no failure for a host, its failures were rescued.
             if recap[2] == recap[3] == "0":
-                self._forgive(lambda failure: failure.host.split(" -> ")[0] == recap[1])
+                self._discard_failures(lambda failure: failure.host.split(" -> ")[0] == recap[1])
         else:
-            self._plain(line)
+            self._record_plain_line(line)
 
-    def _plain(self, line: str) -> None:
+    def _record_plain_line(self, line: str) -> None:
         self._last_lines.append(shorten(line, 500))
         if not self._in_play:
-            self.now = line.strip()
+            self.activity = line.strip()
 
-    def _forgive(self, is_harmless: Callable[[Outcome], bool]) -> None:
+    def _discard_failures(self, is_harmless: Callable[[TaskResult], bool]) -> None:
         """Forget failures of this run of Ansible; those of runs before it stay."""
         recent = self._failures[self._failures_before :]
         self._failures[self._failures_before :] = [failure for failure in recent if not is_harmless(failure)]
 
 
 class Screen:
-    """Lines that stay, and one that says what happens now: updated in place on a terminal, elsewhere printed seldom."""
+    """Prints lines and a status. On a terminal the status is updated in place, elsewhere it is printed at intervals."""
 
     def __init__(self, stream: TextIO, seconds: Callable[[], float] = time.monotonic) -> None:
         self._stream = stream
@@ -171,18 +171,18 @@ class Screen:
         self._is_terminal = stream.isatty() and os.environ.get("TERM") != "dumb"
         self._printed_at = seconds()
 
-    def say(self, line: str) -> None:
+    def print_line(self, line: str) -> None:
         """Print a line that stays."""
         self._write(f"\r\x1b[K{line}\n" if self._is_terminal else f"{line}\n")
 
-    def now(self, line: str) -> None:
+    def show_status(self, line: str) -> None:
         """Show what happens now."""
         if self._is_terminal:
             # some terminals do not know their width
             width = os.get_terminal_size(self._stream.fileno()).columns or 80
             self._write(f"\r\x1b[K{shorten(line, width - 1)}")
-        elif self._seconds() - self._printed_at >= SIGN_OF_LIFE_SECONDS:
-            self.say(shorten(line, 120))
+        elif self._seconds() - self._printed_at >= STATUS_INTERVAL_SECONDS:
+            self.print_line(shorten(line, 120))
 
     def _write(self, text: str) -> None:
         self._stream.write(text)
@@ -199,16 +199,16 @@ class Step:
     environment: Mapping[str, str] = field(default_factory=dict)
 
 
-class Running:
+class RunningStep:
     """A step that has been started. Its output goes to the end of ``log``, which only its owner can read."""
 
     def __init__(self, step: Step, log: Path, screen: Screen) -> None:
         self._step = step
         self._screen = screen
         self._started = time.monotonic()
-        self._output = Output()
-        usual = usual_seconds([step.title])
-        screen.say(step.title + (f" (usually {clock(usual)})" if usual else ""))
+        self._output = OutputParser()
+        usual = estimate_seconds([step.title])
+        screen.print_line(step.title + (f" (usually {format_duration(usual)})" if usual else ""))
         log.parent.mkdir(parents=True, exist_ok=True)
         with open(os.open(log, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600), "ab") as target:
             target.write(f"\n=== {step.title}\n".encode())
@@ -224,78 +224,83 @@ class Running:
                 env={**os.environ, **step.environment},
             )
 
-    def look(self) -> int | None:
+    def poll(self) -> int | None:
         """Show what is new. Return the exit code once the command has ended, as a shell has it."""
-        # asked before reading, so that its last words are not missed
+        # Poll before reading, so that the last output is not missed.
         code = self.process.poll()
-        results = self._output.feed(self._log.read()) + (self._output.end() if code is not None else [])
+        results = self._output.feed(self._log.read()) + (self._output.flush() if code is not None else [])
         seconds = time.monotonic() - self._started
         for result in results:
-            self._screen.say(f"  {clock(seconds):>5}  {result}")
+            self._screen.print_line(f"  {format_duration(seconds):>5}  {result}")
         if code is None:
-            self._screen.now(f"  {clock(seconds):>5}  {self._output.now}")
+            self._screen.show_status(f"  {format_duration(seconds):>5}  {self._output.activity}")
             return None
         self._log.close()
         if code == 0:
-            remember(self._step.title, seconds)
-        self._screen.say(f"  {clock(seconds):>5}  {'done' if code == 0 else 'FAILED'}")
+            save_duration(self._step.title, seconds)
+        self._screen.print_line(f"  {format_duration(seconds):>5}  {'done' if code == 0 else 'FAILED'}")
         return code if code >= 0 else 128 - code
 
-    def why(self) -> list[str]:
+    def describe_failure(self) -> list[str]:
         """Return what failed, for people."""
-        return self._output.why()
+        return self._output.describe_failure()
 
 
-def run(step: Step, log: Path, screen: Screen) -> int:
+def run_step(step: Step, log: Path, screen: Screen) -> int:
     """Run a step to its end and return its exit code. After a failure, say what failed and where the log is.
 
     Ctrl-C reaches the command as well as us; we wait until it has cleaned up. SIGTERM is handed on.
     """
     interrupted = False
 
-    def note(_number: int, _frame: object) -> None:
+    def handle_interrupt(_number: int, _frame: object) -> None:
         nonlocal interrupted
         interrupted = True
 
-    before = signal.signal(signal.SIGINT, note)
-    running = Running(step, log, screen)
-    before_term = signal.signal(signal.SIGTERM, lambda number, _frame: running.process.send_signal(number))
+    old_sigint = signal.signal(signal.SIGINT, handle_interrupt)
+    running = RunningStep(step, log, screen)
+    old_sigterm = signal.signal(signal.SIGTERM, lambda number, _frame: running.process.send_signal(number))
     try:
-        while (code := running.look()) is None:
+        while (code := running.poll()) is None:
             time.sleep(0.2)
     finally:
-        signal.signal(signal.SIGINT, before)
-        signal.signal(signal.SIGTERM, before_term)
+        signal.signal(signal.SIGINT, old_sigint)
+        signal.signal(signal.SIGTERM, old_sigterm)
     if interrupted:
-        screen.say("Interrupted.")
+        screen.print_line("Interrupted.")
         return code or 130
     if code:
-        for line in ["", f"Failed: {step.title}", *(f"  {line}" for line in running.why()), f"Full log: {log}"]:
-            screen.say(line)
+        for line in [
+            "",
+            f"Failed: {step.title}",
+            *(f"  {line}" for line in running.describe_failure()),
+            f"Full log: {log}",
+        ]:
+            screen.print_line(line)
     return code
 
 
-def _seconds_by_title(path: Path) -> dict[str, float]:
+def _read_durations(path: Path) -> dict[str, float]:
     try:
         return dict(json.loads(path.read_text(encoding="utf-8")))
     except (OSError, ValueError):
         return {}
 
 
-def usual_seconds(titles: Sequence[str]) -> float | None:
+def estimate_seconds(titles: Sequence[str]) -> float | None:
     """Return how long these steps usually take together; None if that is not known of each."""
-    known = {**_seconds_by_title(USUAL), **_seconds_by_title(MEASURED)}
-    return sum(known[title] for title in titles) if set(titles) <= known.keys() else None
+    durations = {**_read_durations(DEFAULT_DURATIONS), **_read_durations(LOCAL_DURATIONS)}
+    return sum(durations[title] for title in titles) if set(titles) <= durations.keys() else None
 
 
-def remember(title: str, seconds: float) -> None:
-    """Keep how long a step took on this machine."""
-    known = {**_seconds_by_title(MEASURED), title: round(seconds, 1)}
-    MEASURED.parent.mkdir(exist_ok=True)
-    fresh = MEASURED.with_suffix(f".{os.getpid()}")
-    fresh.write_text(json.dumps(known, indent=1, sort_keys=True) + "\n", encoding="utf-8")
-    fresh.replace(MEASURED)
+def save_duration(title: str, seconds: float) -> None:
+    """Save how long a step took on this machine."""
+    durations = {**_read_durations(LOCAL_DURATIONS), title: round(seconds, 1)}
+    LOCAL_DURATIONS.parent.mkdir(exist_ok=True)
+    temporary = LOCAL_DURATIONS.with_suffix(f".{os.getpid()}")
+    temporary.write_text(json.dumps(durations, indent=1, sort_keys=True) + "\n", encoding="utf-8")
+    temporary.replace(LOCAL_DURATIONS)
 
 
 if __name__ == "__main__":
-    sys.exit(run(Step(sys.argv[2], sys.argv[3:]), Path(sys.argv[1]), Screen(sys.stdout)))
+    sys.exit(run_step(Step(sys.argv[2], sys.argv[3:]), Path(sys.argv[1]), Screen(sys.stdout)))

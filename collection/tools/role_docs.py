@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Writes the variable tables of docs/roles/<role>.md from roles/<role>/meta/argument_specs.yml.
 
-``role_docs.py write`` replaces what stands between the two markers of each page and leaves the prose around them
+``role_docs.py write`` replaces the text between the two markers of each page and leaves the prose around them
 alone; a page that does not exist is started. ``role_docs.py check`` changes nothing and exits 1 when a page is not
 what ``write`` would leave.
 """
@@ -30,17 +30,17 @@ MARKUP = re.compile(r"\b(?P<kind>[BCEIMOPUV]|RV)\((?P<inner>(?:\\.|[^\\)])+)\)")
 Spec = dict[str, Any]
 
 
-def roles() -> list[Path]:
-    """Return the folders of all roles, sorted by name."""
+def list_roles() -> list[Path]:
+    """Return the directories of all roles, sorted by name."""
     return sorted(path for path in (ROOT / "roles").glob("*") if any(path.rglob("*.yml")))
 
 
-def page_of(role: Path) -> Path:
-    """Return where the page of a role stands, whether or not it exists."""
+def get_page_path(role: Path) -> Path:
+    """Return the path of a role's page, whether or not it exists."""
     return ROOT / "docs" / "roles" / f"{role.name}.md"
 
 
-def entry_points(role: Path) -> dict[str, Spec]:
+def read_entry_points(role: Path) -> dict[str, Spec]:
     """Return the argument specs of a role, ``main`` first; empty when it has none.
 
     Raises yaml.YAMLError for a file that is not YAML.
@@ -52,7 +52,7 @@ def entry_points(role: Path) -> dict[str, Spec]:
     return dict(sorted(specs.items(), key=lambda item: (item[0] != "main", item[0])))
 
 
-def markdown(text: str) -> str:
+def convert_markup(text: str) -> str:
     """Return Ansible's documentation markup (``C(code)``, ``O(option)``, ``B(bold)`` ...) as Markdown."""
 
     def replace(match: re.Match[str]) -> str:
@@ -62,52 +62,54 @@ def markdown(text: str) -> str:
     return MARKUP.sub(replace, text)
 
 
-def prose(text: Any) -> str:
+def format_description(text: Any) -> str:
     """Return a description (string or list of paragraphs) as one line that is safe inside a table cell."""
     paragraphs = text if isinstance(text, list) else [text or ""]
     line = " ".join(" ".join(str(paragraph).split()) for paragraph in paragraphs)
-    return markdown(line).replace("|", "\\|")
+    return convert_markup(line).replace("|", "\\|")
 
 
-def value(thing: Any) -> str:
+def format_value(value: Any) -> str:
     """Return a default or choice as code; YAML's flow style is JSON's, and JSON has one spelling for everything."""
-    text = thing if isinstance(thing, str) and thing else json.dumps(thing, ensure_ascii=False)
+    text = value if isinstance(value, str) and value else json.dumps(value, ensure_ascii=False)
     text = " ".join(str(text).split()).replace("|", "\\|")
     return f"`{text}`" if "`" not in text else f"`` {text} ``"
 
 
-def type_of(option: Spec) -> str:
+def format_type(option: Spec) -> str:
     """Return the type of an option, with that of its elements."""
     kind = str(option.get("type", "str"))
     return f"{kind} of {option['elements']}" if "elements" in option else kind
 
 
-def rows(options: Spec, prefix: str = "") -> Iterator[str]:
+def list_rows(options: Spec, prefix: str = "") -> Iterator[str]:
     """Yield one table row per option, parents before children; ``[]`` marks a list's element."""
     for name, option in options.items():
         path = prefix + name
-        default = "*required*" if option.get("required") else value(option["default"]) if "default" in option else ""
-        text = prose(option.get("description"))
+        default = (
+            "*required*" if option.get("required") else format_value(option["default"]) if "default" in option else ""
+        )
+        text = format_description(option.get("description"))
         if option.get("choices"):
-            text += " One of " + ", ".join(value(choice) for choice in option["choices"]) + "."
-        yield f"| `{path}` | {type_of(option)} | {default} | {text} |"
+            text += " One of " + ", ".join(format_value(choice) for choice in option["choices"]) + "."
+        yield f"| `{path}` | {format_type(option)} | {default} | {text} |"
         if option.get("options"):
-            yield from rows(option["options"], path + ("[]." if option.get("type") == "list" else "."))
+            yield from list_rows(option["options"], path + ("[]." if option.get("type") == "list" else "."))
 
 
-def tables(specs: dict[str, Spec]) -> str:
+def render_tables(specs: dict[str, Spec]) -> str:
     """Return the generated part of a page, without its markers."""
     parts = []
     for name, spec in specs.items():
         title = "### Variables" if name == "main" else f"### Entry point `{name}`"
         parts += [title, ""]
         if name != "main" or spec.get("short_description"):
-            parts += [prose(spec.get("short_description")), ""]
+            parts += [format_description(spec.get("short_description")), ""]
         if spec.get("options"):
             parts += [
                 "| variable | type | default | meaning |",
                 "| --- | --- | --- | --- |",
-                *rows(spec["options"]),
+                *list_rows(spec["options"]),
                 "",
             ]
         else:
@@ -115,13 +117,13 @@ def tables(specs: dict[str, Spec]) -> str:
     return "\n".join(parts)
 
 
-def rendered(role: Path) -> str:
+def render_page(role: Path) -> str:
     """Return the page of a role as it should be.
 
     Raises ValueError when an existing page does not hold both markers, in order, once.
     """
-    page = page_of(role)
-    specs = entry_points(role)
+    page = get_page_path(role)
+    specs = read_entry_points(role)
     templates = template_docs.format_section(role.name)
     if page.exists():
         text = page.read_text(encoding="utf-8")
@@ -131,10 +133,10 @@ def rendered(role: Path) -> str:
         paragraphs = description if isinstance(description, list) else [description]
         introduction = "\n\n".join(" ".join(str(paragraph).split()) for paragraph in paragraphs)
         text = f"# Role `steadfast.ha.{role.name}`\n\n{introduction}\n\n{BEGIN}\n{END}\n"
-    return between(text, BEGIN, END, "\n".join([tables(specs), *templates]), page.relative_to(ROOT))
+    return replace_between(text, BEGIN, END, "\n".join([render_tables(specs), *templates]), page.relative_to(ROOT))
 
 
-def between(text: str, begin: str, end: str, content: str, name: Path) -> str:
+def replace_between(text: str, begin: str, end: str, content: str, name: Path) -> str:
     """Return a page with new content between two lines.
 
     Raises ValueError when the page does not hold both, in order, once.
@@ -151,9 +153,9 @@ def main(arguments: list[str]) -> int:
         print("usage: role_docs.py write|check", file=sys.stderr)
         return 2
     stale = []
-    for role in roles():
-        page = page_of(role)
-        wanted = rendered(role)
+    for role in list_roles():
+        page = get_page_path(role)
+        wanted = render_page(role)
         if page.exists() and page.read_text(encoding="utf-8") == wanted:
             continue
         stale.append(str(page.relative_to(ROOT)))

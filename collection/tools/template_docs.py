@@ -51,7 +51,7 @@ def read_comments(shape: type) -> dict[str, str]:
 
 
 def is_typed_dict(shape: object) -> bool:
-    """Tell whether a type is a TypedDict."""
+    """Return whether a type is a TypedDict."""
     return isinstance(shape, type) and hasattr(shape, "__total__")
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 import time
 from typing import TYPE_CHECKING
 
-from daemon.control.client import ask
+from daemon.control.client import send_request
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -50,7 +50,7 @@ def test_a_status_reply_takes_less_than_ten_milliseconds(cluster: Cluster, about
 def timed(runtime: str) -> float:
     """Milliseconds from the request to the reply."""
     begin = time.perf_counter()
-    reply = ask({"command": "status"}, runtime)
+    reply = send_request({"command": "status"}, runtime)
     took = time.perf_counter() - begin
     assert reply["state"] == "active"
     return took * 1000

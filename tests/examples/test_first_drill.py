@@ -52,9 +52,7 @@ def test_the_drill_passes(example: Example) -> None:
     output = example.check_playbook(*COMMAND)
     report = json.loads((example.directory / "build/drill/report.json").read_text(encoding="utf-8"))
     assert [run["verdict"] for run in report["runs"]] == ["pass"] * 5
-    assert len(output.splitlines()) <= 60 * len(
-        re.findall(r"(?m)^[A-Z]+  .*: ", output.partition("Hold each drill")[2])
-    )
+    assert len(output.splitlines()) <= 60 * len(re.findall(r"(?m)^[A-Z]+  .*: ", output.partition("Run each drill")[2]))
     assert list_leftovers(example) == []
     assert "changed=0" in example.check_playbook(f"steadfast.ha.{example.system}_verify")
 

@@ -13,14 +13,14 @@ if TYPE_CHECKING:
     from xdist.remote import Producer
 
 
-class ByFolder(LoadScopeScheduling):
-    """Tests of one folder share machines, ports or processors: one worker has them all. Those of `daemon` don't."""
+class ByDirectory(LoadScopeScheduling):
+    """Tests of one directory share machines, ports or processors: one worker has them all. Those of `daemon` don't."""
 
     def _split_scope(self, nodeid: str) -> str:
         folder = nodeid.removeprefix("tests/integration/").split("/")[0]
         return nodeid if folder == "daemon" else folder
 
 
-def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> ByFolder:
+def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> ByDirectory:
     """Only asked when tests run on several workers."""
-    return ByFolder(config, log)
+    return ByDirectory(config, log)

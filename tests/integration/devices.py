@@ -17,16 +17,16 @@ class Device:
         os.mkfifo(path)
         self.path = path
         self._pipe = os.open(path, os.O_RDONLY | os.O_NONBLOCK)
-        self.told = b""
+        self.received = b""
 
-    def fed(self) -> bool:
+    def was_fed(self) -> bool:
         """Has it been fed since the last question?"""
-        before = len(self.told)
+        before = len(self.received)
         try:
-            self.told += os.read(self._pipe, 65536)
+            self.received += os.read(self._pipe, 65536)
         except BlockingIOError:
             pass
-        return len(self.told) > before
+        return len(self.received) > before
 
     def close(self) -> None:
         os.close(self._pipe)
@@ -39,10 +39,10 @@ class Cable:
         self._pairs = [os.openpty(), os.openpty()]  # the far ends stay open here, or the near ones would hang up
         self.ends = [os.ttyname(far) for _near, far in self._pairs]
         self._stopped = threading.Event()
-        self._thread = threading.Thread(target=self._carry)
+        self._thread = threading.Thread(target=self._forward)
         self._thread.start()
 
-    def _carry(self) -> None:
+    def _forward(self) -> None:
         left, right = (near for near, _far in self._pairs)
         while not self._stopped.is_set():
             for readable in select.select([left, right], [], [], 0.05)[0]:

@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Any
 
 from probing import Probe
 
-from daemon.control.client import NotRunning, ask
+from daemon.control.client import NotRunning, send_request
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
@@ -73,11 +73,11 @@ class Namespace:
         self.ip("link", "set", "lo", "up")
 
     def ip(self, *arguments: str) -> str:
-        """Run iproute2 in here."""
+        """Run iproute2 in this namespace."""
         return ip("-n", self.name, *arguments)
 
     def run(self, *argv: str, **options: Any) -> subprocess.CompletedProcess[str]:
-        """A program in here."""
+        """Run a program in this namespace."""
         return subprocess.run(
             ["ip", "netns", "exec", self.name, *argv],
             capture_output=True,
@@ -87,7 +87,7 @@ class Namespace:
         )
 
     def popen(self, *argv: str, **options: Any) -> subprocess.Popen[str]:
-        """A program in here, in the background."""
+        """Run a program in this namespace, in the background."""
         return subprocess.Popen(["ip", "netns", "exec", self.name, *argv], text=True, **options)
 
     def has(self, address: str) -> bool:
@@ -148,12 +148,12 @@ class Node(Namespace):
         self.process.send_signal(number)
 
     def kill(self) -> None:
-        """SIGKILL for the daemon; its addresses stay."""
+        """Send SIGKILL to the daemon; its addresses stay."""
         self.signal(signal.SIGKILL)
         self.wait()
 
     def stop(self) -> int:
-        """SIGTERM and wait; the exit code."""
+        """Send SIGTERM, wait, and return the exit code."""
         self.signal(signal.SIGTERM)
         return self.wait()
 
@@ -164,7 +164,7 @@ class Node(Namespace):
         return self.process.wait(seconds)
 
     def hbctl(self, *arguments: str) -> subprocess.CompletedProcess[str]:
-        """The control program, with this node's socket."""
+        """Run hbctl with this node's socket."""
         command = self.command(*arguments, "--runtime-dir", str(self.runtime))
         environment = {**os.environ, "PYTHONPATH": str(MODULE_UTILS)}
         return subprocess.run(command, capture_output=True, text=True, env=environment, check=False)
@@ -185,9 +185,9 @@ class Node(Namespace):
         (self.config / path).chmod(0o755)
 
     def status(self) -> dict[str, Any]:
-        """The status reply, or {} while nobody answers."""
+        """The status reply, or {} while the daemon does not answer."""
         try:
-            return ask({"command": "status"}, str(self.runtime))
+            return send_request({"command": "status"}, str(self.runtime))
         except (NotRunning, OSError):
             return {}
 
@@ -200,11 +200,11 @@ class Node(Namespace):
         return any(p["name"] == peer and p["state"] == state for p in self.status().get("peers", ()))
 
     def log(self) -> str:
-        """Everything logged so far."""
+        """Return everything logged so far."""
         return self.log_path.read_text() if self.log_path.exists() else ""
 
     def events(self, code: str) -> list[str]:
-        """Log lines of an event."""
+        """Return the log lines of an event."""
         return [line for line in self.log().splitlines() if f"event={code} " in line or line.endswith(f"event={code}")]
 
     def close(self) -> None:
@@ -271,7 +271,7 @@ class Cluster:
         failback: str = "off",
         realtime: str = "on",
     ) -> None:
-        """The same three files on both nodes."""
+        """Write the same three files on both nodes."""
         warntime = "400ms"
         text = HA_CF.format(
             keepalive=keepalive,
@@ -346,7 +346,7 @@ class Cluster:
 
 
 def usable() -> str:
-    """Empty when namespaces can be made here, else why not."""
+    """Return why namespaces cannot be created here; empty if they can."""
     if os.geteuid() != 0:
         return "needs root"
     missing = [program for program in ("ip", "nft") if shutil.which(program) is None]

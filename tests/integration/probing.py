@@ -22,23 +22,23 @@ ANSWER_S = 2.0
 
 def socket_in(namespace: str, *arguments: int) -> socket.socket:
     """A socket that lives in a namespace (name or path), made in a thread of its own (setns(2) is per thread)."""
-    made: list[socket.socket | BaseException] = []
+    results: list[socket.socket | BaseException] = []
 
-    def make() -> None:
+    def create_socket() -> None:
         try:
             with open(os.path.join("/run/netns", namespace), "rb") as handle:
                 if ctypes.CDLL(None, use_errno=True).setns(handle.fileno(), CLONE_NEWNET) != 0:
                     raise OSError(ctypes.get_errno(), "setns")
-            made.append(socket.socket(*arguments))
+            results.append(socket.socket(*arguments))
         except OSError as error:
-            made.append(error)
+            results.append(error)
 
-    thread = threading.Thread(target=make)
+    thread = threading.Thread(target=create_socket)
     thread.start()
     thread.join()
-    if isinstance(made[0], BaseException):
-        raise made[0]
-    return made[0]
+    if isinstance(results[0], BaseException):
+        raise results[0]
+    return results[0]
 
 
 @dataclass
@@ -67,13 +67,13 @@ class Probe:
     def __exit__(self, *_exception: object) -> None:
         self._stop.set()
         self._sender.join()
-        while self._under_way():
+        while self._is_reply_pending():
             time.sleep(0.01)
         self._end.set()
         self._receiver.join()
         self._socket.close()
 
-    def _under_way(self) -> bool:
+    def _is_reply_pending(self) -> bool:
         """May an answer still come? The last requests get the time that a busy machine took for all before them."""
         since = time.monotonic() - ANSWER_S
         return any(at > since for number, at in self.sent.items() if number not in self.answered)

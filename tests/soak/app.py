@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The service of a soak: a script that misbehaves on demand, and keeps its state in a folder that all nodes share."""
+"""The service of a soak: a script that fails on demand. Its state is in a directory that all nodes share."""
 
 from __future__ import annotations
 
@@ -9,18 +9,18 @@ from pathlib import Path
 
 from service_judge import Overlap
 
-#: Shell, with $folder, $node and $starter. Of two starts at the same moment at least one sees the other: each writes
+#: Shell, with $directory, $node and $starter. Of two starts at the same moment at least one sees the other: each writes
 #: its own file first. The service counts as running from here to the end of its stop.
 RECORD_START = """read now _ </proc/uptime
-echo "$now $starter" >$folder/$node.new && mv $folder/$node.new $folder/$node.runs
-[ $starter = hand ] || for file in $folder/*.runs; do
+echo "$now $starter" >$directory/$node.new && mv $directory/$node.new $directory/$node.runs
+[ $starter = hand ] || for file in $directory/*.runs; do
   other=${file##*/}; other=${other%.runs}
-  [ $other != $node ] && read since <$file && echo "$node $now $other $since" >>$folder/overlaps
+  [ $other != $node ] && read since <$file && echo "$node $now $other $since" >>$directory/overlaps
 done 2>/dev/null"""
-SCRIPT = f"""me=$folder/$node starter=daemon
+SCRIPT = f"""me=$directory/$node starter=daemon
 read mode <$me.mode
-hang() {{ while read current <$me.mode; [ "$current" = $mode ] && [ -d $folder ]; do sleep 1; done; }}
-[ $1 = status ] || echo "$(cut -d' ' -f1 /proc/uptime) $node $1 ($mode)" >>$folder/calls
+hang() {{ while read current <$me.mode; [ "$current" = $mode ] && [ -d $directory ]; do sleep 1; done; }}
+[ $1 = status ] || echo "$(cut -d' ' -f1 /proc/uptime) $node $1 ($mode)" >>$directory/calls
 case $1 in
 start)
   [ $mode = start-fails ] && exit 1
@@ -61,23 +61,23 @@ STOP_FAULTS = (Mode.STOP_FAILS, Mode.STOP_LIES, Mode.STOP_HANGS)
 
 
 def read_uptime() -> float:
-    """The clock of the script, in seconds."""
+    """Return the uptime in seconds. It is the clock that the script uses."""
     return float(Path("/proc/uptime").read_text(encoding="ascii").split()[0])
 
 
-def read_overlaps(folder: Path) -> list[Overlap]:
-    """All starts so far that found the service running on another node."""
-    path = folder / "overlaps"
+def read_overlaps(directory: Path) -> list[Overlap]:
+    """Return all starts so far that found the service running on another node."""
+    path = directory / "overlaps"
     return [Overlap.parse(line) for line in path.read_text().splitlines()] if path.exists() else []
 
 
 class App:
     """The service on one node. While the file ``delay`` exists, the next stop takes two seconds longer."""
 
-    def __init__(self, folder: Path, node: str) -> None:
-        self.script = f"folder={folder} node={node}\n{SCRIPT}"
-        self.runs, self.stop_failed, self.delay, self._mode, self._draft = (
-            folder / f"{node}.{name}" for name in ("runs", "stop-failed", "delay", "mode", "draft")
+    def __init__(self, directory: Path, node: str) -> None:
+        self.script = f"directory={directory} node={node}\n{SCRIPT}"
+        self.runs, self.stop_failed, self.delay, self._mode, self._temporary = (
+            directory / f"{node}.{name}" for name in ("runs", "stop-failed", "delay", "mode", "draft")
         )
         self.set_mode(Mode.WORKS)
 
@@ -96,5 +96,5 @@ class App:
         self.runs.unlink(missing_ok=True)
 
     def _write(self, path: Path, line: str) -> None:
-        self._draft.write_text(f"{line}\n")
-        self._draft.replace(path)
+        self._temporary.write_text(f"{line}\n")
+        self._temporary.replace(path)

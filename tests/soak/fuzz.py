@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """``make fuzz``: damaged datagrams and files for the daemon's parsers and decisions, until the time is over.
 
-Datagrams are damaged under way between simulated nodes, most of them signed with the right key: what one member says
+Datagrams are damaged in transit between simulated nodes, most of them signed with the right key: what one member sends
 must not break another, whatever state it is in. Nothing may raise, and nothing may cost more than its length explains.
 """
 
@@ -21,9 +21,9 @@ from typing import TYPE_CHECKING, Any
 sys.path.append(str(Path(__file__).resolve().parents[1] / "unit"))
 sys.path.append(str(Path(__file__).resolve().parents[2] / "plugins" / "module_utils"))
 
-from cost import instructions
-from mutations import damaged, distorted
-from recorded import read
+from c_recording import read_recording
+from cost import count_instructions
+from mutations import mutate_bytes, mutate_message
 
 from daemon.config.authkeys import parse_authkeys
 from daemon.config.ha_cf import parse_ha_cf
@@ -33,9 +33,9 @@ from daemon.config.text import decode as decode_text
 from daemon.control.protocol import RequestError, parse_request
 from daemon.protocol.clock import SECOND
 from daemon.protocol.message import Message
-from daemon.simulator.campaign import storm
-from daemon.simulator.samples import sample
-from daemon.simulator.transport import Parcel, WireCourier
+from daemon.simulator.campaign import plan_random_faults
+from daemon.simulator.samples import build_sample
+from daemon.simulator.transport import Packet, WireTransport
 from daemon.simulator.world import World
 from daemon.wire.codec import decode, encode, split
 from daemon.wire.digest import sign
@@ -53,13 +53,13 @@ REQUESTS = (
     b"[[[[[[[[[[",
 )
 #: Instructions of the interpreter for any input, and for each of its bytes. Measured: a tenth of it for ordinary ones.
-LEAST, PER_BYTE = 400_000, 1_000
+BASE_INSTRUCTIONS, INSTRUCTIONS_PER_BYTE = 400_000, 1_000
 #: Ticks of the simulated clock at one moment.
-MOST_TICKS = 1_000
+MAX_TICKS = 1_000
 
 
-def understood(data: bytes) -> bool:
-    """Is it a request?"""
+def is_valid_request(data: bytes) -> bool:
+    """Return whether the data is a valid control request."""
     try:
         parse_request(data)
     except RequestError:
@@ -67,18 +67,18 @@ def understood(data: bytes) -> bool:
     return True
 
 
-class TooDear(Exception):
-    """An input costs more than its length explains."""
+class CostExceeded(Exception):
+    """An input takes more instructions than its length allows, or causes a busy loop."""
 
 
-class Fuzz:
+class Fuzzer:
     """Counts inputs, and remembers the last one for the report."""
 
     def __init__(self) -> None:
-        recorded = read()
+        recorded = read_recording()
         self.counts: Counter[str] = Counter()
-        self.last = b""
-        self.dearest = 0.0
+        self.last_input = b""
+        self.max_cost_share = 0.0
         keyrings = {run: recorded.keyring(run) for run in recorded.runs}
         self.messages = [decode(packet.datagram, keyrings[packet.run]).message for packet in recorded.packets]
         self.datagrams = [packet.datagram for packet in recorded.packets]
@@ -88,121 +88,121 @@ class Fuzz:
             for name in PARSERS
         }
 
-    def took(self, kind: str, data: bytes, call: Any, *, count: bool) -> None:
-        """Carry out a call for an input; counting instructions takes thirty times as long. Raises TooDear."""
+    def run_input(self, kind: str, data: bytes, call: Any, *, count: bool) -> None:
+        """Process one input. ``count``: also count instructions, which is thirty times slower. Raises CostExceeded."""
         self.counts[kind] += 1
-        self.last = data
+        self.last_input = data
         if not count:
             call()
             return
-        share = instructions(call) / (LEAST + PER_BYTE * len(data))
-        self.dearest = max(self.dearest, share)
+        share = count_instructions(call) / (BASE_INSTRUCTIONS + INSTRUCTIONS_PER_BYTE * len(data))
+        self.max_cost_share = max(self.max_cost_share, share)
         if share > 1:
-            raise TooDear(f"{len(data)} bytes cost {share:.1f} times what is allowed")
+            raise CostExceeded(f"{len(data)} bytes cost {share:.1f} times what is allowed")
 
-    def parse(self, rng: Random) -> None:
-        """The three files, damaged."""
+    def fuzz_files(self, rng: Random) -> None:
+        """Parse damaged versions of the three files."""
         for name, parser in PARSERS.items():
             for _time in range(20):
-                data = damaged(rng, rng.choice(self.files[name]), self.files[name])
+                data = mutate_bytes(rng, rng.choice(self.files[name]), self.files[name])
                 text = decode_text(data)
-                self.took(name, data, lambda text=text, parser=parser: parser(text), count=rng.random() < 0.05)
+                self.run_input(name, data, lambda text=text, parser=parser: parser(text), count=rng.random() < 0.05)
 
-    def ask(self, rng: Random) -> None:
-        """Requests to the control socket, damaged."""
+    def fuzz_requests(self, rng: Random) -> None:
+        """Parse damaged control requests."""
         for _time in range(50):
-            data = damaged(rng, rng.choice(REQUESTS), REQUESTS)
-            self.took("requests", data, lambda data=data: understood(data), count=rng.random() < 0.05)
+            data = mutate_bytes(rng, rng.choice(REQUESTS), REQUESTS)
+            self.run_input("requests", data, lambda data=data: is_valid_request(data), count=rng.random() < 0.05)
 
-    def talk(self, rng: Random) -> None:
-        """A cluster whose network damages what it carries, with other faults meanwhile."""
-        configuration = sample(
+    def fuzz_datagrams(self, rng: Random) -> None:
+        """Simulate a cluster with damaged datagrams and random faults."""
+        configuration = build_sample(
             rng.choice([2, 3]),
             failback=rng.choice(list(Failback)),
             dialect=rng.choice(list(DialectChoice)),
             pings=rng.choice([(), ("gateway",)]),
         )
-        world = Hostile(configuration, rng, self)
-        plan = storm(configuration, rng.randrange(10**9))
+        world = CorruptingWorld(configuration, rng, self)
+        plan = plan_random_faults(configuration, rng.randrange(10**9))
         for step in plan.schedule:
-            world.at(step.at_ns, lambda fault=step.fault: fault.strike(world))
-        world.run_until(plan.peace_ns + 10 * SECOND)
+            world.call_at(step.at_ns, lambda fault=step.fault: fault.inject(world))
+        world.run_until(plan.repair_ns + 10 * SECOND)
 
 
-class Hostile(World):
-    """Half of what arrives is damaged."""
+class CorruptingWorld(World):
+    """A simulation that damages half of all datagrams."""
 
-    def __init__(self, configuration: Configuration, rng: Random, fuzz: Fuzz) -> None:
+    def __init__(self, configuration: Configuration, rng: Random, fuzz: Fuzzer) -> None:
         super().__init__(configuration, rng, wire=True)
         self._keyring, self._fuzz = configuration.keyring, fuzz
         self._busy = (0, 0)  # a moment, and how many ticks it has had
 
-    def _receive(self, receiver: Machine, parcel: Parcel, link: str, sent: int) -> None:
-        data = self._damage(parcel.datagram) if self.rng.random() < 0.5 else parcel.datagram
-        parcel = Parcel(parcel.sender, data)
-        take = super()._receive
+    def _receive(self, receiver: Machine, packet: Packet, link: str, sent: int) -> None:
+        data = self._damage(packet.datagram) if self.rng.random() < 0.5 else packet.datagram
+        packet = Packet(packet.sender, data)
+        deliver = super()._receive
 
         def receive() -> None:
-            take(receiver, parcel, link, sent)
-            if isinstance(receiver.courier, WireCourier):
-                receiver.courier._station.foretell(parcel.sender)
+            deliver(receiver, packet, link, sent)
+            if isinstance(receiver.transport, WireTransport):
+                receiver.transport._endpoint.predict_tokens(packet.sender)
 
-        self._fuzz.took("datagrams", data, receive, count=self.rng.random() < 0.01)
+        self._fuzz.run_input("datagrams", data, receive, count=self.rng.random() < 0.01)
 
     def _tick(self, machine: Machine, ticket: int) -> None:
-        """A deadline that stays due keeps the daemon from sleeping."""
+        """Detect a busy loop: a deadline that stays due keeps the daemon from sleeping."""
         moment, ticks = self._busy
         self._busy = self.now, ticks + 1 if moment == self.now else 0
-        if ticks > MOST_TICKS:
-            raise TooDear(f"{machine.name} is due again and again at {self.now} ns")
+        if ticks > MAX_TICKS:
+            raise CostExceeded(f"{machine.name} is due again and again at {self.now} ns")
         super()._tick(machine, ticket)
 
     def _damage(self, datagram: bytes) -> bytes:
-        """Unsigned; the bytes signed as they are; or another message, in either form, that is signed."""
+        """Return damaged bytes with a wrong or a valid signature, or a signed message with damaged fields."""
         rng, fuzz = self.rng, self._fuzz
-        how = rng.random()
-        if how < 0.2:
-            return damaged(rng, rng.choice([datagram, rng.choice(fuzz.datagrams)]), fuzz.datagrams)
-        if how < 0.4:
-            signed = damaged(rng, split(datagram).signed, fuzz.datagrams)
-            stamp = sign(self._keyring, signed).encode()
-            return b"%b%d:%b," % (signed, len(stamp), stamp)
+        choice = rng.random()
+        if choice < 0.2:
+            return mutate_bytes(rng, rng.choice([datagram, rng.choice(fuzz.datagrams)]), fuzz.datagrams)
+        if choice < 0.4:
+            signed = mutate_bytes(rng, split(datagram).signed, fuzz.datagrams)
+            signature = sign(self._keyring, signed).encode()
+            return b"%b%d:%b," % (signed, len(signature), signature)
         message = decode(datagram, self._keyring).message
-        if how < 0.6:  # what a C daemon once said, from this sender
+        if choice < 0.6:  # a recorded message of the C daemon, from this sender
             envelope = message.without([item.name for item in message if item.name not in _ENVELOPE])
             message = Message((*rng.choice(fuzz.messages).without((*_ENVELOPE, "auth")), *envelope))
         try:
-            return encode(distorted(rng, message, [message, *rng.sample(fuzz.messages, 3)]), self._keyring)
+            return encode(mutate_message(rng, message, [message, *rng.sample(fuzz.messages, 3)]), self._keyring)
         except WireError:
-            return datagram  # cannot be said at all
+            return datagram  # the message cannot be encoded
 
 
 _ENVELOPE = ("src", "srcuuid", "seq", "hg", "ts", "ld", "ttl")
 
 
 def main() -> int:
-    """0: all was well, 1: an input raised or cost too much."""
+    """Run the fuzzer. Return 1 if an input raised an exception or cost too much, else 0."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--minutes", type=float, default=30)
     parser.add_argument("--seed", type=int, help="repeats a run; default: a random one, which is printed")
     arguments = parser.parse_args()
-    first = seed = SystemRandom().randrange(10**6) if arguments.seed is None else arguments.seed
-    fuzz = Fuzz()
+    first_seed = seed = SystemRandom().randrange(10**6) if arguments.seed is None else arguments.seed
+    fuzz = Fuzzer()
     end = time.monotonic() + arguments.minutes * 60
     failed = False
     while not failed and time.monotonic() < end:
         try:
-            fuzz.talk(Random(f"datagrams {seed}"))
-            fuzz.parse(Random(f"files {seed}"))
-            fuzz.ask(Random(f"requests {seed}"))
+            fuzz.fuzz_datagrams(Random(f"datagrams {seed}"))
+            fuzz.fuzz_files(Random(f"files {seed}"))
+            fuzz.fuzz_requests(Random(f"requests {seed}"))
         except Exception:
             failed = True
             with tempfile.NamedTemporaryFile(prefix=f"fuzz-{seed}-", delete=False) as stream:
-                stream.write(fuzz.last)
+                stream.write(fuzz.last_input)
             print(f"{traceback.format_exc()}\nthe input: {stream.name}\nrepeat it: make fuzz SEED={seed}\n")
         seed += 1
     print(", ".join(f"{count} {kind}" for kind, count in fuzz.counts.items()))
-    print(f"the dearest input took {fuzz.dearest:.0%} of what is allowed\nfirst seed: {first}")
+    print(f"the most expensive input took {fuzz.max_cost_share:.0%} of what is allowed\nfirst seed: {first_seed}")
     return 1 if failed else 0
 
 

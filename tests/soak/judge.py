@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What has to be true of a cluster that was left in peace for a moment. Pure: observations in, sentences out."""
+"""Checks the addresses and statuses of a settled cluster. It does no I/O, and returns messages."""
 
 from __future__ import annotations
 
@@ -9,88 +9,94 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 from daemon.cli.main import CONFLICT, OK
-from daemon.cli.status import judge
+from daemon.cli.status import compute_exit_code
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
     from collections.abc import Set as AbstractSet
 
 
-class Stage(enum.Enum):
-    """What the operations so far have made of a node."""
+class NodeState(enum.Enum):
+    """The state of a node after the operations so far."""
 
     UP = "up"
     DOWN = "down"  # stopped in order, or without power since
-    CRASHED = "crashed"  # kill -9: its addresses stay, and nobody is there to remove them
+    CRASHED = "crashed"  # kill -9: its addresses stay, because no daemon removes them
     UNPLUGGED = "unplugged"
     OUTSIDE = "outside"  # not in the others' files
 
 
 @dataclass(frozen=True)
-class View:
+class NodeView:
     """One node. ``own`` and ``present``: (interface, ADDRESS/PREFIX); ``vips``: what its file has, without masks."""
 
     name: str
-    stage: Stage
+    state: NodeState
     own: frozenset[tuple[str, str]]
     present: frozenset[tuple[str, str]]
     vips: frozenset[str]
     status: dict[str, Any] = field(default_factory=dict)
-    ended: str = ""  # why the daemon does not run, though nobody stopped it
+    ended: str = ""  # why the daemon has exited unexpectedly
     faulty_script: bool = False
     stop_failed: bool = False
 
-    def has(self, vip: str) -> bool:
-        """Is a VIP configured here?"""
+    def has_vip(self, vip: str) -> bool:
+        """Return whether this VIP is configured on the node."""
         return any(address.partition("/")[0] == vip for _device, address in self.present)
 
 
-def problems(views: Sequence[View]) -> list[str]:
-    """Everything that must not be so; empty when all is well."""
-    up = [view for view in views if view.stage is Stage.UP]
-    found = [f"the daemon on {view.name} has ended: {view.ended}" for view in up if view.ended]
+def list_problems(views: Sequence[NodeView]) -> list[str]:
+    """Return all violated rules. The list is empty for a healthy cluster."""
+    up = [view for view in views if view.state is NodeState.UP]
+    problems = [f"the daemon on {view.name} has ended: {view.ended}" for view in up if view.ended]
     for view in views:
-        lost = sorted(" ".join(place) for place in view.own - view.present)
-        found += [f"{view.name} has lost its own address {place}" for place in lost]
+        lost = sorted(" ".join(address) for address in view.own - view.present)
+        problems += [f"{view.name} has lost its own address {address}" for address in lost]
     if any(view.stop_failed for view in views):
-        return found  # a group is kept; the rules for the service still apply
+        return problems  # a group is kept; the rules for the service still apply
     for vip in sorted(frozenset[str]().union(*(view.vips for view in views))):
-        found += _holders(vip, views, up)
-    all_up = len(up) == sum(view.stage is not Stage.OUTSIDE for view in views)
-    alike = len({view.status.get("cluster_hash") for view in up}) == 1
-    is_healthy = all_up and alike and not any(view.faulty_script for view in views)
-    left = {(view.name, vip) for view in views if view.stage is Stage.CRASHED for vip in view.vips if view.has(vip)}
+        problems += _check_holders(vip, views, up)
+    all_up = len(up) == sum(view.state is not NodeState.OUTSIDE for view in views)
+    has_same_files = len({view.status.get("cluster_hash") for view in up}) == 1
+    is_healthy = all_up and has_same_files and not any(view.faulty_script for view in views)
+    left = {
+        (view.name, vip) for view in views if view.state is NodeState.CRASHED for vip in view.vips if view.has_vip(vip)
+    }
     for view in up:
-        found += _status(view, up, left, content=is_healthy)
-    return found
+        problems += _check_status(view, up, left, is_healthy=is_healthy)
+    return problems
 
 
-def _holders(vip: str, views: Sequence[View], up: Sequence[View]) -> list[str]:
-    holders = [view.name for view in up if view.has(vip)]
+def _check_holders(vip: str, views: Sequence[NodeView], up: Sequence[NodeView]) -> list[str]:
+    holders = [view.name for view in up if view.has_vip(vip)]
     if len(holders) > 1:
         return [f"{vip} is on {' and '.join(holders)}"]
     if not holders and all(vip in view.vips for view in up):
         return [f"{vip} is on no node"]
-    left = [view.name for view in views if view.stage in (Stage.DOWN, Stage.OUTSIDE) and view.has(vip)]
+    left = [view.name for view in views if view.state in (NodeState.DOWN, NodeState.OUTSIDE) and view.has_vip(vip)]
     return [f"{vip} is on {name}, which was stopped" for name in left]
 
 
-def _status(view: View, up: Sequence[View], left: AbstractSet[tuple[str, str]], *, content: bool) -> list[str]:
-    """``left``: (node, VIP) where a crash has left one; that has to be told, and is no fault."""
+def _check_status(
+    view: NodeView, up: Sequence[NodeView], left: AbstractSet[tuple[str, str]], *, is_healthy: bool
+) -> list[str]:
+    """Check one node's status. It may report ``left``, the (node, VIP) pairs that a crash has left behind."""
     if view.status.get("state") != "active":
-        return [f"{view.name} says of itself: {view.status.get('state', 'no answer')}"]
-    found = []
+        return [f"{view.name} reports its own state as: {view.status.get('state', 'no answer')}"]
+    problems = []
     states = {peer["name"]: peer["state"] for peer in view.status["peers"]}
     for peer in up:
         if peer is not view and states.get(peer.name) != "active":
-            found.append(f"{view.name} says that {peer.name} is {states.get(peer.name, 'no node')}")
+            problems.append(f"{view.name} reports that {peer.name} is {states.get(peer.name, 'no node')}")
     for group in view.status["groups"]:
         for address in group["addresses"]:
             vip = address.partition("/")[0]
-            holders = [peer.name for peer in up if peer.has(vip)]
+            holders = [peer.name for peer in up if peer.has_vip(vip)]
             if len(holders) == 1 and holders != [group["holder"]]:
-                found.append(f"{view.name} says that {group['holder'] or 'nobody'} holds {vip}, not {holders[0]}")
-    # who has not heard the crashed node since its own start knows only the hardware address that answers
+                problems.append(
+                    f"{view.name} reports that {group['holder'] or 'no node'} holds {vip}, not {holders[0]}"
+                )
+    # A node that started after the crash knows only the MAC address of the crashed node.
     places = left | {("", vip) for _node, vip in left}
     expected = {
         item["why"]
@@ -98,7 +104,7 @@ def _status(view: View, up: Sequence[View], left: AbstractSet[tuple[str, str]], 
         if ("" if ":" in item["at"] else item["at"], item["address"]) in places
     }
     unexpected = [problem for problem in view.status["problems"] if problem["why"] not in expected]
-    code = judge({"problems": unexpected})
-    if code == CONFLICT or (content and code != OK):
-        found.append(f"hbctl status on {view.name} exits {code}: {'; '.join(item['why'] for item in unexpected)}")
-    return found
+    code = compute_exit_code({"problems": unexpected})
+    if code == CONFLICT or (is_healthy and code != OK):
+        problems.append(f"hbctl status on {view.name} exits {code}: {'; '.join(item['why'] for item in unexpected)}")
+    return problems

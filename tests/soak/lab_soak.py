@@ -15,8 +15,8 @@ from random import Random
 from typing import Callable
 
 from app import RECORD_START
-from estate import CALM_S, PATIENCE_S
-from service_judge import Instance, Overlap, StatusWatch, Violated, check_overlap, is_served, list_service_problems
+from live_cluster import SETTLE_TIMEOUT_S, STABLE_S
+from service_judge import Instance, Overlap, StatusWatch, Violation, check_overlap, is_served, list_service_problems
 from steadfast_lab import Lab
 from steadfast_lab.entering import run_in
 
@@ -33,7 +33,7 @@ ExecStart=/bin/sleep infinity
 ExecStop=/bin/sh -c 'if rm /run/slow-stop 2>/dev/null; then sleep 8; fi'
 ExecStopPost=/bin/rm -f {SHARED}/%l.runs
 """
-RECORD = f"""folder={SHARED} node=$(hostname -s) starter=daemon
+RECORD = f"""directory={SHARED} node=$(hostname -s) starter=daemon
 [ -e /run/by-hand ] && starter=hand
 {RECORD_START}
 exit 0
@@ -59,7 +59,7 @@ class Pair:
         return run_in(self._lab.state.nodes[node].pid, ["/bin/sh", "-c", command], stdin.encode())[1].decode()
 
     def observe(self) -> list[Instance]:
-        """Read both nodes, check rules 1 and 3, and clean up a failed group as an operator would. Raises Violated."""
+        """Read both nodes, check rules 1 and 3, and clean up a failed group as an operator would. Raises Violation."""
         for line in self.run(NODES[0], f"cat {SHARED}/overlaps").splitlines():
             check_overlap(Overlap.parse(line))
         facts = {node: self.run(node, f"vip={self._vip}\n{OBSERVE}").split() for node in NODES}
@@ -72,24 +72,24 @@ class Pair:
         return instances
 
     def watch(self, seconds: float) -> None:
-        """Let time pass, and check the rules meanwhile. Raises Violated."""
+        """Let time pass, and check the rules meanwhile. Raises Violation."""
         end = time.monotonic() + seconds
         while time.monotonic() < end:
             self.observe()
             time.sleep(0.1)
 
     def settle(self) -> str:
-        """Wait until the service runs once and both statuses are 0. Return its node. Raises Violated."""
-        began = last_wrong = time.monotonic()
+        """Wait until the service runs once and both statuses are 0. Return its node. Raises Violation."""
+        began = last_problem_at = time.monotonic()
         while True:
             now, instances = time.monotonic(), self.observe()
             problems = list_service_problems(instances)
             problems += [f"hbctl status on {item.node} exits {item.exit_code}" for item in instances if item.exit_code]
-            if problems and now > began + PATIENCE_S:
-                raise Violated("\n".join(problems))
+            if problems and now > began + SETTLE_TIMEOUT_S:
+                raise Violation("\n".join(problems))
             if problems:
-                last_wrong = time.monotonic()
-            elif now > last_wrong + CALM_S:
+                last_problem_at = time.monotonic()
+            elif now > last_problem_at + STABLE_S:
                 return next(item.node for item in instances if item.runs)
             time.sleep(0.1)
 
@@ -120,7 +120,7 @@ def _stop_while_paused(pair: Pair, roles: Roles) -> None:
     pair.run(roles.holder, "systemctl stop soak-app")
     pair.watch(5)
     if any(instance.runs for instance in pair.observe()):
-        raise Violated("the service was started although monitoring is paused")
+        raise Violation("the service was started although monitoring is paused")
     pair.run(roles.holder, "hbctl resume")
 
 
@@ -175,11 +175,11 @@ def soak_lab(seed: int, counts: Counter[str]) -> str:
 
     ``counts`` gets the operations. After a violation the lab stays up."""
     print(f"seed {seed}: two lab nodes with a systemd unit", flush=True)
-    kept = f"the lab is still up: STEADFAST_LAB={LAB} molecule/lab/lab shell node1 (or: down)"
+    lab_hint = f"the lab is still up: STEADFAST_LAB={LAB} molecule/lab/lab shell node1 (or: down)"
     try:
         _build_lab()
     except subprocess.CalledProcessError as error:
-        return f"the lab could not be set up: {error}\n{(error.stdout or '')[-3000:]}{error.stderr or ''}\n{kept}"
+        return f"the lab could not be set up: {error}\n{(error.stdout or '')[-3000:]}{error.stderr or ''}\n{lab_hint}"
     rng, pair = Random(f"lab {seed}"), Pair()
     pending, played = rng.sample(list(OPERATIONS), len(OPERATIONS)), []
     try:
@@ -192,9 +192,9 @@ def soak_lab(seed: int, counts: Counter[str]) -> str:
             holder = pair.settle()
         for node in NODES:
             if "Traceback (most recent call last)" in pair.run(node, "journalctl --unit heartbeat"):
-                raise Violated(f"an unexpected exception is in the journal of {node}")
-    except Violated as violated:
+                raise Violation(f"an unexpected exception is in the journal of {node}")
+    except Violation as violation:
         repeat = f"repeat it: make soak MINUTES=0 SEED={seed}"
-        return f"VIOLATED in the lab: {violated}\nafter these operations: {'; '.join(played)}\n{kept}\n{repeat}"
+        return f"VIOLATED in the lab: {violation}\nafter these operations: {'; '.join(played)}\n{lab_hint}\n{repeat}"
     _run_driver("down")
     return ""

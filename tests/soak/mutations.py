@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Small damage to bytes and to messages, each kind of which has once broken a parser somewhere. Pure."""
+"""Random damage to bytes and messages, of the kinds that often break parsers."""
 
 from __future__ import annotations
 
@@ -62,14 +62,14 @@ TOKENS = (
 )
 
 
-def damaged(rng: Random, data: bytes, others: Sequence[bytes]) -> bytes:
-    """One to four places are changed, left out, repeated, or taken from another piece of data."""
+def mutate_bytes(rng: Random, data: bytes, others: Sequence[bytes]) -> bytes:
+    """Change, remove or repeat one to four ranges of bytes, or replace them from ``others``."""
     for _time in range(rng.randint(1, 4)):
         start = rng.randint(0, len(data))
         end = min(len(data), start + rng.choice([1, 1, 4, 16, 200]))
         piece = data[start:end]
         other = rng.choice(others)
-        put = rng.choice(
+        make_replacement = rng.choice(
             [
                 lambda piece=piece: bytes(byte ^ (1 << rng.randrange(8)) for byte in piece),
                 lambda: b"",
@@ -79,21 +79,21 @@ def damaged(rng: Random, data: bytes, others: Sequence[bytes]) -> bytes:
                 lambda other=other: other[rng.randint(0, len(other)) :],
             ]
         )
-        data = data[:start] + put() + data[end:]
+        data = data[:start] + make_replacement() + data[end:]
     return data
 
 
-def distorted(rng: Random, message: Message, others: Sequence[Message]) -> Message:
-    """Fields are changed, renamed, left out, repeated, moved, or taken from another message."""
+def mutate_message(rng: Random, message: Message, others: Sequence[Message]) -> Message:
+    """Change, rename, remove, repeat or move fields, or take them from another message."""
     fields = list(message)
     for _time in range(rng.randint(1, 3)):
-        place = rng.randrange(len(fields)) if fields else 0
-        item = fields.pop(place) if fields else Field("t", b"status")
+        position = rng.randrange(len(fields)) if fields else 0
+        item = fields.pop(position) if fields else Field("t", b"status")
         foreign = rng.choice(list(rng.choice(others)) or [item])
-        fields[place:place] = rng.choice(
+        fields[position:position] = rng.choice(
             [
                 [item._replace(value=rng.choice(TOKENS))],
-                [item._replace(value=damaged(rng, item.value, [foreign.value]))],
+                [item._replace(value=mutate_bytes(rng, item.value, [foreign.value]))],
                 [item._replace(value=foreign.value, type=foreign.type)],
                 [item._replace(type=rng.randrange(6))],
                 [item._replace(name=foreign.name)],

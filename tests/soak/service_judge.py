@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The three rules for a service, in network namespaces and in the lab. Pure: observations in, sentences out.
+"""The three rules for a service, in network namespaces and in the lab. The checks do no I/O.
 
 1. It never runs twice. The service itself records each start that finds it running on another node.
 2. It is served if a node can serve it.
@@ -30,8 +30,8 @@ LATE_START_S = 10.0
 Pair = frozenset[str]
 
 
-class Violated(Exception):
-    """The cluster did not become what it has to be; the text says how it is."""
+class Violation(Exception):
+    """The cluster has violated a rule. The message describes its state."""
 
 
 @dataclass(frozen=True)
@@ -63,30 +63,30 @@ class Overlap:
         return cls(node, float(at), other, float(since), starter == "hand")
 
 
-def check_overlap(overlap: Overlap, apart: Collection[Pair] = ()) -> None:
-    """Rule 1. ``apart``: nodes that had no sign of life of each other at that time. Raises Violated."""
+def check_overlap(overlap: Overlap, partitioned: Collection[Pair] = ()) -> None:
+    """Check rule 1. ``partitioned``: pairs of nodes that were partitioned at that time. Raises Violation."""
     # What an operator starts by hand is known only after the next status call.
     is_too_new = overlap.other_by_hand and overlap.at < overlap.other_since + NOTICE_S
-    if not is_too_new and frozenset((overlap.node, overlap.other)) not in apart:
-        raise Violated(f"{overlap.node} started the service while it ran on {overlap.other} (uptime {overlap.at} s)")
+    if not is_too_new and frozenset((overlap.node, overlap.other)) not in partitioned:
+        raise Violation(f"{overlap.node} started the service while it ran on {overlap.other} (uptime {overlap.at} s)")
 
 
 def is_served(instances: Sequence[Instance]) -> bool:
-    """Do clients reach the service?"""
+    """Return whether clients reach the service."""
     return any(instance.runs and instance.reachable for instance in instances)
 
 
-def list_service_problems(instances: Sequence[Instance], apart: Collection[Pair] = ()) -> list[str]:
-    """What must not last. ``apart``: nodes that have no sign of life of each other now."""
+def list_service_problems(instances: Sequence[Instance], partitioned: Collection[Pair] = ()) -> list[str]:
+    """Return the problems that must not last. ``partitioned``: pairs of nodes that are partitioned now."""
     problems = list(_list_false_statuses(instances).values())
     if any(instance.stop_failed for instance in instances):
         return problems
     runners = [instance.node for instance in instances if instance.runs]
-    doubles = (pair for pair in combinations(runners, 2) if frozenset(pair) not in apart)
+    doubles = (pair for pair in combinations(runners, 2) if frozenset(pair) not in partitioned)
     problems += [f"the service runs on {' and '.join(pair)}" for pair in doubles]
-    able = [instance.node for instance in instances if instance.can_serve]
-    if able and not is_served(instances):
-        problems.append(f"the service is not served, although {able[0]} can serve it")
+    candidates = [instance.node for instance in instances if instance.can_serve]
+    if candidates and not is_served(instances):
+        problems.append(f"the service is not served, although {candidates[0]} can serve it")
     return problems
 
 
@@ -98,19 +98,19 @@ class StatusWatch:
         self._last = 0.0
 
     def observe(self, instances: Sequence[Instance], now: float) -> None:
-        """``now``: monotonic seconds. Raises Violated."""
+        """Record an observation. ``now`` is in monotonic seconds. Raises Violation."""
         step, self._last = min(now - self._last, OBSERVATION_S), now
         false_statuses = _list_false_statuses(instances)
         self._seconds = {node: self._seconds.get(node, -step) + step for node in false_statuses}
         for node, seconds in self._seconds.items():
             if seconds > NOTICE_S:
-                raise Violated(f"{false_statuses[node]}, for more than {NOTICE_S:.0f} s")
+                raise Violation(f"{false_statuses[node]}, for more than {NOTICE_S:.0f} s")
 
 
 def _list_false_statuses(instances: Sequence[Instance]) -> dict[str, str]:
     is_doubled = sum(instance.runs for instance in instances) > 1
     if is_served(instances) and not is_doubled:
         return {}
-    truth = "runs twice" if is_doubled else "is not served"
+    problem = "runs twice" if is_doubled else "is not served"
     nodes = (instance.node for instance in instances if instance.exit_code == 0)
-    return {node: f"hbctl status on {node} exits 0, and the service {truth}" for node in nodes}
+    return {node: f"hbctl status on {node} exits 0, and the service {problem}" for node in nodes}

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a soak plays with: a small cluster drawn from a seed, and its files, which may differ from node to node."""
+"""A small random cluster for the soak, and its files. They may differ from node to node."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ node {nodes}
 MONITORING = "monitor_interval 500ms\nresource_timeout 3\nservice_restarts {restarts}\n"
 #: In the network of the nodes, with a mask of its own, of IPv6, and two that have a network to themselves.
 POOL = ("10.77.0.100/24", "10.77.0.101/24", "10.77.0.102/32", "fd77::100/64", "192.168.50.100/24", "192.168.50.101/24")
-MORE, SPARE, CABLE_VIP = "10.77.0.150/24", "10.77.0.110/24", "10.78.0.100"
+EXTRA_VIP, SPARE_VIP, CABLE_VIP = "10.77.0.150/24", "10.77.0.110/24", "10.78.0.100"
 ON_CABLE = f"IPaddr::{CABLE_VIP}/24/eth1"
 SERVICE = "app"
 NETWORKS = {"eth0": "10.77.0", "eth1": "10.78.0"}
@@ -64,7 +64,7 @@ class Setup:
 
     @property
     def has_service(self) -> bool:
-        """Is there a service in one of the groups?"""
+        """Whether one of the groups has a service."""
         return self.restarts is not None
 
     @property
@@ -73,14 +73,14 @@ class Setup:
         return frozenset(CABLE_VIP for group in self.groups if ON_CABLE in group.resources)
 
     def place_service(self, index: int) -> Groups:
-        """The groups, with the service in this one."""
+        """Return the groups, with the service in this one."""
         return tuple(
             replace(group, resources=(*group.resources, SERVICE)) if self.has_service and number == index else group
             for number, group in enumerate(self.groups)
         )
 
-    def ha_cf(self, members: tuple[str, ...]) -> str:
-        """The file, when these nodes are in the cluster."""
+    def render_ha_cf(self, members: tuple[str, ...]) -> str:
+        """Return ha.cf for these members."""
         media = [f"bcast {device}" for device in self.links]
         if self.unicast:
             media = [f"ucast {device} {NETWORKS[device]}.{name[1:]}" for device in self.links for name in members]
@@ -96,7 +96,10 @@ class Setup:
 
 
 def draw_setup(rng: Random) -> Setup:
-    """Two or three nodes, one to three groups. Two of three clusters have a service, and a second group for it."""
+    """Choose two or three nodes and one to three groups.
+
+    Two of three clusters have a service, and a second group for it.
+    """
     nodes = ("n1", "n2", "n3")[: rng.choice([2, 2, 3])]
     vips = rng.sample(POOL, rng.randint(1, 5))
     cuts = sorted(rng.sample(range(1, len(vips)), min(len(vips) - 1, rng.randint(0, 2))))
@@ -105,14 +108,14 @@ def draw_setup(rng: Random) -> Setup:
     failback, links, unicast = rng.choice(["on", "off"]), rng.choice(LINKS), rng.random() < 0.5
     restarts = rng.choice([None, None, 0, 1, 1, 2])
     if restarts is not None and len(groups) == 1:
-        groups += (Group("n2", (SPARE,)),)
+        groups += (Group("n2", (SPARE_VIP,)),)
     direct_cable = len(nodes) == 2 and "eth1" in links and rng.random() < 0.5
     if direct_cable and rng.random() < 0.5:
         groups = (replace(groups[0], resources=(ON_CABLE,)), *groups[1:])
     return Setup(nodes, groups, failback, links, unicast, restarts, direct_cable)
 
 
-def _mask(vip: str) -> str:
+def _widen_mask(vip: str) -> str:
     address, _slash, prefix = vip.partition("/")
     return f"{address}/{int(prefix) - 1}"
 
@@ -122,18 +125,20 @@ FILES: dict[str, Callable[[Groups], Groups]] = {
     "same": lambda groups: groups,
     "preferred": lambda groups: tuple(replace(g, preferred="n2" if g.preferred == "n1" else "n1") for g in groups),
     "order": lambda groups: tuple(replace(group, vips=group.vips[::-1]) for group in groups[::-1]),
-    "mask": lambda groups: tuple(replace(group, vips=tuple(_mask(vip) for vip in group.vips)) for group in groups),
+    "mask": lambda groups: tuple(
+        replace(group, vips=tuple(_widen_mask(vip) for vip in group.vips)) for group in groups
+    ),
     "plain": lambda groups: tuple(replace(group, prefix="") for group in groups),
-    "more": lambda groups: (replace(groups[0], vips=(MORE, *groups[0].vips)), *groups[1:]),
-    "group": lambda groups: (*groups, Group("n2", (MORE,))),
+    "more": lambda groups: (replace(groups[0], vips=(EXTRA_VIP, *groups[0].vips)), *groups[1:]),
+    "group": lambda groups: (*groups, Group("n2", (EXTRA_VIP,))),
 }
 
 
-def haresources(groups: Groups) -> str:
-    """The file."""
+def render_haresources(groups: Groups) -> str:
+    """Return haresources for these groups."""
     return "".join(f"{group}\n" for group in groups)
 
 
-def addresses(groups: Groups) -> frozenset[str]:
-    """All VIPs, without their masks."""
+def list_vips(groups: Groups) -> frozenset[str]:
+    """Return all VIPs, without their masks."""
     return frozenset(vip.partition("/")[0] for group in groups for vip in group.vips)

@@ -24,18 +24,18 @@ sys.path.append(str(Path(__file__).resolve().parents[2] / "molecule" / "lab"))
 
 import pytest
 from app import read_uptime
-from estate import Estate
-from judge import Stage
+from judge import NodeState
 from lab_soak import soak_lab
+from live_cluster import LiveCluster
 from netns import usable
 from operations import KINDS, Operation, draw_operations
-from service_judge import Violated
+from service_judge import Violation
 from service_schedule import play_seed
 from setup import draw_setup
 
 from daemon.config.model import Failback
-from daemon.simulator.campaign import play, shrink, storm
-from daemon.simulator.samples import sample
+from daemon.simulator.campaign import plan_random_faults, run_plan, shrink
+from daemon.simulator.samples import build_sample
 
 #: Operations on one live cluster, and simulated schedules after it, without and with a service.
 #: The next cluster has the next seed.
@@ -55,76 +55,78 @@ class Soak:
         self.clusters = 0
         self.longest = (0.0, "", "")
 
-    def over(self) -> bool:
-        """Is the time over?"""
+    def is_over(self) -> bool:
+        """Return whether the time is over."""
         return time.monotonic() >= self._end
 
-    def live(self, seed: int, given: list[Operation] | None) -> str:
-        """One cluster; returns what was violated, and what to do with it, or nothing."""
+    def run_live_cluster(self, seed: int, replay: list[Operation] | None) -> str:
+        """Run operations on one live cluster. Return the report of a violation, or an empty string."""
         rng = Random(f"soak {seed}")
         setup = draw_setup(rng)
-        drawn = draw_operations(rng, setup.nodes, OPERATIONS, self._without, service=setup.has_service)
-        operations = drawn if given is None else given
-        folder = Path(tempfile.mkdtemp(prefix=f"soak-{seed}-"))
+        random_operations = draw_operations(rng, setup.nodes, OPERATIONS, self._without, service=setup.has_service)
+        operations = random_operations if replay is None else replay
+        directory = Path(tempfile.mkdtemp(prefix=f"soak-{seed}-"))
         print(f"seed {seed}: {setup}", flush=True)
-        estate = Estate(folder, setup)
+        cluster = LiveCluster(directory, setup)
         played: list[Operation] = []
         try:
-            for member in estate.members:
-                estate.start(member)
-                member.stage = Stage.UP
-            estate.settle()
+            for member in cluster.members:
+                cluster.start(member)
+                member.state = NodeState.UP
+            cluster.settle()
             for operation in operations:
-                if self.over():
+                if self.is_over():
                     break
                 played.append(operation)
-                (folder / "operations").write_text("".join(f"{line}\n" for line in played))
-                self._operate(estate, operation)
-            ended = estate.tracebacks()
-            if ended:
-                raise Violated(f"an exception that nobody expected is in the log of {', '.join(ended)}")
-        except Violated as violated:
-            return self._report(seed, folder, played, str(violated))
+                (directory / "operations").write_text("".join(f"{line}\n" for line in played))
+                self._run_operation(cluster, operation)
+            failed_nodes = cluster.list_nodes_with_traceback()
+            if failed_nodes:
+                raise Violation(f"an unexpected exception is in the log of {', '.join(failed_nodes)}")
+        except Violation as violation:
+            return self._format_violation(seed, directory, played, str(violation))
         finally:
-            estate.close()
+            cluster.close()
         self.clusters += 1
-        shutil.rmtree(folder)
+        shutil.rmtree(directory)
         return ""
 
-    def _operate(self, estate: Estate, operation: Operation) -> None:
-        member = next(member for member in estate.members if member.name == operation.node)
+    def _run_operation(self, cluster: LiveCluster, operation: Operation) -> None:
+        member = next(member for member in cluster.members if member.name == operation.node)
         kind = KINDS[operation.kind]
         self.counts[operation.kind] += 1
-        with (estate.cluster.directory / "calls").open("a") as calls:
+        with (cluster.network.directory / "calls").open("a") as calls:
             print(read_uptime(), operation, file=calls)
-        kind.play(estate, member, operation.value)
-        member.stage, estate.settled = kind.leaves or member.stage, False
+        kind.play(cluster, member, operation.value)
+        member.state, cluster.settled = kind.leaves or member.state, False
         if not operation.at_once:
-            self.longest = max(self.longest, (*estate.settle(), str(operation)))
+            self.longest = max(self.longest, (*cluster.settle(), str(operation)))
 
-    def _report(self, seed: int, folder: Path, played: list[Operation], violated: str) -> str:
+    def _format_violation(self, seed: int, directory: Path, played: list[Operation], violation: str) -> str:
         lines = [str(operation) for operation in played]
         without = f" WITHOUT={','.join(self._without)}" if self._without else ""
         return "\n".join(
             [
-                f"VIOLATED: {violated}",
+                f"VIOLATED: {violation}",
                 f"after these operations: {'; '.join(lines) or 'none, at the start'}",
-                f"logs: {folder}/n*/log; operations and calls of the script by uptime: {folder}/calls",
+                f"logs: {directory}/n*/log; operations and calls of the script by uptime: {directory}/calls",
                 f"repeat it: make soak SEED={seed}{without}",
-                f"with fewer operations: take lines out of {folder}/operations, then",
-                f"  make soak SEED={seed} PLAY={folder}/operations",
+                f"with fewer operations: take lines out of {directory}/operations, then",
+                f"  make soak SEED={seed} PLAY={directory}/operations",
             ]
         )
 
-    def simulated(self, seed: int) -> str:
-        """Random schedules on a virtual clock; returns what was violated, with the smallest schedule, or nothing."""
+    def simulate_faults(self, seed: int) -> str:
+        """Run random schedules on a virtual clock. Return a violation with its smallest schedule, or ""."""
         for number in range(SCHEDULES):
-            if self.over():
+            if self.is_over():
                 break
             rng = Random(f"simulated {seed} {number}")
             pings = ("gateway",) if rng.random() < 0.3 else ()
-            configuration = sample(rng.choice([2, 2, 3]), failback=rng.choice([Failback.ON, Failback.OFF]), pings=pings)
-            outcome = play(storm(configuration, rng.randrange(10**9), wire=rng.random() < 0.5))
+            configuration = build_sample(
+                rng.choice([2, 2, 3]), failback=rng.choice([Failback.ON, Failback.OFF]), pings=pings
+            )
+            outcome = run_plan(plan_random_faults(configuration, rng.randrange(10**9), wire=rng.random() < 0.5))
             if outcome.violation is not None:
                 smallest = shrink(outcome)
                 steps = "\n".join(f"{step.at_ns / 1e9:10.4f}  {step.fault}" for step in smallest.plan.schedule)
@@ -135,9 +137,9 @@ class Soak:
         return ""
 
     def simulate_services(self, seed: int) -> str:
-        """Random schedules with a service; returns what was violated, with the last events, or nothing."""
+        """Run random schedules with a service. Return a violation with the last events, or ""."""
         for number in range(seed * SERVICE_SCHEDULES, (seed + 1) * SERVICE_SCHEDULES):
-            if self.over():
+            if self.is_over():
                 break
             try:
                 play_seed(number)
@@ -146,8 +148,8 @@ class Soak:
             self.schedules += 1
         return ""
 
-    def summary(self) -> str:
-        """Counts."""
+    def format_summary(self) -> str:
+        """Return the counts of clusters, operations and schedules as text."""
         kinds = ", ".join(f"{count} {kind}" for kind, count in sorted(self.counts.items()))
         return (
             f"{self.clusters} live clusters, {sum(self.counts.values())} operations ({kinds})\n"
@@ -157,8 +159,8 @@ class Soak:
         )
 
 
-def kinds(text: str) -> list[str]:
-    """Names of operations, separated by commas. Raises ArgumentTypeError with the nearest one."""
+def parse_kinds(text: str) -> list[str]:
+    """Parse a comma-separated list of operations. Raises ArgumentTypeError, which suggests the nearest name."""
     names = [name for name in text.split(",") if name]
     for name in names:
         if name not in (*KINDS, LAB_PART):
@@ -168,8 +170,8 @@ def kinds(text: str) -> list[str]:
     return names
 
 
-def operations(path: str) -> list[Operation]:
-    """The operations in a file, one a line."""
+def read_operations(path: str) -> list[Operation]:
+    """Read a file with one operation per line."""
     try:
         return [Operation.parse(line) for line in Path(path).read_text().splitlines() if line.strip()]
     except (OSError, ValueError) as error:
@@ -177,30 +179,32 @@ def operations(path: str) -> list[Operation]:
 
 
 def main() -> int:
-    """0: all was well, 1: something was violated, 2: wrong arguments, or not possible here."""
+    """Run the soak. Return 0 on success, 1 for a violation, and 2 if it cannot run here."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--minutes", type=float, default=30)
     parser.add_argument("--seed", type=int, help="repeats a run; default: a random one, which is printed")
-    parser.add_argument("--without", type=kinds, default=[], metavar="KIND,…", help="operations to leave out, or lab")
-    parser.add_argument("--play", type=operations, metavar="FILE", help="play these operations once, one a line")
+    parser.add_argument(
+        "--without", type=parse_kinds, default=[], metavar="KIND,…", help="operations to leave out, or lab"
+    )
+    parser.add_argument("--play", type=read_operations, metavar="FILE", help="play these operations once, one a line")
     arguments = parser.parse_args()
-    why_not = usable()
-    if why_not:
-        print(f"make soak {why_not}", file=sys.stderr)
+    obstacle = usable()
+    if obstacle:
+        print(f"make soak {obstacle}", file=sys.stderr)
         return 2
-    first = SystemRandom().randrange(10**6) if arguments.seed is None else arguments.seed
+    first_seed = SystemRandom().randrange(10**6) if arguments.seed is None else arguments.seed
     soak = Soak(time.monotonic() + arguments.minutes * 60, arguments.without)
-    seed, violated = first, ""
-    while not violated and not soak.over():
-        violated = soak.live(seed, arguments.play)
+    seed, violation = first_seed, ""
+    while not violation and not soak.is_over():
+        violation = soak.run_live_cluster(seed, arguments.play)
         if arguments.play is not None:
             break
-        violated = violated or soak.simulated(seed) or soak.simulate_services(seed)
+        violation = violation or soak.simulate_faults(seed) or soak.simulate_services(seed)
         seed += 1
-    if not violated and arguments.play is None and LAB_PART not in arguments.without:
-        violated = soak_lab(first, soak.lab_counts)
-    print(f"{violated}\n\n{soak.summary()}\nfirst seed: {first}".lstrip())
-    return 1 if violated else 0
+    if not violation and arguments.play is None and LAB_PART not in arguments.without:
+        violation = soak_lab(first_seed, soak.lab_counts)
+    print(f"{violation}\n\n{soak.format_summary()}\nfirst seed: {first_seed}".lstrip())
+    return 1 if violation else 0
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The cables of a live cluster: which are cut now, and which nodes had no sign of life of each other at which time."""
+"""Cuts the cables of a live cluster, and records which nodes were partitioned at which time."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ class Cut(enum.Enum):
     """Why nothing gets through an interface."""
 
     UNPLUGGED = "unplugged"
-    POWER = "power"  # the machine is off: that is no partition
+    POWER = "power"  # the machine is off: this does not count as a partition
     BLOCKED = "blocked"  # the carrier stays, and the switch forwards nothing
     LOCAL = "local"  # the interface is down, gone, or without addresses
 
@@ -40,7 +40,7 @@ class _Partition:
 
 
 class Wiring:
-    """All cuts go through here."""
+    """Makes, heals and records all cuts."""
 
     def __init__(self, cluster: Cluster, setup: Setup) -> None:
         self._cluster, self._setup = cluster, setup
@@ -60,30 +60,33 @@ class Wiring:
 
     @contextmanager
     def interrupt(self, node: str, cut: Cut, *devices: str) -> Iterator[None]:
-        """A cut for the time of a ``with`` block."""
+        """Cut these interfaces for the duration of a ``with`` block."""
         self.cut(node, cut, *devices)
         yield
         self.heal(node, cut, *devices)
 
     def is_cut(self, node: str, device: str, *cuts: Cut) -> bool:
-        """Has this interface one of these cuts? None given: any cut."""
+        """Return whether the interface has one of these cuts. Without ``cuts``, any cut counts."""
         return any((node, device, cut) in self._cuts for cut in cuts or Cut)
 
-    def list_apart(self, at: float | None = None) -> set[Pair]:
-        """The pairs of nodes in a full partition: now, or for a start at this uptime (s)."""
+    def list_partitioned(self, at: float | None = None) -> set[Pair]:
+        """Return the pairs of nodes in a full partition: now, or for a start at this uptime (s)."""
         if at is None:
             return {item.pair for item in self._partitions if item.end == math.inf}
         return {item.pair for item in self._partitions if item.begin <= at <= item.end + LATE_START_S}
 
     def forget_healed(self) -> None:
-        """The cluster has settled: partitions that have healed excuse nothing from now on."""
+        """Forget healed partitions. After the cluster has settled, they no longer excuse a double start."""
         self._partitions = [item for item in self._partitions if item.end == math.inf]
 
     def _apply(self, node: str, cut: Cut, devices: tuple[str, ...]) -> None:
-        apart, now = set(filter(self._is_apart, map(frozenset, combinations(self._setup.nodes, 2)))), read_uptime()
-        self._partitions += [_Partition(pair, now) for pair in apart - self.list_apart()]
+        partitioned, now = (
+            set(filter(self._is_partitioned, map(frozenset, combinations(self._setup.nodes, 2)))),
+            read_uptime(),
+        )
+        self._partitions += [_Partition(pair, now) for pair in partitioned - self.list_partitioned()]
         for item in self._partitions:
-            item.end = item.end if item.pair in apart else min(item.end, now)
+            item.end = item.end if item.pair in partitioned else min(item.end, now)
         for device in devices if cut is not Cut.LOCAL else ():
             if cut is Cut.BLOCKED:
                 state = ("nomaster",) if self.is_cut(node, device, cut) else ("master", f"br{device[-1]}")
@@ -95,8 +98,8 @@ class Wiring:
             for end in ends:
                 self._cluster.cable(self._cluster.node(end), "down" if is_down else "up", device=device)
 
-    def _is_apart(self, pair: Pair) -> bool:
-        """Only the networks count that the daemons know: those of the heartbeat, and that of the VIPs."""
+    def _is_partitioned(self, pair: Pair) -> bool:
+        """Return whether two powered nodes are cut off on the heartbeat networks and on that of the VIPs."""
         if any(self.is_cut(node, "eth0", Cut.POWER) for node in pair):
             return False
         return all(any(self.is_cut(node, device) for node in pair) for device in {"eth0", *self._setup.links})

@@ -14,19 +14,22 @@ import pytest
 # what test files of several areas share
 sys.path.insert(0, str(Path(__file__).resolve().parent))
 
-from recorded import VECTORS, Recorded, read
+from c_recording import Recording, read_recording
 
 
 @pytest.fixture(scope="session")
-def vectors() -> Path:
-    """Where the recorded datagrams are."""
-    return VECTORS
+def vectors(recorded: Recording, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a directory with one file for each recorded datagram."""
+    directory = tmp_path_factory.mktemp("vectors")
+    for packet in recorded.packets:
+        (directory / packet.file).write_bytes(packet.datagram)
+    return directory
 
 
 @pytest.fixture(scope="session")
-def recorded() -> Recorded:
-    """The recorded runs of Linux-HA heartbeat 3.0.6."""
-    return read()
+def recorded() -> Recording:
+    """Return the recorded runs of Linux-HA heartbeat 3.0.6."""
+    return read_recording()
 
 
 @pytest.fixture
@@ -37,7 +40,7 @@ def pacemaker_programs(project: Path, tmp_path: Path, monkeypatch: pytest.Monkey
     unpacked = project / "build/pacemaker/usr"
     monkeypatch.setenv("PATH", str(unpacked / "sbin"), prepend=os.pathsep)
     monkeypatch.setenv(
-        "LD_LIBRARY_PATH", os.pathsep.join(map(str, {one.parent for one in unpacked.parent.rglob("*.so.*")}))
+        "LD_LIBRARY_PATH", os.pathsep.join(map(str, {library.parent for library in unpacked.parent.rglob("*.so.*")}))
     )
     monkeypatch.setenv("PCMK_schema_directory", str(unpacked / "share/pacemaker"))
     monkeypatch.setenv("CIB_shadow_dir", str(tmp_path))

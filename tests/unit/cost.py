@@ -12,8 +12,8 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
 
-def instructions(call: Callable[[], Any]) -> int:
-    """How many instructions the interpreter carries out."""
+def count_instructions(call: Callable[[], Any]) -> int:
+    """Return the number of bytecode instructions that a call executes."""
     count = 0
 
     def trace(frame: Any, event: str, _argument: Any) -> Any:
@@ -31,8 +31,8 @@ def instructions(call: Callable[[], Any]) -> int:
     return count
 
 
-def peak(call: Callable[[], Any]) -> int:
-    """The most memory that is in use at once (bytes), in the cheapest of three calls.
+def measure_peak_memory(call: Callable[[], Any]) -> int:
+    """Return the most memory that is in use at once (bytes), in the cheapest of three calls.
 
     tracemalloc also counts other threads, such as that of pytest-xdist, and tables of the interpreter that grow.
     """

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from drill.engine.machine import begin_series, build_request, take_reply
+from drill.engine.machine import begin_series, build_request, handle_reply
 from drill.engine.state import Machine, Phase
 from drill.engine.types import Assessment, Commands, Reply, Request, Settings
 from drill.fault.kinds import KINDS
@@ -60,7 +60,7 @@ class World:
         machine = begin_series(Settings(**{"id": "t", "nodes": NODES, "system": "x", "may_break": True, **settings}))
         while machine.phase is not Phase.END:
             assert len(self.requests) < 1000
-            take_reply(machine, self.answer(machine.pending[0], build_request(machine)), self.assess)
+            handle_reply(machine, self.answer(machine.pending[0], build_request(machine)), self.assess)
             self.screen += "".join(f"{message}\n" for message in machine.messages)
             machine.messages = []
             machine = pickle.loads(pickle.dumps(machine))
@@ -74,10 +74,10 @@ class World:
     def answer(self, host: str, request: Request) -> Reply:
         self.requests.append((host, request))
         is_failing = len(self.requests) - 1 == self.failing
-        reply = Reply() if is_failing and not self.fails_late else self._carry_out(host, request)
+        reply = Reply() if is_failing and not self.fails_late else self._execute_request(host, request)
         return Reply(error="broken pipe") if is_failing else reply
 
-    def _carry_out(self, host: str, request: Request) -> Reply:
+    def _execute_request(self, host: str, request: Request) -> Reply:
         reply: Any = Reply(clock=CLOCK if request.reads_clock else None, state=request.state and {})  # type: ignore[arg-type]
         if request.node is not None:
             addresses = [f"10.0.0.{host[1]}", "172.17.0.1", *[VIP] * (host == self.profile.holder)]
@@ -92,7 +92,7 @@ class World:
             kind = fault.get("kind", "")
             ended = {"power_on": "power_off", "service_start": "service_stop"}.get(kind), fault.get("target")
             self.faults = {key: value for key, value in self.faults.items() if key != fault["id"] and value != ended}
-            if kind and KINDS[kind].takes_node and (kind != "process_kill" or fault["recovery_command"]):
+            if kind and KINDS[kind].disables_node and (kind != "process_kill" or fault["recovery_command"]):
                 self.faults[fault["id"]], reply.fault["heals"] = (kind, fault["target"]), True
         if request.report:
             verdict = self.verdicts.pop(0) if self.verdicts else "pass"

@@ -35,53 +35,56 @@ Data = dict[str, Any]
 _RENDERED: dict[str, AnyCluster] = {}
 
 
-def state(host: str = "es1", hosts: list[str] = HOSTS, **given: Any) -> Data:
+def make_state(host: str = "es1", hosts: list[str] = HOSTS, **changes: Any) -> Data:
     devices = {"lo": ["127.0.0.1"], "eth0": [f"10.0.0.{host[-1]}", "fe80::1", f"fd00::{host[-1]}"]}
     devices["eth1"] = [f"198.51.100.{host[-1]}"]
-    found = {
+    node_state = {
         **NO_VIEW, **dict.fromkeys(("members", "eligible", "voting"), hosts),
         "running": True, "is_listening": True, "is_foreign": False, "boot_warnings": [], "unreachable_members": {},
         "joined": "/joined", "version": "7.17.28",
         "name": host, "master": "es1", "cluster_name": "steadfast", "cluster_uuid": "u1", "status": "green",
         "settings": {"transport.port": "9300", "discovery.seed_hosts": [f"10.0.0.{item[-1]}:9300" for item in hosts]},
         "data": {}, "memory": {"bytes": 8 * 2**30, "source": "meminfo"}, "os_family": "Debian",
-        "interfaces": {name: [{"address": item, "label": ""} for item in own] for name, own in devices.items()},
-        "default_interface": "eth0", "manual_stop": "", **given,
+        "interfaces": {name: [{"address": item, "label": ""} for item in ips] for name, ips in devices.items()},
+        "default_interface": "eth0", "manual_stop": "", **changes,
     }  # fmt: skip
-    return {**found, "problems": health.check_node(found)}
+    return {**node_state, "problems": health.check_node(node_state)}
 
 
 class World:
     """A healthy cluster whose nodes all have to restart. Tests change ``variables``, ``states`` and ``validations``."""
 
-    def __init__(self, hosts: list[str] = HOSTS, directory: Path = Path("/nonexistent"), **given: Any) -> None:
-        """``given`` are variables without ``elasticsearch_``. ``directory`` has the user's templates."""
+    def __init__(self, hosts: list[str] = HOSTS, directory: Path = Path("/nonexistent"), **variables: Any) -> None:
+        """The names of ``variables`` are without ``elasticsearch_``. ``directory`` has the user's templates."""
         self.hosts, self.directory = hosts, directory
         self.variables: dict[str, Data] = {
-            host: {"members": hosts, "version": "7.17.28", "address": f"10.0.0.{host[-1]}", **given} for host in hosts
+            host: {"members": hosts, "version": "7.17.28", "address": f"10.0.0.{host[-1]}", **variables}
+            for host in hosts
         }
-        self.states = {host: state(host, hosts) for host in hosts}
-        usual: Data = {
+        self.states = {host: make_state(host, hosts) for host in hosts}
+        validation: Data = {
             key: [] for key in ("install", "finish", "left_behind", "objects", "changed_settings", "removed_plugins")
         }
-        usual.update(action="restart", reasons=["a change"], is_different=True, has_other_ca=False)
-        self.validations = {host: {**usual, "identity": {"node_id": f"id-{host}", "accepted": 7}} for host in hosts}
+        validation.update(action="restart", reasons=["a change"], is_different=True, has_other_ca=False)
+        self.validations = {
+            host: {**validation, "identity": {"node_id": f"id-{host}", "accepted": 7}} for host in hosts
+        }
         self.warnings: list[str] = []
 
-    def seeing(self, *hosts: str, **given: Any) -> World:
+    def update_states(self, *hosts: str, **changes: Any) -> World:
         for host in hosts or self.hosts:
-            self.states[host] = state(host, **{**self.states[host], **given})
+            self.states[host] = make_state(host, **{**self.states[host], **changes})
         return self
 
-    def finding(self, *hosts: str, **given: Any) -> World:
+    def update_validations(self, *hosts: str, **changes: Any) -> World:
         for host in hosts or self.hosts:
-            self.validations[host].update(given)
+            self.validations[host].update(changes)
         return self
 
     def start_run(self) -> PipelineRun:
         hosts = {
-            host: {key if key in NODE_OPTIONS else f"elasticsearch_{key}": value for key, value in own.items()}
-            for host, own in self.variables.items()
+            host: {key if key in NODE_OPTIONS else f"elasticsearch_{key}": value for key, value in variables.items()}
+            for host, variables in self.variables.items()
         }
         absent = {host: {"address": f"10.0.0.{host[-1]}"} for host in self.variables["es1"].get("absent_members", ())}
         return PipelineRun(ELASTICSEARCH, hosts, self.states, inventory=absent, playbook_dir=self.directory)

@@ -41,8 +41,8 @@ class Pair:
     @staticmethod
     def make_idle(name: str) -> dict[str, Any]:
         """Return the state of a node where heartbeat does not run."""
-        own = {"address": f"192.0.2.1{name[1:]}", "prefix": 24, "scope": "global", "label": "eth0"}
-        network = {"interfaces": {"lo": [], "eth0": [own]}, "default_interface": "eth0", "offers": []}
+        address = {"address": f"192.0.2.1{name[1:]}", "prefix": 24, "scope": "global", "label": "eth0"}
+        network = {"interfaces": {"lo": [], "eth0": [address]}, "default_interface": "eth0", "offers": []}
         network["manual_stop"] = ""
         return {"running": False, "held_here": [], "problems": ["heartbeat is not running here"], **network}
 
@@ -64,9 +64,9 @@ class Pair:
         """Replace all variables. Their names are without ``heartbeat_``."""
         self.variables = {}
         for name in (name for name in self.members if name not in variables.get("absent_members", ())):
-            own = {"vip_groups": [GROUP], **variables, **(by_host or {}).get(name, {})}
+            host_variables = {"vip_groups": [GROUP], **variables, **(by_host or {}).get(name, {})}
             self.variables[name] = {
-                key if key in NODE_OPTIONS else f"heartbeat_{key}": value for key, value in own.items()
+                key if key in NODE_OPTIONS else f"heartbeat_{key}": value for key, value in host_variables.items()
             }
 
     def start_run(self) -> PipelineRun:

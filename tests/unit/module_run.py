@@ -15,9 +15,9 @@ from typing import Any
 ROOT = Path(__file__).resolve().parents[2]
 
 
-def answer_of(module: str, arguments: Mapping[str, Any], **environment: str) -> dict[str, Any]:
-    """Return what the module answers. AssertionError with its error output when it answers nothing."""
-    done = subprocess.run(
+def run_module(module: str, arguments: Mapping[str, Any], **environment: str) -> dict[str, Any]:
+    """Run a module and return its result. Raises AssertionError with its stderr if it prints nothing."""
+    process = subprocess.run(
         [sys.executable, str(ROOT / "plugins" / "modules" / f"{module}.py")],
         input=json.dumps({"ANSIBLE_MODULE_ARGS": arguments}),
         env={**os.environ, "PYTHONPATH": str(ROOT / "collection"), **environment},
@@ -26,6 +26,6 @@ def answer_of(module: str, arguments: Mapping[str, Any], **environment: str) -> 
         timeout=120,
         check=False,
     )
-    assert done.stdout, done.stderr
-    answer: dict[str, Any] = json.loads(done.stdout)
+    assert process.stdout, process.stderr
+    answer: dict[str, Any] = json.loads(process.stdout)
     return answer

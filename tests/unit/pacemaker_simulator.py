@@ -79,12 +79,12 @@ class Simulator:
             machine.cib.update(resources=[f"web{net}"], version=[0, 10])
 
     def list_peers(self, machine: Machine) -> list[Machine]:
-        """The machines in the same membership."""
+        """Return the machines in the same membership."""
         settings = machine.loaded, machine.key
         return [other for other in self.machines if machine.loaded and (other.loaded, other.key) == settings]
 
     def read_state(self, machine: Machine) -> dict[str, Any]:
-        """What pacemaker_info reads."""
+        """Return what pacemaker_info reads."""
         nodes, online = index_nodes(machine.loaded), [peer.node_id for peer in self.list_peers(machine)]
         is_quorate = len(online) * 2 + ("quorum.two_node" in machine.loaded) > len(nodes)
         flags = dict.fromkeys(("standby", "maintenance", "pending", "unclean"), False)
@@ -110,30 +110,30 @@ class Simulator:
         }
 
     def check(self, overrides: Optional[dict[str, Any]] = None) -> Any:
-        """All that the plan gets. ``overrides``: path with '/' -> what all states have there instead."""
+        """Return the input of the plan. ``overrides``: path with '/' -> the value to put there in all states."""
         members = self.variables.get("members") or [machine.name for machine in self.machines]
         params, states, variables = {}, {}, {}
         for machine in self.machines:
             host = machine.name
             if host not in members or host in self.variables["absent_members"]:
                 continue
-            own = {"host": host, "node_name": host, "addresses": machine.addresses, "members": members}
-            variables[host] = {**_load_defaults(), **own, **self.variables}
+            host_variables = {"host": host, "node_name": host, "addresses": machine.addresses, "members": members}
+            variables[host] = {**_load_defaults(), **host_variables, **self.variables}
             key = base64.b64decode(machine.key)
             params[host] = PACEMAKER.parse_params(HostInput(variables[host], [], lambda _path, key=key: key, bytes))
             state = self.read_state(machine)
             for path, value in (overrides or {}).items():
                 *parents, last = path.split("/")
-                place = state
+                parent = state
                 for name in parents:
-                    place = place[name]
-                place[last] = value
+                    parent = parent[name]
+                parent[last] = value
             states[host] = judge_node(state, absent=self.variables["absent_members"])
         cluster = Cluster(members, params, states, inventory=self.variables.get("inventory", {}))
         values = PACEMAKER.compute_values(cluster)
         configs = {
             host: PACEMAKER.render_config(
-                Host(params[host], states[host], values[host]), self._renderer(variables[host])
+                Host(params[host], states[host], values[host]), self._make_renderer(variables[host])
             )
             for host in params
         }
@@ -141,7 +141,7 @@ class Simulator:
         raise_errors(PACEMAKER.check_configs(cluster).errors)
         return cluster
 
-    def _renderer(self, variables: dict[str, Any]) -> Any:
+    def _make_renderer(self, variables: dict[str, Any]) -> Any:
         def render(template: Any, computed: Any, path: str) -> Any:
             prefixed = {f"pacemaker_{name}": value for name, value in variables.items()}
             text = self.edit_text(_compile(template.name).render(prefixed, computed=computed))
@@ -151,7 +151,7 @@ class Simulator:
         return render
 
     def plan(self, overrides: Optional[dict[str, Any]] = None) -> Plan:
-        """The plan of a run."""
+        """Return the plan of a run."""
         return PACEMAKER.plan_change(self.check(overrides))
 
     def run(self, steps: Optional[int] = None) -> Plan:

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Gives Pacemaker's variables the way that they take in a run: through the role's argument specs and templates."""
+"""Passes Pacemaker's variables through the role's argument specs and templates, as a run does."""
 
 from __future__ import annotations
 

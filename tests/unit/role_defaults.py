@@ -12,7 +12,7 @@ import yaml
 ROLES = Path(__file__).resolve().parents[2] / "roles"
 
 
-def defaults_of(role: str) -> dict[str, Any]:
+def read_defaults(role: str) -> dict[str, Any]:
     """Return variable name, without the role's prefix -> default."""
-    found = yaml.safe_load((ROLES / role / "defaults" / "main.yml").read_text(encoding="utf-8"))
-    return {name.removeprefix(f"{role}_"): value for name, value in found.items()}
+    defaults = yaml.safe_load((ROLES / role / "defaults" / "main.yml").read_text(encoding="utf-8"))
+    return {name.removeprefix(f"{role}_"): value for name, value in defaults.items()}

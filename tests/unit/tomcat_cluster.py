@@ -54,8 +54,8 @@ class QuickRun(PipelineRun):
             return super().render()
 
 
-def application(name: str, **more: Any) -> dict[str, Any]:
-    return {"name": name, "url": "http://192.0.2.9/a.war", "checksum": "sha256:" + "0" * 64, **more}
+def make_application(name: str, **options: Any) -> dict[str, Any]:
+    return {"name": name, "url": "http://192.0.2.9/a.war", "checksum": "sha256:" + "0" * 64, **options}
 
 
 def make_run(
@@ -65,7 +65,7 @@ def make_run(
     **variables: Any,
 ) -> PipelineRun:
     """Return a run. Variables of the role tomcat are without their prefix. Each node has the AJP secret "kept"."""
-    shared = {"applications": [application("shop")], **variables}
+    shared = {"applications": [make_application("shop")], **variables}
     present = [host for host in (*hosts, "lb") if host not in shared.get("absent_members", ())]
 
     def add_prefix(own: Mapping[str, Any]) -> dict[str, Any]:

@@ -23,7 +23,7 @@ Inventory = dict[str, Any]
 parse_server_once = functools.cache(parse_server)
 
 
-def inventory(numbers: str, **variables: Any) -> Inventory:
+def make_inventory(numbers: str, **variables: Any) -> Inventory:
     return {"hosts": {f"app{number}": {"address": f"192.0.2.{number}"} for number in numbers}, **variables}
 
 
@@ -74,14 +74,14 @@ class World:
             host, _slash, own_name = name.partition("/")
             if host in states:
                 states[host]["instances"][own_name] = self.read_instance(name)
-        by_route = {known["route"]: name for name, known in self.recorded.items()}
+        by_route = {record["route"]: name for name, record in self.recorded.items()}
         workers = {
             name: {
                 "instance": by_route.get(worker.route, ""),
                 "address": worker.endpoint[0],
                 "port": worker.endpoint[1],
                 "secret_mark": mark_secret(worker.directives["secret"]),
-                "answers": bool(self.find_behind(worker)),
+                "answers": bool(self.find_instance(worker)),
             }
             for name, worker in self.balancer.workers.workers.items()
             if worker.type == "ajp13"
@@ -123,7 +123,7 @@ class World:
         self.cluster = dataclasses.replace(cluster, validations=validations)
         return plan_change(self.cluster)
 
-    def find_behind(self, worker: Worker) -> str:
+    def find_instance(self, worker: Worker) -> str:
         up = [name for name in self.running if self.sick.get(name) in (None, "fails")]
         return next((name for name in up if (self.server(name).address, self.server(name).port) == worker.endpoint), "")
 
@@ -132,7 +132,7 @@ class World:
         file = self.balancer.workers
         names = file.list_members(find_worker(self.balancer.sites[0].rules, f"{path}/"))
         workers = [file.workers[name] for name in names if name not in self.drained]
-        behind = {self.find_behind(worker): worker for worker in workers if worker.activation != "stopped"}
+        behind = {self.find_instance(worker): worker for worker in workers if worker.activation != "stopped"}
         return {name: worker for name, worker in behind.items() if name}
 
     def list_actions(self, plan: Plan) -> list[tuple[str, Any]]:
@@ -149,7 +149,7 @@ class World:
             actions += [("load", entry[key]) for entry in hosts for key in ("step", "step_on_success") if key in entry]
         return actions
 
-    def do(self, action: str, argument: Any) -> None:
+    def apply_action(self, action: str, argument: Any) -> None:
         if action == "load":
             self.load(argument)
         elif action == "drain":
@@ -165,8 +165,8 @@ class World:
     def check(self) -> None:
         assert self.find_serving()
         for path in {path for instance in self.running.values() for path in instance["pages"]}:
-            having = [path in self.running[name]["pages"] for name in self.find_serving(path)]
-            assert all(having) or not any(having)
+            has_page = [path in self.running[name]["pages"] for name in self.find_serving(path)]
+            assert all(has_page) or not any(has_page)
         for name, worker in self.find_serving().items():
             server = self.server(name)
             assert (server.secret, server.route) == (worker.directives["secret"], worker.route)

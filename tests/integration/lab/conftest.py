@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 from steadfast_lab import Lab, lifecycle
-from steadfast_lab.identity import Identity, checkout_root
+from steadfast_lab.identity import Identity, find_checkout_root
 
 TOPOLOGY = """
 lab: itest
@@ -28,12 +28,12 @@ def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
     topology = tmp_path_factory.mktemp("lab") / "lab.yml"
     topology.write_text(TOPOLOGY, encoding="utf-8")
     release = os.environ.get("STEADFAST_RELEASE")
-    lifecycle.up(checkout_root(), topology, release=release)
+    lifecycle.up(find_checkout_root(), topology, release=release)
     yield topology
-    lifecycle.down(Identity(checkout_root(), "itest"))
+    lifecycle.down(Identity(find_checkout_root(), "itest"))
 
 
 @pytest.fixture
 def lab(running: Path) -> Lab:
     """The lab, whole again before each test."""
-    return lifecycle.up(checkout_root(), running, release=os.environ.get("STEADFAST_RELEASE"))
+    return lifecycle.up(find_checkout_root(), running, release=os.environ.get("STEADFAST_RELEASE"))

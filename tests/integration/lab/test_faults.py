@@ -178,7 +178,7 @@ def test_there_is_no_way_out_but_the_archive(lab: Lab) -> None:
 def test_no_process_of_a_machine_may_set_the_clock(lab: Lab) -> None:
     """Not its init, not a command of the engine, and not one of Ansible. CAP_SYS_TIME is number 25."""
     command = ["sed", "-n", "s/^CapBnd://p", "/proc/1/status", "/proc/self/status"]
-    init = lab.engine.state(lab.container("node1"))["pid"]
+    init = lab.engine.read_state(lab.container("node1"))["pid"]
     masks = [*lab.execute("node1", *command)[1].split(), *run_in(init, command)[1].decode().split()]
     assert [int(mask, 16) >> 25 & 1 for mask in masks] == [0] * 4
 

@@ -73,7 +73,9 @@ class Capture:
 
     def __init__(self, lab: Lab, interfaces: list[str]) -> None:
         self.keeper = stamping()
-        self.sockets = netns.inside(netns.path_of(lab.identity.netns), lambda: [self._open(i) for i in interfaces])
+        self.sockets = netns.call_inside(
+            netns.get_path(lab.identity.netns), lambda: [self._open(i) for i in interfaces]
+        )
 
     @staticmethod
     def _open(interface: str) -> socket.socket:

@@ -16,7 +16,7 @@ from module_utils.systems.redis_cluster.topology.discovery import read_view
 from module_utils.systems.redis_cluster.topology.reconcile import read_settled_topology
 from module_utils.systems.redis_cluster.topology.report import check_writes
 
-from drill.probe.rundir import RunDirectory
+from drill.probe.run_directory import RunDirectory
 from drill.probe.samples import read_recording_file
 from drill.probe.spec import parse_run
 
@@ -61,11 +61,11 @@ def test_clusters_that_speak_tls_alone(servers: Any, tmp_path: Path) -> None:
     run = RunDirectory(str(tmp_path / "runs"), "r1")
     run.start(parse_run({"run_id": "r1", "max_seconds": 600, "probes": [probe]}))
     try:
-        servers.until(lambda: len(read_recording_file(run.samples_path()).samples[0]) >= 20)
+        servers.until(lambda: len(read_recording_file(run.get_samples_path()).samples[0]) >= 20)
     finally:
         run.stop()
     run.read_back()
-    recording = read_recording_file(run.samples_path())
+    recording = read_recording_file(run.get_samples_path())
     # On a busy machine a request can be late; none was refused.
     outcomes = [sample.outcome.value for sample in recording.samples[0]]
     assert set(outcomes) <= {"ok", "timeout", "local"}

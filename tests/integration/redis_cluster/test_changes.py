@@ -252,7 +252,7 @@ ADDED_LINES = {
 
 
 def test_every_variable_is_changed_without_a_loss_or_refused(machine: Machine) -> None:
-    options = role_docs.entry_points(role_docs.ROOT / "roles" / "redis_cluster")["main"]["options"]
+    options = role_docs.read_entry_points(role_docs.ROOT / "roles" / "redis_cluster")["main"]["options"]
     tested = {row[0] for row in (*VARIABLES, *TOPOLOGY, *INSTALLATION, *SUPPORT_FILES, *FIREWALL, *KERNEL)}
     assert {name.removeprefix("redis_cluster_") for name in options} == tested | set(WITHOUT_EFFECT)
     for name, line in ADDED_LINES.items():

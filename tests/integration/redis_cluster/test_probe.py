@@ -17,12 +17,12 @@ from module_utils.systems.redis_cluster.topology.desired import build_desired_to
 from module_utils.systems.redis_cluster.topology.planner import plan_failover
 from module_utils.systems.redis_cluster.topology.reconcile import read_settled_topology
 
+from drill.analysis.timeline import analyse_samples
+from drill.analysis.writes import WriteSummary, compare_writes
 from drill.model import Outcome
-from drill.probe.rundir import RunDirectory
+from drill.probe.run_directory import RunDirectory
 from drill.probe.samples import Recording, read_recording_file
 from drill.probe.spec import parse_run
-from drill.timeline.accounting import Account, account
-from drill.timeline.analysis import analyse
 
 Run = Callable[..., RunDirectory]
 
@@ -65,13 +65,13 @@ def start(six: Any, tmp_path: Path) -> Iterator[Run]:
         run.stop()
 
 
-def collected(run: RunDirectory) -> tuple[Recording, list[Account]]:
+def collected(run: RunDirectory) -> tuple[Recording, list[WriteSummary]]:
     run.stop()
     run.read_back()
-    recording = read_recording_file(run.samples_path())
+    recording = read_recording_file(run.get_samples_path())
     assert [readback.get("error") for readback in recording.readbacks.values()] == [None] * 4
     return recording, [
-        account(samples, recording.readbacks[at]["numbers"]) for at, samples in enumerate(recording.samples)
+        compare_writes(samples, recording.readbacks[at]["numbers"]) for at, samples in enumerate(recording.samples)
     ]
 
 
@@ -83,7 +83,7 @@ def await_writes(servers: Any, run: RunDirectory, count: int = 10) -> None:
     """Wait until each probe has had so many more writes acknowledged."""
 
     def acknowledged() -> list[int]:
-        samples = read_recording_file(run.samples_path()).samples
+        samples = read_recording_file(run.get_samples_path()).samples
         return [sum(sample.outcome is Outcome.OK for sample in probe) for probe in samples]
 
     before = acknowledged()
@@ -108,10 +108,10 @@ def test_planned_changes_under_load_lose_nothing(six: Any, start: Run) -> None:
     await_writes(servers, run)
     recording, accounts = collected(run)
     assert outcomes(recording, 0) == {Outcome.OK}
-    assert accounts[0].promised == len([s for s in recording.samples[0] if s.outcome is Outcome.OK])
-    assert accounts[0].promised > 100
+    assert accounts[0].acknowledged == len([s for s in recording.samples[0] if s.outcome is Outcome.OK])
+    assert accounts[0].acknowledged > 100
     assert accounts[0].protected
-    assert [(found.lost, found.strange, found.duplicates) for found in accounts] == [([], [], [])] * 4
+    assert [(found.lost, found.foreign, found.duplicates) for found in accounts] == [([], [], [])] * 4
 
 
 @pytest.mark.parametrize(
@@ -133,7 +133,7 @@ def test_a_dead_master_costs_an_outage_and_no_protected_write(six: Any, start: R
         servers.send(owner[8192], signal.SIGCONT)
         time.sleep(2)
     recording, accounts = collected(run)
-    shards = {slot: analyse(samples, 100_000) for slot, samples in zip(owner, recording.samples[1:])}
+    shards = {slot: analyse_samples(samples, 100_000) for slot, samples in zip(owner, recording.samples[1:])}
     assert accounts[0].protected
     assert accounts[0].lost_protected == []
     assert shards[8192].outages

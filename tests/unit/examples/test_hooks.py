@@ -21,25 +21,25 @@ from typing import Any
 
 import pytest
 
-from daemon.protocol.public_events import KINDS, Happening
+from daemon.protocol.public_events import KINDS, PublicEvent
 
 HOOKS = Path(__file__).resolve().parents[3] / "examples" / "notify.d"
 
 
-def event(code: str = "peer-silent", why: str = "", **facts: str) -> Happening:
+def event(code: str = "peer-silent", why: str = "", **facts: str) -> PublicEvent:
     facts = facts or {"group": "10.0.0.9", "peer": "n1"}
-    return Happening(
+    return PublicEvent(
         7, 1_700_000_000_000, "n2", "notice", code, KINDS[code], why or "taken because n1 fell silent", facts
     )
 
 
 def call(
-    name: str, found: Happening, *arguments: str, path: str = os.environ["PATH"]
+    name: str, found: PublicEvent, *arguments: str, path: str = os.environ["PATH"]
 ) -> subprocess.CompletedProcess[str]:
     hook = HOOKS / name
     command = [str(hook)] if hook.read_text().startswith("#!/bin/sh") else [sys.executable, "-I", str(hook)]
     told = json.dumps({**found.as_dict(), "replaced": 0, "missed": 0})
-    environment = {"PATH": path, **found.environment()}
+    environment = {"PATH": path, **found.build_environment()}
     return subprocess.run(
         [*command, *arguments], input=told, env=environment, capture_output=True, text=True, check=False, timeout=60
     )
@@ -80,7 +80,7 @@ def test_hooks_can_be_copied_as_they_are() -> None:
         (event("link-up", peer="n1", link="eth0"), None),
     ],
 )
-def test_script(tmp_path: Path, found: Happening, priority: str | None) -> None:
+def test_script(tmp_path: Path, found: PublicEvent, priority: str | None) -> None:
     logger = tmp_path / "logger"
     logger.write_text(f'#!/bin/sh\nprintf "%s|" "$@" >>{tmp_path}/said\n')
     logger.chmod(0o755)

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 import yaml
 
-from daemon.control.metrics import render
+from daemon.control.metrics import render_metrics
 
 EXAMPLES = Path(__file__).resolve().parents[3] / "examples"
 #: What Prometheus and the scrape configuration add.
@@ -40,7 +40,7 @@ def labels() -> dict[str, dict[str, set[str]]]:
     found: dict[str, dict[str, set[str]]] = {}
     numbers = module.after_a_takeover()
     numbers["status"]["groups"][0]["services"] = [{"name": "web", "state": "running"}]
-    for line in render(numbers).splitlines():
+    for line in render_metrics(numbers).splitlines():
         if line.startswith("# TYPE"):
             found.setdefault(line.split()[2], {})
         elif not line.startswith("#"):

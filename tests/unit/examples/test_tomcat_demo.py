@@ -24,7 +24,9 @@ def build(monkeypatch: pytest.MonkeyPatch) -> ModuleType:
     assert spec.loader
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
-    monkeypatch.setattr(module, "classes", lambda _jar, _place: {"WEB-INF/classes/steadfast/demo/Counter.class": b"x"})
+    monkeypatch.setattr(
+        module, "compile_classes", lambda _jar, _place: {"WEB-INF/classes/steadfast/demo/Counter.class": b"x"}
+    )
     return module
 
 
@@ -52,13 +54,13 @@ def test_a_broken_one_looks_whole_until_tomcat_starts_it(build: ModuleType, tmp_
     found = inspect(str(tmp_path / "broken.war"))
     assert (found.errors, found.is_distributable) == ([], True)
     with zipfile.ZipFile(tmp_path / "broken.war") as archive:
-        assert "NobodyKnows" in archive.read("WEB-INF/web.xml").decode()
+        assert "NoSuchClass" in archive.read("WEB-INF/web.xml").decode()
 
 
 def test_without_a_compiler_it_says_what_to_install(build: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(build.shutil, "which", lambda _name: None)
     with pytest.raises(SystemExit, match="libtomcat10-java"):
-        build.compiler()
+        build.find_compiler()
 
 
 def test_root_builds_in_a_folder_that_nobody_else_can_have_made() -> None:
@@ -66,4 +68,4 @@ def test_root_builds_in_a_folder_that_nobody_else_can_have_made() -> None:
     (play,) = yaml.safe_load(text)
     assert "ansible.builtin.tempfile" in play["tasks"][1]
     assert "/tmp" not in text
-    assert play["tasks"][3]["ansible.builtin.command"]["argv"][0] == "{{ demo_place.path }}/sources/build.py"
+    assert play["tasks"][3]["ansible.builtin.command"]["argv"][0] == "{{ demo_work_dir.path }}/sources/build.py"

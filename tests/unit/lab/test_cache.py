@@ -37,12 +37,12 @@ BASE = "http://mirror.example/debian"
     ],
 )
 def test_everything_but_a_plain_file_of_the_archive_is_refused(url: str) -> None:
-    assert cache.cache_key(url, HOSTS) is None
+    assert cache.make_cache_key(url, HOSTS) is None
 
 
-def test_a_file_of_the_archive_has_a_place() -> None:
+def test_a_file_of_the_archive_has_a_cache_key() -> None:
     url = f"{BASE}/pool/main/n/nginx/nginx_1.22.1-9+deb12u3_amd64.deb"
-    assert cache.cache_key(url, HOSTS) == url[len("http://") :]
+    assert cache.make_cache_key(url, HOSTS) == url[len("http://") :]
     assert cache.is_immutable(url)
     assert cache.is_immutable(f"{BASE}/dists/trixie/main/by-hash/SHA256/0123")
     assert not cache.is_immutable(f"{BASE}/dists/trixie/InRelease")
@@ -52,7 +52,7 @@ class Archive(ThreadingHTTPServer):
     daemon_threads = True
 
     def __init__(self) -> None:
-        self.asked: list[str] = []
+        self.requested_paths: list[str] = []
         self.body = b"package" * 100_000
         self.cut_short = False
         super().__init__(("127.0.0.1", 0), ArchiveHandler)
@@ -65,7 +65,7 @@ class ArchiveHandler(BaseHTTPRequestHandler):
         pass
 
     def do_GET(self) -> None:
-        self.server.asked.append(self.path)
+        self.server.requested_paths.append(self.path)
         if self.path.endswith("/missing.deb"):
             self.send_error(404)
             return
@@ -88,7 +88,7 @@ def archive() -> Iterator[Archive]:
 
 @pytest.fixture
 def proxy(archive: Archive, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[tuple[str, str]]:
-    """The proxy's address and the archive's URL."""
+    """Return the proxy's address and the archive's URL."""
     monkeypatch.delenv("http_proxy", raising=False)
     upstream = f"127.0.0.1:{archive.server_address[1]}"
     with cache.serve_locally(cache.PackageCache(tmp_path, frozenset({upstream}))) as url:
@@ -106,11 +106,11 @@ def test_a_package_is_fetched_once(archive: Archive, proxy: tuple[str, str]) -> 
     address, base = proxy
     first, second = (get(address, f"{base}/pool/a.deb") for _ in range(2))
     assert first == second == (200, archive.body, "Wed, 01 Jan 2025 00:00:00 GMT")
-    assert archive.asked == ["/pool/a.deb"]
+    assert archive.requested_paths == ["/pool/a.deb"]
     assert get(address, f"{base}/pool/a.deb", {"If-Modified-Since": "Wed, 01 Jan 2025 00:00:00 GMT"})[:2] == (304, b"")
 
 
-def test_two_that_ask_at_once_share_one_download(archive: Archive, proxy: tuple[str, str]) -> None:
+def test_concurrent_requests_share_one_download(archive: Archive, proxy: tuple[str, str]) -> None:
     address, base = proxy
     answers: list[bytes] = []
     threads = [threading.Thread(target=lambda: answers.append(get(address, f"{base}/b.deb")[1])) for _ in range(4)]
@@ -119,7 +119,7 @@ def test_two_that_ask_at_once_share_one_download(archive: Archive, proxy: tuple[
     for thread in threads:
         thread.join()
     assert answers == [archive.body] * 4
-    assert archive.asked == ["/b.deb"]
+    assert archive.requested_paths == ["/b.deb"]
 
 
 def test_a_broken_download_is_not_kept(archive: Archive, proxy: tuple[str, str], tmp_path: Path) -> None:
@@ -138,7 +138,7 @@ def test_an_index_is_asked_for_again_when_it_is_old_and_served_stale_in_need(
     address, base = proxy
     assert get(address, f"{base}/dists/x/InRelease")[0] == 200
     assert get(address, f"{base}/dists/x/InRelease")[0] == 200
-    assert len(archive.asked) == 1
+    assert len(archive.requested_paths) == 1
     monkeypatch.setattr(cache, "FRESH_SECONDS", -1.0)
     archive.body = b"newer"
     assert get(address, f"{base}/dists/x/InRelease")[1] == b"newer"
@@ -148,11 +148,11 @@ def test_an_index_is_asked_for_again_when_it_is_old_and_served_stale_in_need(
     assert get(address, f"{base}/dists/y/InRelease")[0] == 504
 
 
-def test_the_archives_no_is_passed_on_and_strangers_are_refused(archive: Archive, proxy: tuple[str, str]) -> None:
+def test_a_404_is_forwarded_and_other_hosts_are_refused(archive: Archive, proxy: tuple[str, str]) -> None:
     address, base = proxy
     assert get(address, f"{base}/pool/missing.deb")[0] == 404
     assert get(address, "http://example.org/x.deb")[0] == 403
-    assert archive.asked == ["/pool/missing.deb"]
+    assert archive.requested_paths == ["/pool/missing.deb"]
 
 
 def test_trim_removes_what_was_used_longest_ago(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from steadfast_lab import LabError
-from steadfast_lab.faults import Cut, Faults, add_cuts, faults_from_dict, make_cuts, ruleset
+from steadfast_lab.faults import Cut, Faults, add_cuts, faults_from_dict, make_cuts, render_ruleset
 from steadfast_lab.topology import make_plan
 
 NODES = {"a": {}, "b": {}, "c": {"networks": ["service"]}, "d": {"networks": ["cluster"]}}
@@ -22,14 +22,14 @@ def test_one_way_cuts_what_the_first_side_sends() -> None:
     assert make_cuts(PLAN, ["a"], ["b"], ["cluster"], one_way=True) == (Cut("a", "b", "cluster"),)
 
 
-@pytest.mark.parametrize(("first", "second"), [(["a"], ["a"]), (["c"], ["d"]), (["a"], ["nobody"])])
+@pytest.mark.parametrize(("first", "second"), [(["a"], ["a"]), (["c"], ["d"]), (["a"], ["unknown"])])
 def test_impossible_cuts_are_refused(first: list[str], second: list[str]) -> None:
     with pytest.raises(LabError):
         make_cuts(PLAN, first, second, [], one_way=False)
 
 
 def test_rules_say_exactly_what_is_cut() -> None:
-    text = ruleset(
+    text = render_ruleset(
         PLAN, Faults(cuts=(Cut("a", "b", "service"), Cut("a", "router", "cluster"), Cut("router", "c", "service")))
     )
     drops = [line.strip() for line in text.splitlines() if "drop" in line]
@@ -38,14 +38,14 @@ def test_rules_say_exactly_what_is_cut() -> None:
     assert text.index("chain input") < text.index('iifname "a-eth1" drop') < text.index("chain output")
 
 
-def test_loss_applies_each_way_and_total_loss_needs_no_dice() -> None:
-    some = ruleset(PLAN, Faults(loss={("a", "service"): 30}))
+def test_loss_applies_each_way_and_total_loss_is_not_random() -> None:
+    some = render_ruleset(PLAN, Faults(loss={("a", "service"): 30}))
     assert some.count("numgen random mod 100 < 30 drop") == 4
-    assert "numgen" not in ruleset(PLAN, Faults(loss={("a", "service"): 100}))
+    assert "numgen" not in render_ruleset(PLAN, Faults(loss={("a", "service"): 100}))
 
 
 def test_no_fault_leaves_no_table() -> None:
-    lines = ruleset(PLAN, Faults()).splitlines()
+    lines = render_ruleset(PLAN, Faults()).splitlines()
     assert lines == ["add table bridge steadfast", "delete table bridge steadfast"]
 
 
@@ -54,5 +54,5 @@ def test_faults_survive_the_state_file_and_cuts_do_not_double() -> None:
     faults = Faults(add_cuts((cut,), [cut]), {("a", "cluster"): 5}, frozenset({("b", "service")}))
     assert faults.cuts == (cut,)
     assert faults_from_dict(faults.to_dict()) == faults
-    assert faults.unplugged_of("b") == {"service"}
-    assert faults.unplugged_of("a") == frozenset()
+    assert faults.list_unplugged("b") == {"service"}
+    assert faults.list_unplugged("a") == frozenset()

@@ -20,7 +20,7 @@ from steadfast_lab.power_service import PowerServer
 AGENT = Path(__file__).resolve().parents[3] / "molecule" / "lab" / "agents" / "fence_steadfast_lab"
 
 
-class Strip:
+class FakePower:
     """Nodes that are on or off, and one that stays as it is whatever one asks for."""
 
     def __init__(self) -> None:
@@ -47,14 +47,14 @@ class Strip:
 
 
 @pytest.fixture
-def strip() -> Strip:
-    return Strip()
+def lab() -> FakePower:
+    return FakePower()
 
 
 @pytest.fixture
-def port(strip: Strip) -> Iterator[int]:
+def port(lab: FakePower) -> Iterator[int]:
     listener = socket.create_server(("127.0.0.1", 0))
-    server = PowerServer(listener, "right", lambda: strip)
+    server = PowerServer(listener, "right", lambda: lab)
     thread = threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01})
     thread.start()
     yield int(listener.getsockname()[1])
@@ -63,7 +63,7 @@ def port(strip: Strip) -> Iterator[int]:
     server.server_close()
 
 
-def ask(tmp_path: Path, port: int, *lines: str, token: str = "right") -> subprocess.CompletedProcess[str]:
+def run_agent(tmp_path: Path, port: int, *lines: str, token: str = "right") -> subprocess.CompletedProcess[str]:
     """Run the agent as pacemaker does: options by standard input, nothing on the command line."""
     (tmp_path / "token").write_text(f"{token}\n")
     options = ["ip=127.0.0.1", f"ipport={port}", f"token_file={tmp_path}/token", *lines]
@@ -72,58 +72,60 @@ def ask(tmp_path: Path, port: int, *lines: str, token: str = "right") -> subproc
     )
 
 
-def test_off_is_off_and_on_is_on(tmp_path: Path, port: int, strip: Strip) -> None:
-    assert ask(tmp_path, port, "action=off", "port=node1").returncode == 0
-    assert strip.power["node1"] == "off"
-    assert ask(tmp_path, port, "action=status", "plug=node1").returncode == 2
-    assert ask(tmp_path, port, "action=on", "port=node1", "nodename=node1", "pcmk_host_list=node1").returncode == 0
-    assert strip.power["node1"] == "on"
-    assert ask(tmp_path, port, "action=status", "port=node1").returncode == 0
+def test_off_is_off_and_on_is_on(tmp_path: Path, port: int, lab: FakePower) -> None:
+    assert run_agent(tmp_path, port, "action=off", "port=node1").returncode == 0
+    assert lab.power["node1"] == "off"
+    assert run_agent(tmp_path, port, "action=status", "plug=node1").returncode == 2
+    assert (
+        run_agent(tmp_path, port, "action=on", "port=node1", "nodename=node1", "pcmk_host_list=node1").returncode == 0
+    )
+    assert lab.power["node1"] == "on"
+    assert run_agent(tmp_path, port, "action=status", "port=node1").returncode == 0
 
 
-def test_a_reboot_gives_power_back(tmp_path: Path, port: int, strip: Strip) -> None:
-    assert ask(tmp_path, port, "action=reboot", "port=node2").returncode == 0
-    assert strip.power["node2"] == "on"
+def test_a_reboot_gives_power_back(tmp_path: Path, port: int, lab: FakePower) -> None:
+    assert run_agent(tmp_path, port, "action=reboot", "port=node2").returncode == 0
+    assert lab.power["node2"] == "on"
 
 
 def test_a_node_that_does_not_go_off_has_not_been_fenced(tmp_path: Path, port: int) -> None:
-    done = ask(tmp_path, port, "action=off", "port=stuck")
-    assert done.returncode == 1
-    assert "stuck is not off" in done.stderr
+    result = run_agent(tmp_path, port, "action=off", "port=stuck")
+    assert result.returncode == 1
+    assert "stuck is not off" in result.stderr
 
 
-def test_the_monitor_finds_a_service_that_lets_nobody_in(tmp_path: Path, port: int) -> None:
-    assert ask(tmp_path, port, "action=monitor").returncode == 0
-    assert ask(tmp_path, port, "action=monitor", token="wrong").returncode == 1
-    assert ask(tmp_path, port + 1, "action=monitor", "power_timeout=2").returncode == 1
+def test_monitor_fails_with_a_wrong_token_or_port(tmp_path: Path, port: int) -> None:
+    assert run_agent(tmp_path, port, "action=monitor").returncode == 0
+    assert run_agent(tmp_path, port, "action=monitor", token="wrong").returncode == 1
+    assert run_agent(tmp_path, port + 1, "action=monitor", "power_timeout=2").returncode == 1
 
 
 @pytest.mark.parametrize(
     ("lines", "words"),
     [
-        (["action=explode", "port=node1"], "no action explode"),
-        (["action=off", "prot=node1"], "what is prot"),
-        (["action=off"], "needs port"),
+        (["action=explode", "port=node1"], "unknown action explode"),
+        (["action=off", "prot=node1"], "unknown option prot"),
+        (["action=off"], "missing option: port"),
         (["action=off", "port=node9"], "no node node9"),
     ],
 )
-def test_what_it_does_not_understand_does_nothing(
-    lines: list[str], words: str, tmp_path: Path, port: int, strip: Strip
+def test_invalid_options_switch_no_node(
+    lines: list[str], words: str, tmp_path: Path, port: int, lab: FakePower
 ) -> None:
-    before = dict(strip.power)
-    done = ask(tmp_path, port, *lines)
-    assert done.returncode == 1
-    assert words in done.stderr
-    assert strip.power == before
+    before = dict(lab.power)
+    result = run_agent(tmp_path, port, *lines)
+    assert result.returncode == 1
+    assert words in result.stderr
+    assert lab.power == before
 
 
 def test_the_description_is_complete() -> None:
-    said = subprocess.run([sys.executable, str(AGENT), "-o", "metadata"], capture_output=True, text=True, check=True)
-    root = ElementTree.fromstring(said.stdout)
+    result = subprocess.run([sys.executable, str(AGENT), "-o", "metadata"], capture_output=True, text=True, check=True)
+    root = ElementTree.fromstring(result.stdout)
     assert root.get("name") == AGENT.name
-    parameters = {str(found.get("name")): found for found in root.iter("parameter")}
-    assert {name for name, found in parameters.items() if found.get("required") == "1"} == {"ip", "token_file"}
+    parameters = {str(element.get("name")): element for element in root.iter("parameter")}
+    assert {name for name, element in parameters.items() if element.get("required") == "1"} == {"ip", "token_file"}
     assert {"action", "port", "ipport", "delay", "power_timeout"} <= set(parameters)
-    assert all(found.find("content") is not None and found.findtext("shortdesc") for found in parameters.values())
-    actions = {found.get("name") for found in root.iter("action")}
+    assert all(element.find("content") is not None and element.findtext("shortdesc") for element in parameters.values())
+    actions = {element.get("name") for element in root.iter("action")}
     assert actions == {"on", "off", "reboot", "status", "monitor", "metadata", "validate-all"}

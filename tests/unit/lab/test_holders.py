@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Two holders of an address are found in the nodes' logs, and told from an agreed hand-over."""
+"""Two holders of an address are found in the nodes' logs, and distinguished from an agreed hand-over."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ AT = "[2026-12-21T07:26:{}] {}"
 
 
 def test_a_hand_over_is_agreed_and_a_takeover_beside_a_living_holder_is_not() -> None:
-    gives = OWN.format(1) + TAKEN + AT.format("08.761934", "Deleted " + TAKEN)
-    takes = OWN.format(2) + AT.format("08.748537", TAKEN)
-    logs = {"node1": gives, "node2": takes}
+    old_holder_log = OWN.format(1) + TAKEN + AT.format("08.761934", "Deleted " + TAKEN)
+    new_holder_log = OWN.format(2) + AT.format("08.748537", TAKEN)
+    logs = {"node1": old_holder_log, "node2": new_holder_log}
     ((first, second),) = held_by_two(logs)
     assert (first.node, second.node, first.address) == ("node1", "node2", "10.0.0.200")
     assert 0.013 < first.until - second.since < 0.014
@@ -28,7 +28,7 @@ def test_a_hand_over_is_agreed_and_a_takeover_beside_a_living_holder_is_not() ->
     assert not_agreed({}, {"node2": f"event=up\n{alone}\n"}) == [f"node2: {alone}"]
 
 
-def test_a_new_mask_is_no_new_holder() -> None:
+def test_a_changed_mask_does_not_cause_an_overlap() -> None:
     """The address with the new mask comes before the one with the old mask goes."""
     narrow = TAKEN.replace("/24", "/25")
     log = (
@@ -41,8 +41,8 @@ def test_a_new_mask_is_no_new_holder() -> None:
     assert held_by_two({"node1": log, "node2": AT.format("08.4", TAKEN)}) == []
 
 
-def test_one_after_the_other_is_no_overlap_and_the_last_one_has_it_for_good() -> None:
-    gives = TAKEN + AT.format("08.1", "Deleted " + TAKEN)
-    takes = AT.format("08.2", TAKEN) + AT.format("08.3", TAKEN)
-    assert held_by_two({"node1": gives, "node2": takes}) == []
-    assert [holding.until for holding in holdings("node2", takes)] == [float("inf")]
+def test_consecutive_holders_do_not_overlap() -> None:
+    old_holder_log = TAKEN + AT.format("08.1", "Deleted " + TAKEN)
+    new_holder_log = AT.format("08.2", TAKEN) + AT.format("08.3", TAKEN)
+    assert held_by_two({"node1": old_holder_log, "node2": new_holder_log}) == []
+    assert [holding.until for holding in holdings("node2", new_holder_log)] == [float("inf")]

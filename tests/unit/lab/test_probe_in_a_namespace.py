@@ -72,7 +72,7 @@ def test_an_answer_that_is_under_way_at_the_end_counts(after_s: float, monkeypat
     assert probe.lost() == []
 
 
-def test_a_request_that_nobody_answers_is_lost(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_unanswered_request_is_lost(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(probing, "ANSWER_S", 0.2)
     probe = probe_for(10, Network(0.0, silent_from=4), monkeypatch)
     assert probe.lost() == list(range(4, max(probe.sent) + 1))
@@ -96,6 +96,6 @@ def test_the_end_waits_for_the_last_requests_and_not_for_old_ones() -> None:
     probe = probing.Probe("nowhere", "192.0.2.1")
     now = time.monotonic()
     probe.sent = {1: now - probing.ANSWER_S - 1, 2: now}
-    assert probe._under_way()
+    assert probe._is_reply_pending()
     probe.answered = {2: now}
-    assert not probe._under_way()
+    assert not probe._is_reply_pending()

@@ -14,52 +14,54 @@ if TYPE_CHECKING:
     from pathlib import Path
 
 
-def play(*changed: tuple[str, str]) -> tuple[Play, ...]:
+def make_plays(*changed: tuple[str, str]) -> tuple[Play, ...]:
     return (Play("Cluster", changed),)
 
 
 def test_the_same_changes_in_another_order_are_no_difference() -> None:
-    assert differences(play(("a", "x"), ("b", "x")), play(("b", "x"), ("a", "x")), {}) == []
+    assert differences(make_plays(("a", "x"), ("b", "x")), make_plays(("b", "x"), ("a", "x")), {}) == []
 
 
-def test_what_check_mode_did_not_foretell_is_told() -> None:
-    (told,) = differences(play(("a", "x")), play(("a", "x"), ("b", "x")), {})
-    assert told == "b: 'x' changes 1 time(s), check mode said 0"
+def test_a_change_that_check_mode_missed_is_reported() -> None:
+    (message,) = differences(make_plays(("a", "x")), make_plays(("a", "x"), ("b", "x")), {})
+    assert message == "b: 'x' changes 1 time(s), check mode predicted 0"
 
 
-def test_what_check_mode_foretold_in_vain_is_told() -> None:
-    (told,) = differences(play(("a", "x"), ("a", "x")), play(("a", "x")), {})
-    assert told == "a: 'x' changes 1 time(s), check mode said 2"
+def test_a_change_only_in_check_mode_is_reported() -> None:
+    (message,) = differences(make_plays(("a", "x"), ("a", "x")), make_plays(("a", "x")), {})
+    assert message == "a: 'x' changes 1 time(s), check mode predicted 2"
 
 
 def test_an_exception_excuses_its_task_on_every_host_and_no_other() -> None:
-    found = differences(play(("a", "x"), ("b", "x"), ("a", "y")), play(), {"x": "reason"})
-    assert found == ["a: 'y' changes 0 time(s), check mode said 1"]
+    messages = differences(make_plays(("a", "x"), ("b", "x"), ("a", "y")), make_plays(), {"x": "reason"})
+    assert messages == ["a: 'y' changes 0 time(s), check mode predicted 1"]
 
 
-def test_an_exception_that_is_not_needed_is_told() -> None:
-    assert differences(play(("a", "x")), play(("a", "x")), {"x": "reason"}) == ["'x' is no exception any more"]
+def test_an_unneeded_exception_is_reported() -> None:
+    assert differences(make_plays(("a", "x")), make_plays(("a", "x")), {"x": "reason"}) == [
+        "'x' no longer differs: remove it from the exceptions"
+    ]
 
 
 def test_a_role_that_plans_says_once_that_a_host_changes() -> None:
     role = "steadfast.ha.keepalived"
-    done = play(("a", f"{role} : Install"), ("a", f"{role} : Start"), ("a", "x"))
-    assert differences(play(("a", f"{role} : Compare"), ("a", "x")), done, {}) == []
-    assert differences(play(("a", "x")), done, {}) == ["a: 'the plan' changes 1 time(s), check mode said 0"]
+    done = make_plays(("a", f"{role} : Install"), ("a", f"{role} : Start"), ("a", "x"))
+    assert differences(make_plays(("a", f"{role} : Compare"), ("a", "x")), done, {}) == []
+    assert differences(make_plays(("a", "x")), done, {}) == ["a: 'the plan' changes 1 time(s), check mode predicted 0"]
 
 
 def test_the_first_run_of_a_name_counts(tmp_path: Path) -> None:
     for name, task in (("01-converge-check", "c"), ("02-converge", "x"), ("03-converge", "y")):
         (tmp_path / f"{name}.json").write_text(json.dumps([{"play": "Cluster", "changed": [["a", task]]}]))
     runs = Runs.read(tmp_path)
-    assert runs.first("converge") == play(("a", "x"))
-    assert runs.first("converge-check") == play(("a", "c"))
+    assert runs.first("converge") == make_plays(("a", "x"))
+    assert runs.first("converge-check") == make_plays(("a", "c"))
     with pytest.raises(LookupError, match=r"side_effect.yml has left no record"):
         runs.first("side_effect")
 
 
-def recorded(directory: Path, *plays: tuple[str, str, str]) -> Runs:
-    """What was read of runs of one play each: (record, play, task). The scenario's list is its core and `full`."""
+def record_runs(directory: Path, *plays: tuple[str, str, str]) -> Runs:
+    """Write and read back runs of one play each: (record, play, task). The side effects include `full`."""
     for record, name, task in plays:
         (directory / f"{record}.json").write_text(json.dumps([{"play": name, "changed": [["a", task]]}]))
     return Runs.read(directory, ("side_effect", "full"))
@@ -67,15 +69,15 @@ def recorded(directory: Path, *plays: tuple[str, str, str]) -> Runs:
 
 def test_the_full_list_follows_the_core(tmp_path: Path) -> None:
     plays = [("01-converge", "Cluster", "c"), ("02-side_effect", "Cluster", "x"), ("03-full", "Other", "y")]
-    runs = recorded(tmp_path, *plays)
+    runs = record_runs(tmp_path, *plays)
     assert runs.side_effects() == (Play("Cluster", (("a", "x"),)), Play("Other", (("a", "y"),)))
     assert runs.side_effects("Other", "Another") == (Play("Other", (("a", "y"),)),)
-    with pytest.raises(LookupError, match=r"no play Nobody in side_effect.yml, full.yml"):
-        runs.side_effects("Nobody")
+    with pytest.raises(LookupError, match=r"no play Missing in side_effect.yml, full.yml"):
+        runs.side_effects("Missing")
 
 
-def test_a_playbook_without_a_record_is_missed_by_name(tmp_path: Path) -> None:
-    runs = recorded(tmp_path, ("01-converge", "Cluster", "c"), ("02-side_effect", "Cluster", "x"))
+def test_the_error_for_a_missing_record_names_the_playbook(tmp_path: Path) -> None:
+    runs = record_runs(tmp_path, ("01-converge", "Cluster", "c"), ("02-side_effect", "Cluster", "x"))
     with pytest.raises(
         LookupError, match=r"^full.yml has left no record of its run. On record: converge, side_effect$"
     ):
@@ -92,6 +94,6 @@ def test_a_play_is_found_by_the_one_before_it(tmp_path: Path) -> None:
     (tmp_path / "01-side_effect.json").write_text(text)
     runs = Runs.read(tmp_path)
     assert runs.behind("Look", "Cluster") == Play("Cluster", (("a", "w"),))
-    for mark, name in (("Look", "Nobody"), ("Nobody", "Cluster")):
+    for mark, name in (("Look", "Missing"), ("Missing", "Cluster")):
         with pytest.raises(LookupError, match="no play"):
             runs.behind(mark, name)

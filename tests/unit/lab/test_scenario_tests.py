@@ -34,7 +34,7 @@ def test_gameday(gameday):
 
 @pytest.fixture
 def scenario(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> pytest.Pytester:
-    """A scenario whose sequence is through, without any record."""
+    """Return a scenario whose sequence is through, without any record."""
     pytester.makepyfile(TESTS)
     monkeypatch.setenv("STEADFAST_PROOF", str(pytester.path / "proof"))
     for name in ("STEADFAST_FULL", "STEADFAST_SIDE_EFFECTS"):
@@ -42,12 +42,12 @@ def scenario(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> pyte
     return pytester
 
 
-def run(scenario: pytest.Pytester) -> pytest.RunResult:
+def run_tests(scenario: pytest.Pytester) -> pytest.RunResult:
     return scenario.runpytest_inprocess("-p", "steadfast_testing", "-p", "no:cacheprovider", "-rs")
 
 
-def record(scenario: pytest.Pytester, *playbooks: str) -> None:
-    """Leave what these playbooks leave."""
+def write_records(scenario: pytest.Pytester, *playbooks: str) -> None:
+    """Write the records that these playbooks would write."""
     proof = scenario.path / "proof"
     report = json.dumps({"runs": [{"title": "Power loss"}]})
     for directory in ("runs", "gameday/latest"):
@@ -59,7 +59,7 @@ def record(scenario: pytest.Pytester, *playbooks: str) -> None:
 
 
 def test_a_missing_record_fails_and_names_the_playbook(scenario: pytest.Pytester) -> None:
-    result = run(scenario)
+    result = run_tests(scenario)
     result.assert_outcomes(failed=1, errors=1, skipped=1)
     result.stdout.fnmatch_lines(
         [
@@ -73,36 +73,36 @@ def test_a_missing_record_fails_and_names_the_playbook(scenario: pytest.Pytester
 def test_a_missing_record_of_the_full_list_fails_where_it_is_run(
     scenario: pytest.Pytester, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    record(scenario, "side_effect")
-    run(scenario).assert_outcomes(passed=2, skipped=1)
+    write_records(scenario, "side_effect")
+    run_tests(scenario).assert_outcomes(passed=2, skipped=1)
     monkeypatch.setenv("STEADFAST_FULL", "True")
     monkeypatch.setenv("STEADFAST_SIDE_EFFECTS", "side_effect.yml full.yml")
-    result = run(scenario)
+    result = run_tests(scenario)
     result.assert_outcomes(passed=1, failed=1, errors=1)
     result.stdout.fnmatch_lines(["*full.yml has left no record*"])
-    record(scenario, "side_effect", "full")
-    run(scenario).assert_outcomes(passed=3)
+    write_records(scenario, "side_effect", "full")
+    run_tests(scenario).assert_outcomes(passed=3)
 
 
-def test_a_report_without_drills_is_none(scenario: pytest.Pytester) -> None:
-    record(scenario, "side_effect")
+def test_a_report_without_drills_is_an_error(scenario: pytest.Pytester) -> None:
+    write_records(scenario, "side_effect")
     (scenario.path / "proof" / "report.json").write_text('{"runs": []}')
-    run(scenario).assert_outcomes(passed=1, errors=1, skipped=1)
+    run_tests(scenario).assert_outcomes(passed=1, errors=1, skipped=1)
 
 
 def test_without_the_place_of_the_records_nothing_passes(
     scenario: pytest.Pytester, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.delenv("STEADFAST_PROOF")
-    result = run(scenario)
+    result = run_tests(scenario)
     result.assert_outcomes(errors=2, skipped=1)
-    result.stdout.fnmatch_lines(["*say where the records of the scenario are*"])
+    result.stdout.fnmatch_lines(["*set the directory of the scenario's records*"])
 
 
-def scenarios(project: Path) -> list[Path]:
-    found = sorted(path.parent for path in (project / "molecule").glob("*/molecule.yml"))
-    assert found
-    return found
+def list_scenarios(project: Path) -> list[Path]:
+    directories = sorted(path.parent for path in (project / "molecule").glob("*/molecule.yml"))
+    assert directories
+    return directories
 
 
 def test_what_the_side_effects_have_left_is_looked_at_after_them(project: Path) -> None:
@@ -112,24 +112,24 @@ def test_what_the_side_effects_have_left_is_looked_at_after_them(project: Path) 
     assert [step[0] for step in tests] == ["side_effect", "verify"]
     assert tests[1] == ["verify", "tests", "tests_after"]
     assert config["verifier"]["directory"] == "tests"
-    for scenario in scenarios(project):
-        own = yaml.safe_load((scenario / "molecule.yml").read_text()) or {}
+    for scenario in list_scenarios(project):
+        scenario_config = yaml.safe_load((scenario / "molecule.yml").read_text()) or {}
         if (scenario / "side_effect.yml").exists():
-            assert not own.keys() & {"scenario", "verifier"}, scenario
+            assert not scenario_config.keys() & {"scenario", "verifier"}, scenario
             directories = ["tests", "tests_after"]
         else:  # its tests break the cluster themselves
-            assert "verify" in own["scenario"]["test_sequence"], scenario
+            assert "verify" in scenario_config["scenario"]["test_sequence"], scenario
             assert not (scenario / "tests_after").exists(), scenario
             directories = ["tests"]
         for directory in directories:
-            # Molecule passes over a folder that is not there
+            # Molecule passes over a directory that is not there
             assert list((scenario / directory).glob("test_*.py")), scenario / directory
 
 
 def test_no_test_of_a_scenario_skips_itself(project: Path) -> None:
     """`@pytest.mark.full_list` is the one way, as a record that is missing looks like a reason to skip."""
     words = {"skip", "skipif", "importorskip", "xfail"}
-    for scenario in scenarios(project):
+    for scenario in list_scenarios(project):
         for path in scenario.rglob("test_*.py"):
             tree = ast.parse(path.read_text())
             used = {node.attr for node in ast.walk(tree) if isinstance(node, ast.Attribute)}

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_run import answer_of
+from module_run import run_module
 from module_utils.systems.elasticsearch.api import ApiError, Client, Credentials, Untrusted
 
 
@@ -24,7 +24,7 @@ def folder(tmp_path: Path) -> Path:
 def run(folder: Path, is_check: bool = False, **arguments: Any) -> dict[str, Any]:
     """What the module answers."""
     given = {"directory": str(folder), "cluster": "logs", **arguments, "_ansible_check_mode": is_check}
-    return answer_of("elasticsearch_certificate", given)
+    return run_module("elasticsearch_certificate", given)
 
 
 ES1 = {"name": "es1", "names": ["es1", "127.0.0.1"]}

@@ -4,17 +4,14 @@
 
 from __future__ import annotations
 
-import mmap
-import os
 import threading
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer
-from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
-from module_run import answer_of
+from module_run import run_module
 
 LETTERS = {"0": "ACT", "1": "DIS", "2": "STP"}
 
@@ -71,7 +68,7 @@ def run(
 ) -> dict[str, Any]:
     """What a module answers."""
     given = {"url": f"http://127.0.0.1:{status.server_port}/jk-status", **arguments}
-    return answer_of(module, {**given, "_ansible_check_mode": check}, **environment)
+    return run_module(module, {**given, "_ansible_check_mode": check}, **environment)
 
 
 def test_a_worker_is_stopped_and_check_mode_only_says_so(status: Status) -> None:
@@ -110,18 +107,9 @@ def test_a_name_that_is_not_known_is_refused_or_passed_over(status: Status) -> N
     assert list(status.told.values()) == ["DIS", "ACT"]
 
 
-def test_who_does_not_run_need_not_be_told(tmp_path: Path, status: Status) -> None:
-    """This process is the Apache, once it has mapped a file of that name."""
-    systemctl = tmp_path / "systemctl"
-    systemctl.write_text(f"#!/bin/sh\nprintf 'Id=a\\nMainPID=0\\n\\nId=b\\nMainPID={os.getpid()}\\n'\n")
-    systemctl.chmod(0o755)
-    wanted = {"names": ["app1"], "activation": "stopped", "down_ok": True, "url": "http://127.0.0.1:1/jk-status"}
-    path = f"{tmp_path}:{os.environ['PATH']}"
-    assert run(status, wanted, PATH=path)["workers"] == {}
-    loaded = tmp_path / "mod_jk.so"
-    loaded.write_bytes(b"x")
-    with loaded.open("rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ):
-        assert "Connection refused" in run(status, wanted, PATH=path)["msg"]
+def test_a_balancer_that_does_not_answer_fails_the_task(status: Status) -> None:
+    arguments = {"names": ["app1"], "activation": "stopped", "url": "http://127.0.0.1:1/jk-status"}
+    assert "Connection refused" in run(status, arguments)["msg"]
 
 
 def test_a_worker_is_stopped_in_each_of_its_balancers(status: Status) -> None:

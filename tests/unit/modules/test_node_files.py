@@ -12,14 +12,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_run import ROOT, answer_of
+from module_run import ROOT, run_module
 
 ME = {"owner": str(os.getuid()), "group": str(os.getgid())}
 
 
 def run(*files: dict[str, Any], check: bool = False) -> dict[str, Any]:
     """What the module answers for files of this user."""
-    return answer_of(
+    return run_module(
         "node_files", {"files": [{**ME, **file} for file in files], "_ansible_diff": True, "_ansible_check_mode": check}
     )
 

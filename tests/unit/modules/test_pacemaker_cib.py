@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_run import answer_of
+from module_run import run_module
 
 CIB = """<cib admin_epoch="0" epoch="9" num_updates="0" validate-with="pacemaker-3.7"><configuration><crm_config/>
 <nodes><node id="1" uname="node1"/></nodes><resources/><constraints/></configuration><status/></cib>"""
@@ -21,7 +21,7 @@ def checked(folder: Path, configuration: dict[str, Any], **arguments: Any) -> di
     (folder / "cib.xml").write_text(CIB)
     words = {"without_fencing": "I accept that data may be lost", **configuration}
     given = {"configuration": words, "_ansible_check_mode": True, **arguments}
-    return answer_of("pacemaker_cib", {**given, "_ansible_remote_tmp": str(folder)}, CIB_file=str(folder / "cib.xml"))
+    return run_module("pacemaker_cib", {**given, "_ansible_remote_tmp": str(folder)}, CIB_file=str(folder / "cib.xml"))
 
 
 def test_an_agent_is_not_missed_before_its_package_comes(tmp_path: Path) -> None:
@@ -57,7 +57,7 @@ def test_a_secret_that_is_not_declared_stays_and_is_named(tmp_path: Path) -> Non
         "_ansible_diff": True,
         "_ansible_remote_tmp": str(tmp_path),
     }
-    found = answer_of("pacemaker_cib", given, CIB_file=str(tmp_path / "cib.xml"))
+    found = run_module("pacemaker_cib", given, CIB_file=str(tmp_path / "cib.xml"))
     assert found["kept_secrets"] == {"power": ["password"]}
     assert "changes resource power: parameters.ip from 192.0.2.1 to 192.0.2.2" in found["changes"]
     told = found["diff"][1]["prepared"]
@@ -74,8 +74,8 @@ def test_a_switch_of_operators_shows_what_is_and_what_will_be(tmp_path: Path) ->
         "_ansible_diff": True,
         "_ansible_remote_tmp": str(tmp_path),
     }
-    found = answer_of("pacemaker_node", given, CIB_file=str(tmp_path / "cib.xml"))
+    found = run_module("pacemaker_node", given, CIB_file=str(tmp_path / "cib.xml"))
     assert found["changed"]
     assert found["diff"] == {"before": "standby of node node1: off\n", "after": "standby of node node1: on\n"}
     del given["_ansible_diff"]
-    assert "diff" not in answer_of("pacemaker_node", given, CIB_file=str(tmp_path / "cib.xml"))
+    assert "diff" not in run_module("pacemaker_node", given, CIB_file=str(tmp_path / "cib.xml"))

@@ -21,8 +21,8 @@ import drill
 GOOD = [*sorted(artefact.REQUIRED), "plugins", "roles/heartbeat/tasks/main.yml", "tests/config.yml", "tests/sanity"]
 
 
-def test_a_good_artefact_raises_no_objection() -> None:
-    assert artefact.objections(GOOD) == []
+def test_a_valid_artefact_has_no_errors() -> None:
+    assert artefact.check_contents(GOOD) == []
 
 
 @pytest.mark.parametrize(
@@ -31,35 +31,39 @@ def test_a_good_artefact_raises_no_objection() -> None:
         "plugins/module_utils/daemon/__pycache__/node.cpython-311.pyc",
         "docs/.cache/x",
         "tests/unit/test_x.py",
-        "inventories/lab/hosts.yml",
-        "docs/reports/keepalived.html",
         "site.retry",
         "molecule/lab/lab",
         "build",
     ],
 )
 def test_what_does_not_belong_is_found(name: str) -> None:
-    assert artefact.objections([*GOOD, name])
+    assert artefact.check_contents([*GOOD, name])
 
 
 @pytest.mark.parametrize("name", sorted(artefact.REQUIRED))
 def test_what_is_missing_is_found(name: str) -> None:
-    assert artefact.objections([other for other in GOOD if other != name]) == [f"{name}: missing from the artefact"]
+    assert artefact.check_contents([other for other in GOOD if other != name]) == [f"{name}: missing from the artefact"]
 
 
-@pytest.mark.parametrize(("more", "code"), [([], 0), (["molecule/lab/lab"], 1)])
+@pytest.mark.parametrize(("extra_names", "code"), [([], 0), (["molecule/lab/lab"], 1)])
 def test_an_artefact_with_something_wrong_is_not_installed(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], more: list[str], code: int
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+    extra_names: list[str],
+    code: int,
 ) -> None:
     path = tmp_path / "steadfast-ha-0.tar.gz"
     with tarfile.open(path, "w:gz") as archive:
-        for name in [*GOOD, *more]:
+        for name in [*GOOD, *extra_names]:
             archive.addfile(tarfile.TarInfo(name))
     installed: list[Path] = []
     monkeypatch.setattr(artefact, "ROOT", tmp_path)
     monkeypatch.setattr(artefact, "BUILD", tmp_path / "build")
-    monkeypatch.setattr(artefact, "build", lambda: path)
-    monkeypatch.setattr(artefact, "install", lambda found: installed.append(found) or tmp_path / "installed")
+    monkeypatch.setattr(artefact, "build_artefact", lambda: path)
+    monkeypatch.setattr(
+        artefact, "install_artefact", lambda tarball: installed.append(tarball) or tmp_path / "installed"
+    )
     assert artefact.main(["build"]) == code
     assert installed == ([] if code else [path])
     assert bool(capsys.readouterr().err) == bool(code)
@@ -67,8 +71,8 @@ def test_an_artefact_with_something_wrong_is_not_installed(
 
 def test_every_build_is_newer_than_the_one_before_and_older_than_the_release() -> None:
     """By the comparison with which ansible-galaxy decides whether there is something to install."""
-    clean = [artefact.version_between("0.2.0", commit, True, 9e9) for commit in ("1700000000", "1700000001")]
-    now = [artefact.version_between("0.2.0", commit, False, 1700000002) for commit in ("1700000001", "")]
+    clean = [artefact.make_dev_version("0.2.0", commit, True, 9e9) for commit in ("1700000000", "1700000001")]
+    now = [artefact.make_dev_version("0.2.0", commit, False, 1700000002) for commit in ("1700000001", "")]
     assert now[0] == now[1]
     versions = ["0.1.0", *clean, now[0], "0.2.0"]
     assert sorted(set(versions), key=SemanticVersion) == versions
@@ -82,12 +86,12 @@ def test_a_build_gets_its_version(tmp_path: Path) -> None:
             member = tarfile.TarInfo(name)
             member.size = len(text)
             archive.addfile(member, io.BytesIO(text.encode()))
-    new = artefact.renamed(old, "0.2.0-dev.1")
+    new = artefact.set_version(old, "0.2.0-dev.1")
     assert [path.name for path in tmp_path.iterdir()] == ["steadfast-ha-0.2.0-dev.1.tar.gz"]
     with tarfile.open(new) as archive:
-        found = {name: archive.extractfile(name).read().decode() for name in archive.getnames()}
-    assert found.pop("README.md") == "text"
-    assert json.loads(found["MANIFEST.json"]) == {"collection_info": {"name": "ha", "version": "0.2.0-dev.1"}}
+        contents = {name: archive.extractfile(name).read().decode() for name in archive.getnames()}
+    assert contents.pop("README.md") == "text"
+    assert json.loads(contents["MANIFEST.json"]) == {"collection_info": {"name": "ha", "version": "0.2.0-dev.1"}}
 
 
 def test_collection_daemon_and_drills_have_one_version(project: Path) -> None:

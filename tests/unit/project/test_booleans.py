@@ -16,47 +16,49 @@ import yaml
 CONDITIONS = ("when", "that", "failed_when", "changed_when", "until")
 
 
-def conditions(content: Any) -> Iterator[str]:
-    """Every condition in a list of tasks, however deep."""
+def list_conditions(content: Any) -> Iterator[str]:
+    """Return every condition in a list of tasks, however deep."""
     if isinstance(content, list):
         for item in content:
-            yield from conditions(item)
+            yield from list_conditions(item)
     elif isinstance(content, dict):
         for key, value in content.items():
             if key in CONDITIONS:
                 yield from (str(item) for item in (value if isinstance(value, list) else [value]))
             else:
-                yield from conditions(value)
+                yield from list_conditions(value)
 
 
-def switches(role: Path) -> set[str]:
-    """The variables of a role that are true or false."""
+def list_booleans(role: Path) -> set[str]:
+    """Return the variables of a role that are true or false."""
     specs = yaml.safe_load((role / "meta" / "argument_specs.yml").read_text(encoding="utf-8"))["argument_specs"]
     options = [option for entry in specs.values() for option in (entry.get("options") or {}).items()]
     return {name for name, option in options if option.get("type") == "bool"}
 
 
-def bare(condition: str, names: set[str]) -> list[str]:
-    """The switches that stand in a condition as they are."""
+def find_unfiltered(condition: str, names: set[str]) -> list[str]:
+    """Return the boolean variables that a condition uses without the filter ``bool``."""
     return [name for name in sorted(names) if re.search(rf"(?<![\w.]){name}(?!\w)(?!\s*\|\s*bool)", condition)]
 
 
 @pytest.mark.parametrize(
-    ("condition", "found"), [("a_b or x", ["a_b"]), ("a_b | bool or x", []), ("not a_b|bool", []), ("__a_b", [])]
+    ("condition", "expected"), [("a_b or x", ["a_b"]), ("a_b | bool or x", []), ("not a_b|bool", []), ("__a_b", [])]
 )
-def test_a_bare_switch_is_seen(condition: str, found: list[str]) -> None:
-    assert bare(condition, {"a_b"}) == found
+def test_a_boolean_without_the_filter_is_found(condition: str, expected: list[str]) -> None:
+    assert find_unfiltered(condition, {"a_b"}) == expected
 
 
-def test_no_condition_takes_a_switch_as_it_is(project: Path) -> None:
-    found = []
-    roles = {spec.parents[1]: switches(spec.parents[1]) for spec in project.glob("roles/*/meta/argument_specs.yml")}
+def test_all_booleans_in_conditions_pass_the_bool_filter(project: Path) -> None:
+    violations = []
+    roles = {
+        spec.parents[1]: list_booleans(spec.parents[1]) for spec in project.glob("roles/*/meta/argument_specs.yml")
+    }
     assert any(roles.values())
     for role, names in sorted(roles.items()):
         for path in sorted((role / "tasks").rglob("*.yml")):
-            for condition in conditions(yaml.safe_load(path.read_text(encoding="utf-8"))):
-                found += [f"{path.relative_to(project)}: {name}" for name in bare(condition, names)]
-    assert found == []
+            for condition in list_conditions(yaml.safe_load(path.read_text(encoding="utf-8"))):
+                violations += [f"{path.relative_to(project)}: {name}" for name in find_unfiltered(condition, names)]
+    assert violations == []
 
 
 # Ansible doubles backslashes before Jinja sees them
@@ -64,5 +66,5 @@ def test_no_condition_takes_a_switch_as_it_is(project: Path) -> None:
 def test_the_conditions_of_scenarios_can_be_parsed(project: Path) -> None:
     """Ansible parses a condition only when it gets there, and the long lists run seldom."""
     for path in sorted(project.glob("molecule/**/*.yml")):
-        for condition in conditions(yaml.safe_load(path.read_text(encoding="utf-8"))):
+        for condition in list_conditions(yaml.safe_load(path.read_text(encoding="utf-8"))):
             jinja2.Environment(autoescape=True).parse(f"{{{{ {condition} }}}}", filename=str(path))

@@ -9,9 +9,9 @@ from pathlib import Path
 
 
 def test_each_difference_names_its_test(project: Path) -> None:
-    files = [path for folder in ("tests", "molecule") for path in (project / folder).rglob("test_*.py")]
+    files = [path for directory in ("tests", "molecule") for path in (project / directory).rglob("test_*.py")]
     tests = {name for path in files for name in re.findall(r"\ndef (test_\w+)", path.read_text(encoding="utf-8"))}
-    lines = (project / "docs" / "heartbeat-differences.md").read_text(encoding="utf-8").splitlines()
+    lines = (project / "docs/daemon/differences.md").read_text(encoding="utf-8").splitlines()
     rows = [[cell.strip() for cell in line.strip("|").split("|")] for line in lines if line.startswith("|")]
     rows = [row for row in rows if row[0] not in ("Difference", "---")]
     assert len(rows) > 50

@@ -25,8 +25,8 @@ for tag in ("!unsafe", "!vault"):
     Loader.add_constructor(tag, lambda loader, node: loader.construct_scalar(node))  # type: ignore[type-var]
 
 
-def anchors(page: Path) -> set[str]:
-    """What links to headings of a page may end in."""
+def list_anchors(page: Path) -> set[str]:
+    """Return the link anchors of a page's headings."""
     headings = re.findall(r"^#+ (.+)$", page.read_text(encoding="utf-8"), re.MULTILINE)
     return {"#" + re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
@@ -34,24 +34,24 @@ def anchors(page: Path) -> set[str]:
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
 def test_what_a_page_shows_can_be_copied(page: Path) -> None:
     text = page.read_text(encoding="utf-8")
-    wrong = []
+    errors = []
     for language, block in BLOCK.findall(text):
         if language == "yaml":
             try:
                 list(yaml.load_all(block, Loader))
             except yaml.YAMLError as error:
-                wrong.append(f"{block.splitlines()[0]}: {error}")
+                errors.append(f"{block.splitlines()[0]}: {error}")
         if language == "console":
             commands = [line for line in block.splitlines() if "ansible-playbook" in line]
-            wrong += [
+            errors += [
                 f"no playbook {name}"
                 for name in PLAYBOOK.findall("\n".join(commands))
                 if not (ROOT / "playbooks" / f"{name}.yml").exists()
             ]
     for target, heading in LINK.findall(text):
-        there = (page.parent / target).resolve()
-        if not there.exists():
-            wrong.append(f"no file {target}")
-        elif heading and there.suffix == ".md" and heading not in anchors(there):
-            wrong.append(f"no heading {target}{heading}")
-    assert wrong == []
+        target_path = (page.parent / target).resolve()
+        if not target_path.exists():
+            errors.append(f"no file {target}")
+        elif heading and target_path.suffix == ".md" and heading not in list_anchors(target_path):
+            errors.append(f"no heading {target}{heading}")
+    assert errors == []

@@ -26,8 +26,8 @@ FOREIGN = {
 }
 
 
-def text_of(path: Path) -> str:
-    """The file as text; empty for a binary one."""
+def read_text(path: Path) -> str:
+    """Return the file as text; empty for a binary one."""
     content = path.read_bytes()
     return "" if b"\0" in content else content.decode("utf-8", errors="replace")
 
@@ -42,31 +42,31 @@ def lacks_header(text: str) -> bool:
     return not all(line in top for line in SPDX)
 
 
-def foreign_words(text: str) -> list[str]:
+def find_foreign_words(text: str) -> list[str]:
     return [f"{why}: {match.group(0)!r}" for why, pattern in FOREIGN.items() for match in re.finditer(pattern, text)]
 
 
 def test_every_source_file_has_a_licence_header(project: Path, own_files: list[Path]) -> None:
     # a golden file is what a role writes on a node, compared byte by byte
     own = [path for path in own_files if path not in GENERATED and "golden" not in path.parts]
-    sources = [(path, text_of(project / path)) for path in own]
+    sources = [(path, read_text(project / path)) for path in own]
     sources = [(path, text) for path, text in sources if text and is_source(path, text)]
     assert len(sources) > 20
     assert [str(path) for path, text in sources if lacks_header(text)] == []
 
 
 def test_no_file_names_where_it_was_written(project: Path, own_files: list[Path]) -> None:
-    found = {
+    violations = {
         str(path): words
         for path in own_files
         # the licence is not ours to word; recorded datagrams are bytes
-        if path.name != "LICENSE" and (words := foreign_words(text_of(project / path)))
+        if path.name != "LICENSE" and (words := find_foreign_words(read_text(project / path)))
     }
-    assert found == {}
+    assert violations == {}
 
 
 def test_python_files_stay_short(project: Path, own_files: list[Path]) -> None:
-    lengths = {str(path): len(text_of(project / path).splitlines()) for path in own_files if path.suffix == ".py"}
+    lengths = {str(path): len(read_text(project / path).splitlines()) for path in own_files if path.suffix == ".py"}
     assert {path: length for path, length in lengths.items() if length > LONGEST_PYTHON_FILE} == {}
 
 
@@ -81,14 +81,14 @@ def test_python_files_stay_short(project: Path, own_files: list[Path]) -> None:
     ],
 )
 def test_a_foreign_word_is_found(text: str) -> None:
-    assert len(foreign_words(text)) == 1
+    assert len(find_foreign_words(text)) == 1
 
 
 @pytest.mark.parametrize(
     "text", ["colour: #123;", "a/work/b", "network/workers", "&#123;", "page#12", "RFC 5227 #", "#1 crc"]
 )
 def test_an_innocent_word_is_left_alone(text: str) -> None:
-    assert foreign_words(text) == []
+    assert find_foreign_words(text) == []
 
 
 def test_a_missing_header_is_found() -> None:

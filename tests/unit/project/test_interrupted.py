@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a role would leave undone for good when a run ends in the middle, and what it would not say when it fails."""
+"""The next run completes the work of an interrupted one, and roles do not hide their errors."""
 
 from __future__ import annotations
 
@@ -12,17 +12,17 @@ import pytest
 import yaml
 
 
-def each(tasks: Any) -> Iterator[dict[str, Any]]:
-    """All tasks of a file, those in blocks behind their block."""
+def walk_tasks(tasks: Any) -> Iterator[dict[str, Any]]:
+    """Return all tasks of a file, those in blocks behind their block."""
     for task in tasks or ():
         yield task
         for block in ("block", "rescue", "always"):
-            yield from each(task.get(block))
+            yield from walk_tasks(task.get(block))
 
 
-def forgets_units(tasks: Any) -> bool:
-    """Whether systemd reads units only when a task of the same run has changed one, and nobody asks systemd itself."""
-    for task in each(tasks):
+def can_miss_reload(tasks: Any) -> bool:
+    """Return whether daemon-reload depends only on a change in the same run, and not on NeedDaemonReload."""
+    for task in walk_tasks(tasks):
         reload = (task.get("ansible.builtin.systemd_service") or {}).get("daemon_reload")
         conditions = f"{reload} {task.get('when', '')}"
         if reload and "changed" in conditions:
@@ -30,8 +30,8 @@ def forgets_units(tasks: Any) -> bool:
     return False
 
 
-def files(project: Path) -> dict[str, Any]:
-    """Path below roles/ -> tasks."""
+def load_task_files(project: Path) -> dict[str, Any]:
+    """Return the tasks of each file, by its path below roles/."""
     return {
         str(path.relative_to(project / "roles")): yaml.safe_load(path.read_text(encoding="utf-8"))
         for path in sorted((project / "roles").glob("*/*/**/*.yml"))
@@ -41,15 +41,17 @@ def files(project: Path) -> dict[str, Any]:
 
 def test_a_unit_that_an_interrupted_run_has_written_is_read_by_the_next(project: Path) -> None:
     # Pacemaker's drop-in acts only at boot, and then systemd reads all units.
-    assert {name for name, tasks in files(project).items() if forgets_units(tasks)} == {"pacemaker/tasks/prepare.yml"}
+    assert {name for name, tasks in load_task_files(project).items() if can_miss_reload(tasks)} == {
+        "pacemaker/tasks/prepare.yml"
+    }
 
 
 def test_no_failure_is_censored(project: Path) -> None:
     """``no_log`` hides the error with the result. An action hides its result on success only."""
-    every = files(project)
-    assert every
-    found = {name for name, tasks in every.items() for task in each(tasks) if "no_log" in task}
-    assert found == set()
+    task_files = load_task_files(project)
+    assert task_files
+    violations = {name for name, tasks in task_files.items() for task in walk_tasks(tasks) if "no_log" in task}
+    assert violations == set()
 
 
 @pytest.mark.parametrize(
@@ -63,17 +65,17 @@ def test_no_failure_is_censored(project: Path) -> None:
 )
 def test_a_task_that_forgets_units_is_found(reload: Any, when: str, is_forgotten: bool) -> None:
     task = {"ansible.builtin.systemd_service": {"name": "x", "daemon_reload": reload}, "when": when}
-    assert forgets_units([{"block": [task]}]) is is_forgotten
-    assert not forgets_units([task, {"name": "x", "when": "x.status.NeedDaemonReload == 'yes'"}])
+    assert can_miss_reload([{"block": [task]}]) is is_forgotten
+    assert not can_miss_reload([task, {"name": "x", "when": "x.status.NeedDaemonReload == 'yes'"}])
 
 
 def test_an_unreachable_former_member_does_not_end_a_run_with_success(project: Path) -> None:
     """Steps of a plan run with ``any_errors_fatal``, which ends the play for an ignored unreachable host, too."""
-    found = [
+    violations = [
         f"{name}: {task['name']}"
-        for name, tasks in files(project).items()
+        for name, tasks in load_task_files(project).items()
         if name.startswith(("cluster/", "pacemaker/")) and not name.endswith("/main.yml")
-        for task in each(tasks)
+        for task in walk_tasks(tasks)
         if task.get("ignore_unreachable") and task.get("any_errors_fatal") is not False
     ]
-    assert found == []
+    assert violations == []

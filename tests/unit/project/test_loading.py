@@ -20,8 +20,8 @@ print(json.dumps(sorted(name for name in sys.modules if name.startswith("ansible
 
 def test_a_filter_brings_only_what_it_uses(project: Path) -> None:
     command = [sys.executable, "-c", LOAD, str(project / "collection")]
-    done = subprocess.run(command, check=True, capture_output=True, text=True, timeout=120)
-    loaded = [name.split(".plugins.", 1)[1] for name in json.loads(done.stdout) if ".plugins." in name]
+    result = subprocess.run(command, check=True, capture_output=True, text=True, timeout=120)
+    loaded = [name.split(".plugins.", 1)[1] for name in json.loads(result.stdout) if ".plugins." in name]
     files = {f"filter.{path.stem}" for path in (project / "plugins" / "filter").glob("*.py")}
     # The files themselves all come, which is Ansible's way.
     assert files

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`make help` tells everything, and the documents promise only targets that exist."""
+"""`make help` lists all targets, and the documents promise only targets that exist."""
 
 from __future__ import annotations
 
@@ -16,20 +16,20 @@ CODE = re.compile(r"```.*?```|`[^`\n]*`", re.DOTALL)
 COMMAND = re.compile(r"(?:^|[\s`])make((?: +[a-z][a-z-]*)+)", re.MULTILINE)
 
 
-def targets(project: Path) -> dict[str, str]:
-    """Every target of the Makefile, with what follows the colon."""
+def read_targets(project: Path) -> dict[str, str]:
+    """Return every target of the Makefile, with what follows the colon."""
     text = (project / "Makefile").read_text()
     return {match["target"]: match["rest"] for match in RULE.finditer(text)}
 
 
-def everything(project: Path) -> list[str]:
-    """The stages of make test-all, as the Makefile hands them to stages.py."""
+def list_all_stages(project: Path) -> list[str]:
+    """Return the stages of make test-all, as the Makefile hands them to stages.py."""
     command = ["make", "--silent", "--eval=everything: ; @echo $(EVERYTHING) $(SELDOM)", "everything"]
     return subprocess.run(command, cwd=project, check=True, capture_output=True, text=True).stdout.split()
 
 
-def commands(text: str) -> set[str]:
-    """The make targets that a document's code names."""
+def find_named_targets(text: str) -> set[str]:
+    """Return the make targets that a document's code names."""
     return {
         target
         for code in CODE.findall(text)
@@ -40,7 +40,7 @@ def commands(text: str) -> set[str]:
 
 
 def test_every_target_has_a_help_text_and_is_phony(project: Path) -> None:
-    all_targets = targets(project)
+    all_targets = read_targets(project)
     assert len(all_targets) > 10
     assert [target for target, rest in all_targets.items() if not re.search(r"## \S", rest)] == []
     phony = {name for line in PHONY.findall((project / "Makefile").read_text()) for name in line.split()}
@@ -48,24 +48,24 @@ def test_every_target_has_a_help_text_and_is_phony(project: Path) -> None:
 
 
 def test_help_prints_every_target(project: Path) -> None:
-    printed = subprocess.run(["make", "help"], cwd=project, check=True, capture_output=True, text=True).stdout
-    assert set(re.findall(r"^  make ([\w-]+)", printed, re.MULTILINE)) == set(targets(project))
+    output = subprocess.run(["make", "help"], cwd=project, check=True, capture_output=True, text=True).stdout
+    assert set(re.findall(r"^  make ([\w-]+)", output, re.MULTILINE)) == set(read_targets(project))
 
 
 def test_documents_name_only_targets_that_exist(project: Path) -> None:
     pages = [project / "README.md", project / "CONTRIBUTING.md", *sorted((project / "docs").rglob("*.md"))]
-    named = {str(page.relative_to(project)): commands(page.read_text()) for page in pages}
+    named = {str(page.relative_to(project)): find_named_targets(page.read_text()) for page in pages}
     assert {"demo", "test"} <= named["README.md"]
-    unknown = {page: sorted(names - set(targets(project))) for page, names in named.items()}
+    unknown = {page: sorted(names - set(read_targets(project))) for page, names in named.items()}
     assert {page: names for page, names in unknown.items() if names} == {}
 
 
 def test_the_stages_of_make_test_exist(project: Path) -> None:
-    stages = {stage for word in everything(project) for stage in word.lstrip("~=").split("+")}
+    stages = {stage for word in list_all_stages(project) for stage in word.lstrip("~=").split("+")}
     scenarios = {f"scenario:{path.parent.name}" for path in (project / "molecule").glob("*/molecule.yml")}
     assert stages & scenarios == scenarios
-    assert stages - scenarios <= set(targets(project))
-    # what a stage may take is agreed
+    assert stages - scenarios <= set(read_targets(project))
+    # Each stage has a time budget.
     assert stages == set(json.loads((project / "collection" / "test-times.json").read_text()))
 
 
@@ -80,4 +80,4 @@ def test_ci_runs_make_test_and_nothing_else(project: Path) -> None:
 
 def test_commands_are_read_from_code_only() -> None:
     text = "make sure that `make lint unit` works\n```sh\nmake demo   # to make things clear\n```\n"
-    assert commands(text) == {"lint", "unit", "demo"}
+    assert find_named_targets(text) == {"lint", "unit", "demo"}

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The second entry of one name never wins in silence: searched in the lists of all roles' argument specs."""
+"""Duplicate names are refused in every list of every role's argument spec."""
 
 from __future__ import annotations
 

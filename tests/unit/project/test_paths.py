@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import re
 
-from staged import ROOT
+from play_sandbox import ROOT
 
 PATH = re.compile(r"(?<![\w.}/])/(?:etc|opt|run|srv|usr|var)/[\w./-]*")
 #: Paths that the operating system fixes, and those at which programs of Linux-HA look for heartbeat.

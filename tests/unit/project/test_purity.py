@@ -3,7 +3,7 @@
 """The daemon's core and wire format decide and translate; they touch nothing of the machine.
 
 Only then does a recorded run replay to the same decisions. The rule is checked on syntax trees, through every module
-of the package that these folders lead to at run time: a forbidden import one step away is still an import.
+of the package that these directories lead to at run time: a forbidden import one step away is still an import.
 """
 
 from __future__ import annotations
@@ -25,93 +25,95 @@ FORBIDDEN_CALLS = frozenset("open input print exec eval compile __import__ break
 FORBIDDEN_ATTRIBUTES = frozenset({("io", "open"), ("io", "open_code"), ("io", "FileIO")})
 
 
-def runtime_nodes(tree: ast.AST) -> Iterator[ast.AST]:
-    """Every node that can run: not what stands under ``if TYPE_CHECKING:``."""
+def walk_runtime_nodes(tree: ast.AST) -> Iterator[ast.AST]:
+    """Return every node that can run: not what stands under ``if TYPE_CHECKING:``."""
     for node in ast.iter_child_nodes(tree):
         if isinstance(node, ast.If) and ast.unparse(node.test) in ("TYPE_CHECKING", "typing.TYPE_CHECKING"):
             for other in node.orelse:
                 yield other
-                yield from runtime_nodes(other)
+                yield from walk_runtime_nodes(other)
             continue
         yield node
-        yield from runtime_nodes(node)
+        yield from walk_runtime_nodes(node)
 
 
-def impurities(source: str) -> list[str]:
-    """What a module does that a pure one must not, as ``line: what``."""
-    found = []
-    for node in runtime_nodes(ast.parse(source)):
+def find_impurities(source: str) -> list[str]:
+    """Return what a module does that a pure one must not, as ``line: what``."""
+    impurities = []
+    for node in walk_runtime_nodes(ast.parse(source)):
         if isinstance(node, ast.Import):
             modules = [alias.name for alias in node.names]
         elif isinstance(node, ast.ImportFrom) and node.level == 0:
             modules = [node.module or ""]
-            found += [
+            impurities += [
                 f"{node.lineno}: from {node.module} import {alias.name}"
                 for alias in node.names
                 if (node.module, alias.name) in FORBIDDEN_ATTRIBUTES
             ]
         else:
             modules = []
-        found += [f"{node.lineno}: import {name}" for name in modules if name.split(".")[0] in FORBIDDEN_MODULES]
+        impurities += [f"{node.lineno}: import {name}" for name in modules if name.split(".")[0] in FORBIDDEN_MODULES]
         if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id in FORBIDDEN_CALLS:
-            found.append(f"{node.lineno}: {node.func.id}()")
+            impurities.append(f"{node.lineno}: {node.func.id}()")
         if isinstance(node, ast.Attribute) and (ast.unparse(node.value), node.attr) in FORBIDDEN_ATTRIBUTES:
-            found.append(f"{node.lineno}: {ast.unparse(node)}")
-    return found
+            impurities.append(f"{node.lineno}: {ast.unparse(node)}")
+    return impurities
 
 
-def module_files(package: Path, dotted: tuple[str, ...]) -> list[Path]:
-    """The files that importing ``package.dotted`` runs: each parent's ``__init__`` and the module itself."""
+def list_module_files(package: Path, dotted: tuple[str, ...]) -> list[Path]:
+    """Return the files that importing ``package.dotted`` runs: each parent's ``__init__`` and the module itself."""
     files = [package.joinpath(*dotted[:depth], "__init__.py") for depth in range(len(dotted) + 1)]
     if dotted:
         files.append(package.joinpath(*dotted).with_suffix(".py"))
     return [path for path in files if path.is_file()]
 
 
-def led_to(package: Path, path: Path) -> Iterator[Path]:
-    """The files of the package that a file's imports run."""
-    here = path.relative_to(package).parent.parts
-    for node in runtime_nodes(ast.parse(path.read_text(encoding="utf-8"))):
+def list_imported_files(package: Path, path: Path) -> Iterator[Path]:
+    """Return the files of the package that a file's imports run."""
+    parents = path.relative_to(package).parent.parts
+    for node in walk_runtime_nodes(ast.parse(path.read_text(encoding="utf-8"))):
         if isinstance(node, ast.ImportFrom) and node.level > 0:
-            base = here[: len(here) - (node.level - 1)] + tuple((node.module or "").split(".") if node.module else ())
+            base = parents[: len(parents) - (node.level - 1)] + tuple(
+                (node.module or "").split(".") if node.module else ()
+            )
         elif isinstance(node, ast.ImportFrom) and (node.module or "").split(".")[0] == package.name:
             base = tuple((node.module or "").split(".")[1:])
         elif isinstance(node, ast.Import):
             for alias in node.names:
                 if alias.name.split(".")[0] == package.name:
-                    yield from module_files(package, tuple(alias.name.split(".")[1:]))
+                    yield from list_module_files(package, tuple(alias.name.split(".")[1:]))
             continue
         else:
             continue
-        yield from module_files(package, base)
+        yield from list_module_files(package, base)
         for alias in node.names:  # `from . import clock` imports a module
-            yield from module_files(package, (*base, alias.name))
+            yield from list_module_files(package, (*base, alias.name))
 
 
-def closure(package: Path) -> dict[Path, Path]:
-    """Every file that the pure folders lead to, each with the file that led there."""
+def find_reachable_files(package: Path) -> dict[Path, Path]:
+    """Return every file that the pure directories lead to, each with the file that led there."""
     seen: dict[Path, Path] = {}
-    todo = [(path, path) for room in PURE for path in sorted((package / room).rglob("*.py"))]
+    todo = [(path, path) for subpackage in PURE for path in sorted((package / subpackage).rglob("*.py"))]
     while todo:
         path, origin = todo.pop()
         if path not in seen:
             seen[path] = origin
-            todo += [(target, path) for target in led_to(package, path)]
+            todo += [(target, path) for target in list_imported_files(package, path)]
     return seen
 
 
-def complaints(package: Path) -> list[str]:
+def check_purity(package: Path) -> list[str]:
     return [
-        f"{path.relative_to(package)}:{what} (from {origin.relative_to(package)})"
-        for path, origin in sorted(closure(package).items())
-        for what in impurities(path.read_text(encoding="utf-8"))
+        f"{path.relative_to(package)}:{impurity} (from {origin.relative_to(package)})"
+        for path, origin in sorted(find_reachable_files(package).items())
+        for impurity in find_impurities(path.read_text(encoding="utf-8"))
     ]
 
 
 def test_what_decides_and_translates_is_pure(project: Path) -> None:
     package = project / "plugins" / "module_utils" / "daemon"
-    assert all(any((package / room).glob("*.py")) for room in PURE)
-    assert complaints(package) == []
+    assert all(any((package / subpackage).glob("*.py")) for subpackage in PURE)
+    assert check_purity(package) == []
 
 
 @pytest.mark.parametrize(
@@ -129,7 +131,7 @@ def test_what_decides_and_translates_is_pure(project: Path) -> None:
     ],
 )
 def test_an_impurity_is_found(source: str) -> None:
-    assert len(impurities(source)) == 1
+    assert len(find_impurities(source)) == 1
 
 
 @pytest.mark.parametrize(
@@ -143,7 +145,7 @@ def test_an_impurity_is_found(source: str) -> None:
     ],
 )
 def test_a_pure_module_is_left_alone(source: str) -> None:
-    assert impurities(source) == []
+    assert find_impurities(source) == []
 
 
 @pytest.mark.parametrize(
@@ -158,15 +160,15 @@ def test_a_pure_module_is_left_alone(source: str) -> None:
 )
 def test_an_impurity_one_step_away_is_found(tmp_path: Path, statement: str) -> None:
     package = tmp_path / "heartbeat"
-    for room in (*PURE, "host"):
-        (package / room).mkdir(parents=True)
-        (package / room / "__init__.py").write_text("")
+    for subpackage in (*PURE, "host"):
+        (package / subpackage).mkdir(parents=True)
+        (package / subpackage / "__init__.py").write_text("")
     (package / "__init__.py").write_text("")
     (package / "host" / "__init__.py").write_text("from .clock import now\n")
     (package / "host" / "clock.py").write_text("import time\nnow = time.monotonic\n")
     (package / "core" / "node.py").write_text("pass\n")
-    assert complaints(package) == []
+    assert check_purity(package) == []
     (package / "core" / "node.py").write_text(statement + "\n")
-    assert complaints(package) == ["host/clock.py:1: import time (from host/__init__.py)"] or complaints(package) == [
-        "host/clock.py:1: import time (from core/node.py)"
-    ]
+    assert check_purity(package) == ["host/clock.py:1: import time (from host/__init__.py)"] or check_purity(
+        package
+    ) == ["host/clock.py:1: import time (from core/node.py)"]

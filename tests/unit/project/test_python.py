@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What ansible-test's pylint would say minutes later, said now."""
+"""Fast checks for errors that ansible-test would report only minutes later."""
 
 from __future__ import annotations
 
@@ -10,8 +10,11 @@ from pathlib import Path
 import pytest
 
 
-def throwaway_names(source: str) -> list[int]:
-    """The lines that bind a bare ``_``; ansible-test wants a name that says what is thrown away, e.g. ``_frame``."""
+def find_underscore_names(source: str) -> list[int]:
+    """Return the lines that bind a bare ``_``; ansible-test wants a name that says what is thrown away, e.g.
+
+    ``_frame``.
+    """
     lines = []
     for node in ast.walk(ast.parse(source)):
         bound = (isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store) and node.id == "_") or (
@@ -25,8 +28,10 @@ def throwaway_names(source: str) -> list[int]:
 def test_nothing_in_plugins_is_named_underscore(project: Path, own_files: list[Path]) -> None:
     plugins = [path for path in own_files if path.suffix == ".py" and path.parts[0] == "plugins"]
     assert plugins
-    found = {str(path): lines for path in plugins if (lines := throwaway_names((project / path).read_text()))}
-    assert found == {}
+    violations = {
+        str(path): lines for path in plugins if (lines := find_underscore_names((project / path).read_text()))
+    }
+    assert violations == {}
 
 
 def test_annotations_are_lazy_everywhere(project: Path, own_files: list[Path]) -> None:
@@ -53,4 +58,4 @@ def test_annotations_are_lazy_everywhere(project: Path, own_files: list[Path]) -
     "source", ["for _ in range(3): pass", "a, _ = f()", "def f(_): pass", "lambda _: 0", "[0 for _ in x]"]
 )
 def test_a_throwaway_name_is_found(source: str) -> None:
-    assert throwaway_names(source) == [1]
+    assert find_underscore_names(source) == [1]

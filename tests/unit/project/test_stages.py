@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`make test` runs its stages in order, says how far it is, shows a failure at once, and tells what each stage took."""
+"""`make test` runs its stages in order, and shows progress, failures and the time of each stage."""
 
 from __future__ import annotations
 
@@ -15,17 +15,17 @@ import pytest
 import stages
 
 
-def start(folder: Path, project: Path, makefile: str, *names: str) -> subprocess.Popen[str]:
-    (folder / "Makefile").write_text(makefile)
+def start_stages(directory: Path, project: Path, makefile: str, *names: str) -> subprocess.Popen[str]:
+    (directory / "Makefile").write_text(makefile)
     command = [sys.executable, str(project / "collection" / "tools" / "stages.py"), *names]
-    return subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, text=True, start_new_session=True)
+    return subprocess.Popen(command, cwd=directory, stdout=subprocess.PIPE, text=True, start_new_session=True)
 
 
-def run_stages(folder: Path, project: Path, makefile: str, *names: str) -> tuple[int, list[str]]:
-    """The exit code, and what was printed."""
-    process = start(folder, project, makefile, *names)
-    printed, _ = process.communicate(timeout=300)
-    return process.returncode, printed.splitlines()
+def run_stages(directory: Path, project: Path, makefile: str, *names: str) -> tuple[int, list[str]]:
+    """Return the exit code, and what was printed."""
+    process = start_stages(directory, project, makefile, *names)
+    output, _ = process.communicate(timeout=300)
+    return process.returncode, output.splitlines()
 
 
 def test_the_summary_counts_stages_and_closes_with_them() -> None:
@@ -34,7 +34,7 @@ def test_the_summary_counts_stages_and_closes_with_them() -> None:
         stages.Outcome("unit", "failed", 2.0, 3.0),
         stages.Outcome("sanity", "not run"),
     ]
-    lines = stages.summary(outcomes, 64.0, {"lint": 90.0, "sanity": 50.0}).splitlines()
+    lines = stages.format_summary(outcomes, 64.0, {"lint": 90.0, "sanity": 50.0}).splitlines()
     assert lines[-1] == "1 passed, 1 failed"
     assert [line.split() for line in lines[2:6]] == [
         ["lint", "passed", "1:01", "100", "s", "90", "s"],
@@ -44,10 +44,12 @@ def test_the_summary_counts_stages_and_closes_with_them() -> None:
     ]
 
 
-def test_a_run_that_takes_far_more_than_agreed_has_failed() -> None:
+def test_a_run_far_above_its_budget_fails() -> None:
     outcomes = [stages.Outcome("lint", "passed", 1.0, 210.0), stages.Outcome("sanity", "not run")]
-    assert "210 s of processor time, and 100 s are agreed" in stages.too_dear(outcomes, {"lint": 100, "sanity": 900})
-    assert stages.too_dear(outcomes, {"lint": 110}) == ""
+    assert "210 s of processor time, the budget is 100 s" in stages.check_cpu_budget(
+        outcomes, {"lint": 100, "sanity": 900}
+    )
+    assert stages.check_cpu_budget(outcomes, {"lint": 110}) == ""
 
 
 def test_a_stage_runs_whatever_the_outer_make_was_asked_for(
@@ -61,25 +63,25 @@ def test_a_stage_runs_whatever_the_outer_make_was_asked_for(
     assert (tmp_path / "ran").exists()
 
 
-def log(folder: Path, stage: str) -> str:
-    return (folder / "build" / "log" / f"{stage}.log").read_text()
+def read_log(directory: Path, stage: str) -> str:
+    return (directory / "build" / "log" / f"{stage}.log").read_text()
 
 
 def test_stages_stop_at_the_first_failure_and_show_the_end_of_its_log(tmp_path: Path, project: Path) -> None:
     makefile = "one three:\n\t@echo ran $@\ntwo:\n\t@echo the reason; exit 3\n"
-    code, printed = run_stages(tmp_path, project, makefile, "one", "two", "three")
+    code, output = run_stages(tmp_path, project, makefile, "one", "two", "three")
     assert code == 1
-    assert "the reason" in printed
-    assert "ran one" not in printed  # in its log, for whoever wants it
-    assert log(tmp_path, "one") == "ran one\n"
+    assert "the reason" in output
+    assert "ran one" not in output  # only in its log
+    assert read_log(tmp_path, "one") == "ran one\n"
     assert not (tmp_path / "build/log/three.log").exists()
-    assert printed[-1] == "1 passed, 1 failed"
+    assert output[-1] == "1 passed, 1 failed"
 
 
 def test_a_failure_is_shown_before_its_stage_is_over(tmp_path: Path, project: Path) -> None:
     # the stage ends only after the test has seen the line
     makefile = "one:\n\t@echo FAILED tests/x; for i in $$(seq 999); do [ -e seen ] && break; sleep 0.02; done; exit 1\n"
-    process = start(tmp_path, project, makefile, "one")
+    process = start_stages(tmp_path, project, makefile, "one")
     assert process.stdout
     assert process.stdout.readline().split()[1:] == ["one:", "FAILED", "tests/x"]
     assert process.poll() is None
@@ -93,59 +95,59 @@ MEET = "touch $@; for i in $$(seq 10000); do [ -e {0} ] && break; sleep 0.02; do
 
 
 def test_stages_side_by_side_all_count(tmp_path: Path, project: Path) -> None:
-    one, two = MEET.format("two"), MEET.format("one")
-    makefile = f"one:\n\t@{one}\ntwo:\n\t@{two}; exit 3\nthree:\n\t@echo ran $@\n"
-    code, printed = run_stages(tmp_path, project, makefile, "one+two", "three")
+    first, second = MEET.format("two"), MEET.format("one")
+    makefile = f"one:\n\t@{first}\ntwo:\n\t@{second}; exit 3\nthree:\n\t@echo ran $@\n"
+    code, output = run_stages(tmp_path, project, makefile, "one+two", "three")
     assert code == 1
-    assert [line.split()[:2] for line in printed[-6:-3]] == [["one", "passed"], ["two", "failed"], ["three", "not"]]
+    assert [line.split()[:2] for line in output[-6:-3]] == [["one", "passed"], ["two", "failed"], ["three", "not"]]
 
 
-def test_stages_of_two_lanes_follow_one_another_two_at_a_time(tmp_path: Path, project: Path) -> None:
+def test_parallel_stages_run_two_at_a_time(tmp_path: Path, project: Path) -> None:
     """One ends when two has begun, two when three has; and three must not begin before one has ended."""
-    one, two = MEET.format("two"), MEET.format("three")
-    makefile = f"one:\n\t@{one}; sleep 0.2; touch ended\ntwo:\n\t@{two}\nthree:\n\t@touch three; test -e ended\n"
+    first, second = MEET.format("two"), MEET.format("three")
+    makefile = f"one:\n\t@{first}; sleep 0.2; touch ended\ntwo:\n\t@{second}\nthree:\n\t@touch three; test -e ended\n"
     makefile += "four:\n\t@test ! -e four; sleep 0.2; touch four\nfive:\n\t@test -e four\n"
-    code, printed = run_stages(tmp_path, project, makefile, "=one", "=two", "=three", "=four", "five")
-    assert (code, printed[-1]) == (0, "5 passed, 0 failed")
+    code, output = run_stages(tmp_path, project, makefile, "=one", "=two", "=three", "=four", "five")
+    assert (code, output[-1]) == (0, "5 passed, 0 failed")
 
 
-def test_no_further_stage_of_a_lane_begins_after_a_failure(tmp_path: Path, project: Path) -> None:
+def test_no_parallel_stage_starts_after_a_failure(tmp_path: Path, project: Path) -> None:
     makefile = f"one:\n\t@{MEET.format('two')}; exit 1\ntwo:\n\t@{MEET.format('one')}; sleep 1\nthree:\n\t@true\n"
-    code, printed = run_stages(tmp_path, project, makefile, "=one", "=two", "=three")
-    assert (code, printed[-1]) == (1, "1 passed, 1 failed")
+    code, output = run_stages(tmp_path, project, makefile, "=one", "=two", "=three")
+    assert (code, output[-1]) == (1, "1 passed, 1 failed")
 
 
 def test_a_stage_that_runs_beside_the_others_has_the_least_weight_and_is_waited_for(
     tmp_path: Path, project: Path
 ) -> None:
     policy = f"{sys.executable} -S -c 'import os; print(os.sched_getscheduler(0) == os.SCHED_IDLE)'"
-    one, two = MEET.format("two"), MEET.format("one")
-    makefile = f"one:\n\t@{one}; {policy}; sleep 0.5; exit 3\ntwo:\n\t@{two}; {policy}\n"
-    code, printed = run_stages(tmp_path, project, makefile, "~one", "two")
+    first, second = MEET.format("two"), MEET.format("one")
+    makefile = f"one:\n\t@{first}; {policy}; sleep 0.5; exit 3\ntwo:\n\t@{second}; {policy}\n"
+    code, output = run_stages(tmp_path, project, makefile, "~one", "two")
     assert code == 1
-    assert [line.split()[:2] for line in printed[-5:-3]] == [["one", "failed"], ["two", "passed"]]
-    assert [log(tmp_path, stage).split()[0] for stage in ("one", "two")] == ["True", "False"]
+    assert [line.split()[:2] for line in output[-5:-3]] == [["one", "failed"], ["two", "passed"]]
+    assert [read_log(tmp_path, stage).split()[0] for stage in ("one", "two")] == ["True", "False"]
 
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT])
-def test_whoever_is_interrupted_cleans_up_before_the_summary(
+def test_an_interrupted_stage_cleans_up_before_the_summary(
     tmp_path: Path, project: Path, number: signal.Signals
 ) -> None:
     wait = "trap 'echo cleaned; exit 1' TERM INT; touch $@; while :; do sleep 0.02; done"
-    process = start(tmp_path, project, f"one two:\n\t@{wait}\n", "~one", "two", "three")
+    process = start_stages(tmp_path, project, f"one two:\n\t@{wait}\n", "~one", "two", "three")
     for _ in range(15_000):
         if (tmp_path / "one").exists() and (tmp_path / "two").exists():
             break
         time.sleep(0.02)
     # as a terminal does: to the whole group, in which the stage in the background is not
     os.killpg(process.pid, number)
-    printed, _ = process.communicate(timeout=300)
-    assert [("cleaned" in log(tmp_path, stage)) for stage in ("one", "two")] == [True, True]
-    assert printed.splitlines()[-1] == "0 passed, 2 failed"
+    output, _ = process.communicate(timeout=300)
+    assert [("cleaned" in read_log(tmp_path, stage)) for stage in ("one", "two")] == [True, True]
+    assert output.splitlines()[-1] == "0 passed, 2 failed"
 
 
-def test_processor_time_counts_what_was_started_and_left_alone(tmp_path: Path, project: Path) -> None:
-    """A container is nobody's child once it runs; most of a scenario's time is spent in containers."""
+def test_processor_time_includes_detached_processes(tmp_path: Path, project: Path) -> None:
+    """A container is detached from the process that starts it; most of a scenario's time is spent in containers."""
     (tmp_path / "busy.py").write_text(
         "import sys, time\nwhile time.process_time() < 0.5:\n    pass\nopen(sys.argv[1], 'w').close()\n"
     )

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from staged import ROOT, conftest
+from play_sandbox import ROOT, conftest
 
 VIP = "192.0.2.100"
 NETWORK = {

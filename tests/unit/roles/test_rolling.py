@@ -7,7 +7,7 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from staged import conftest
+from play_sandbox import conftest
 
 #: not the order of the inventory
 ORDER = ("gamma", "alpha", "beta")

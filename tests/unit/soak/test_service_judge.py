@@ -11,7 +11,7 @@ from unittest.mock import Mock
 
 import pytest
 from app import App, read_overlaps, read_uptime
-from service_judge import Instance, Overlap, StatusWatch, Violated, check_overlap, list_service_problems
+from service_judge import Instance, Overlap, StatusWatch, Violation, check_overlap, list_service_problems
 from setup import Setup
 from wiring import DEVICES, Cut, Wiring
 
@@ -30,13 +30,13 @@ def test_the_script_records_a_start_beside_a_running_service(tmp_path: Path) -> 
         subprocess.run(["sh", "-c", apps[node].script, "app", action], check=True)
     (overlap,) = read_overlaps(tmp_path)
     check_overlap(overlap, [BOTH])
-    with pytest.raises(Violated, match="n1 started the service while it ran on n2"):
+    with pytest.raises(Violation, match="n1 started the service while it ran on n2"):
         check_overlap(overlap, [frozenset({"n1", "n3"})])
 
 
 def test_a_start_by_hand_has_to_be_known_after_a_status_call() -> None:
     check_overlap(Overlap.parse("n1 101.0 n2 100.0 hand"))
-    with pytest.raises(Violated):
+    with pytest.raises(Violation):
         check_overlap(Overlap.parse("n1 104.0 n2 100.0 hand"))
 
 
@@ -64,19 +64,23 @@ def test_a_status_of_0_may_be_late_but_not_for_long() -> None:
         watch.observe(unserved if second % 5 else [DEAD, STANDBY], second)
     for second in range(20, 23):
         watch.observe(unserved, second)
-    with pytest.raises(Violated, match="hbctl status on n2 exits 0, and the service is not served"):
+    with pytest.raises(Violation, match="hbctl status on n2 exits 0, and the service is not served"):
         watch.observe(unserved, 23)
 
 
 def test_only_a_full_partition_is_an_exception_and_only_until_it_has_healed() -> None:
     wiring = Wiring(Mock(), Setup(("n1", "n2"), (), "on", ("eth1",), unicast=True))
     with wiring.interrupt("n1", Cut.POWER, *DEVICES):
-        assert not wiring.list_apart()
+        assert not wiring.list_partitioned()
     with wiring.interrupt("n1", Cut.UNPLUGGED, "eth1"):
-        assert not wiring.list_apart()
+        assert not wiring.list_partitioned()
         with wiring.interrupt("n2", Cut.BLOCKED, "eth0"):
-            assert wiring.list_apart() == {BOTH}
+            assert wiring.list_partitioned() == {BOTH}
             during = read_uptime()
-    assert (wiring.list_apart(), wiring.list_apart(during), wiring.list_apart(during + 3600)) == (set(), {BOTH}, set())
+    assert (wiring.list_partitioned(), wiring.list_partitioned(during), wiring.list_partitioned(during + 3600)) == (
+        set(),
+        {BOTH},
+        set(),
+    )
     wiring.forget_healed()
-    assert not wiring.list_apart(during)
+    assert not wiring.list_partitioned(during)

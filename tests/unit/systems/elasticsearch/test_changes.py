@@ -149,12 +149,12 @@ def describe_change(changes: Values) -> str:
             {name: value.replace("HOST", host) for name, value in changes.items() if isinstance(value, str)}
         )
         settings = {name: value for name, value in old["settings"].items() if name in (*SHARED, *FOR_CLIENTS)}
-        world.seeing(host, settings=settings)
+        world.update_states(host, settings=settings)
     try:
         for host, new in world.check().configs.items():
             old = render_before()[host]
             names = sorted({*old["settings"], *new["settings"]})
-            world.finding(
+            world.update_validations(
                 host,
                 changed_settings=[name for name in names if old["settings"].get(name) != new["settings"].get(name)],
                 removed_plugins=sorted(old["plugins"].keys() - new["plugins"].keys()),
@@ -169,7 +169,7 @@ def describe_change(changes: Values) -> str:
 
 
 def test_each_variable_has_a_case() -> None:
-    options = role_docs.entry_points(role_docs.ROOT / "roles/elasticsearch")["main"]["options"]
+    options = role_docs.read_entry_points(role_docs.ROOT / "roles/elasticsearch")["main"]["options"]
     cases = {*HARMLESS, *(name for name, _value, _effect in CHANGES), *OTHERS}
     assert {f"elasticsearch_{name}" for name in cases} == set(options)
     tests = "".join(path.read_text() for path in Path(__file__).parents[1].rglob("test_*.py"))

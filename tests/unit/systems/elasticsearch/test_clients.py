@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from elasticsearch_world import HOSTS, SECURED, STOPPED, TLS, World, state
+from elasticsearch_world import HOSTS, SECURED, STOPPED, TLS, World, make_state
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.elasticsearch import health
 from module_utils.systems.elasticsearch.allocation import ALLOCATION, EXCLUDED
@@ -20,7 +20,7 @@ def change(before: dict[str, Any], after: dict[str, Any]) -> str:
     world = World(**{**before, **after})
     for host, config in World(**before, allow_unsafe_change=True).check().configs.items():
         settings = {name: value for name, value in config["settings"].items() if name in (*SHARED, *FOR_CLIENTS)}
-        world.seeing(host, settings=settings)
+        world.update_states(host, settings=settings)
     return next(step.clients for step in world.plan().steps if step.node == "es2")
 
 
@@ -57,7 +57,7 @@ def test_the_plan_names_what_clients_have_to_change(before: dict[str, Any], afte
     ],
 )
 def test_green_is_not_enough(view: dict[str, Any], problem: str, warning: str) -> None:
-    verdict = health.check_health({host: state(host, **view) for host in HOSTS})
+    verdict = health.check_health({host: make_state(host, **view) for host in HOSTS})
     assert [problem in message for message in verdict.problems] == [True] * bool(problem)
     assert [warning in message for message in verdict.warnings] == [True] * bool(warning)
 
@@ -71,14 +71,18 @@ def test_a_cluster_must_not_wait_for_more_nodes_than_it_has(kind: str) -> None:
 
 def test_no_node_restarts_that_could_not_connect_again() -> None:
     with pytest.raises(ValidationError, match="es2: cannot open a new connection to es1"):
-        World().seeing("es2", unreachable_members={"es1": "timed out"}).plan()
+        World().update_states("es2", unreachable_members={"es1": "timed out"}).plan()
 
 
 def test_no_shards_are_sent_to_a_node_that_was_stopped_by_hand() -> None:
-    world = World(leaving=["es2"], allow_data_move=True).finding(action="none").seeing(copies={"orders": 2})
+    world = (
+        World(leaving=["es2"], allow_data_move=True)
+        .update_validations(action="none")
+        .update_states(copies={"orders": 2})
+    )
     world.plan()
     with pytest.raises(ValidationError, match="Start or undrain es3 first"):
-        world.seeing("es3", **STOPPED, manual_stop="stopped by hand").plan()
+        world.update_states("es3", **STOPPED, manual_stop="stopped by hand").plan()
 
 
 def test_two_data_nodes_on_one_machine_share_no_shard_by_default() -> None:
@@ -87,14 +91,14 @@ def test_two_data_nodes_on_one_machine_share_no_shard_by_default() -> None:
     for config, count in (({}, 0), ({name: True}, 0), ({name: False}, 1)):
         world = World(config=config)
         world.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
-        world.seeing("es2", interfaces=world.states["es1"]["interfaces"], members=["es2"]).check()
+        world.update_states("es2", interfaces=world.states["es1"]["interfaces"], members=["es2"]).check()
         assert sum("one machine can have all copies" in warning for warning in world.warnings) == count
 
 
 def test_a_cluster_on_a_single_machine_keeps_its_replicas() -> None:
     world = World(HOSTS[:2])
     world.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
-    world.seeing("es2", interfaces=world.states["es1"]["interfaces"], members=["es2"])
+    world.update_states("es2", interfaces=world.states["es1"]["interfaces"], members=["es2"])
     assert "cluster.routing.allocation.same_shard.host" not in world.settings()
 
 

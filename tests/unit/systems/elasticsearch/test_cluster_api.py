@@ -8,11 +8,11 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
+from fake_http import HttpRequest, serve_http
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.elasticsearch import allocation, objects, snapshots
 from module_utils.systems.elasticsearch.allocation import ALLOCATION, EXCLUDED, LIMIT
 from module_utils.systems.elasticsearch.api import Client, Credentials
-from stand_in import Asked, serving
 
 
 class Server:
@@ -22,7 +22,7 @@ class Server:
         self.kept: dict[str, Any] = {"/_cat/shards": [], "/_cluster/state/metadata": {}}
         self.changes: list[str] = []
 
-    def answer(self, asked: Asked) -> tuple[int, Any]:
+    def answer(self, asked: HttpRequest) -> tuple[int, Any]:
         if asked.path == "/_cluster/settings":
             merged = {**self.settings, **(asked.body or {}).get("persistent", {})}
             self.settings = {key: value for key, value in merged.items() if value}
@@ -40,7 +40,7 @@ class Server:
 @pytest.fixture
 def server() -> Iterator[Server]:
     found = Server()
-    with serving(found.answer) as found.client.port:
+    with serve_http(found.answer) as found.client.port:
         yield found
 
 

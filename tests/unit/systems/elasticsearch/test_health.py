@@ -10,7 +10,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from elasticsearch_world import HOSTS, STOPPED, World, state
+from elasticsearch_world import HOSTS, STOPPED, World, make_state
+from fake_http import HttpRequest, serve_http
 from module_utils.systems.elasticsearch import health
 from module_utils.systems.elasticsearch.api import Client, Credentials
 from module_utils.systems.elasticsearch.local import find_cause
@@ -24,19 +25,18 @@ from module_utils.systems.elasticsearch.shards import (
     summarize_shards,
 )
 from module_utils.systems.elasticsearch.state import read_view
-from stand_in import Asked, serving
 
 RECORDED = Path(__file__).parent / "recorded"
 YELLOW = json.loads((RECORDED / "yellow.json").read_text())
 
 
 def viewed(answers: dict[str, Any]) -> dict[str, Any]:
-    def answer(asked: Asked) -> tuple[int, Any]:
+    def answer(asked: HttpRequest) -> tuple[int, Any]:
         if asked.body:
             return 200, YELLOW["explained"][{"pinned": "filter", "late": "limited"}[asked.body["index"]]]
         return 200, answers[asked.path]
 
-    with serving(answer) as port:
+    with serve_http(answer) as port:
         return read_view(Client("127.0.0.1", port, Credentials()))
 
 
@@ -56,7 +56,7 @@ def test_each_yellow_has_its_reason(case: str, kind: str, words: str) -> None:
 
 
 def test_a_view_names_shards_and_reasons() -> None:
-    found = state(**viewed(YELLOW["answers"]))
+    found = make_state(**viewed(YELLOW["answers"]))
     kinds = {item["shard"]: item["kind"] for item in found["unassigned"]}
     assert kinds == {"big[0]": NO_PLACE, "pinned[0]": BLOCKED, "late[0]": MOVING}
     assert (found["status"], found["voting"]) == ("yellow", ["node1", "node2", "node3"])
@@ -72,7 +72,7 @@ def test_a_node_that_waits_for_a_cluster_has_no_master() -> None:
 
 def test_gates_close_only_if_the_step_makes_something_worse() -> None:
     for kind, count, size in itertools.product((MOVING, NO_PLACE, STUCK, VERSION), range(4), (3, 4)):
-        seen = state(unassigned=[{"shard": "a[0]", "holders": HOSTS[:count], "kind": kind, "why": ""}])
+        seen = make_state(unassigned=[{"shard": "a[0]", "holders": HOSTS[:count], "kind": kind, "why": ""}])
         # the last copy stays up, unless a complete cluster has no second one either
         protected = ["es1"] if count == 1 and (kind, size) != (NO_PLACE, 3) else []
         assert [host for host in HOSTS if health.check_stop(seen, host, size)] == protected
@@ -94,7 +94,9 @@ def test_gates_close_only_if_the_step_makes_something_worse() -> None:
 )
 def test_complaints(seen: dict[str, Any], words: str) -> None:
     assert health.check_health(World().states).problems == []
-    assert [words in item for item in health.check_health(World().seeing("es3", **seen).states).problems] == [True]
+    assert [words in item for item in health.check_health(World().update_states("es3", **seen).states).problems] == [
+        True
+    ]
 
 
 def test_the_cause_is_found_between_stack_traces() -> None:
@@ -111,19 +113,22 @@ def test_the_cause_is_found_between_stack_traces() -> None:
 def test_a_node_that_was_stopped_by_hand_is_a_warning_while_clients_are_served() -> None:
     shard = {"shard": "a[0]", "holders": ["es1"], "kind": STUCK, "why": ""}
     states = (
-        World().seeing(members=HOSTS[:2], unassigned=[shard]).seeing("es3", **STOPPED, manual_stop="by hand").states
+        World()
+        .update_states(members=HOSTS[:2], unassigned=[shard])
+        .update_states("es3", **STOPPED, manual_stop="by hand")
+        .states
     )
     assert health.check_health(states).problems, "in a drill, the node reports that it does not run"
     states["es3"]["problems"] = []
     verdict = health.check_health(states)
     assert (verdict.problems, verdict.warnings[0]) == ([], "es3: by hand")
-    states["es1"] = state("es1", unassigned=[{**shard, "holders": []}])
+    states["es1"] = make_state("es1", unassigned=[{**shard, "holders": []}])
     assert health.check_health(states).problems[-1] == "es3: by hand"
     assert "clients are not served" in health.check_health({"es3": states["es3"]}).problems[0]
 
 
 def test_a_vote_that_an_operator_has_taken_is_a_warning() -> None:
-    verdict = health.check_health(World().seeing(voting=["es1"], excluded_voters=["es3"]).states)
+    verdict = health.check_health(World().update_states(voting=["es1"], excluded_voters=["es3"]).states)
     assert (verdict.problems, "es3 may not vote" in str(verdict.warnings)) == ([], True)
 
 
@@ -154,7 +159,7 @@ def test_a_rule_that_leaves_one_copy_fails_verify_and_closes_no_gate(
         "routing_table": {"indices": {"logs": {"shards": {"0": table}}}},
     }
     explanation = {"can_allocate": "no", "node_allocation_decisions": decisions}
-    world = World().seeing(**summarize_shards(cluster_state, lambda _shard: explanation, {}))
+    world = World().update_states(**summarize_shards(cluster_state, lambda _shard: explanation, {}))
     problems = health.check_health(world.states).problems
     assert ["logs[0]" in problem for problem in problems] == [True] * is_failure
     assert health.check_node(world.states["es1"], has_absent=True) == []

@@ -17,7 +17,7 @@ from pipeline_run import ROOT
 
 
 def bare(hosts: list[str] = HOSTS, **given: Any) -> World:
-    return World(hosts, **given).seeing(**STOPPED, joined="").finding(identity={}, action="start")
+    return World(hosts, **given).update_states(**STOPPED, joined="").update_validations(identity={}, action="start")
 
 
 def refusal(world: World) -> str:
@@ -34,8 +34,11 @@ def test_every_node_is_tested_first_and_the_master_restarts_last() -> None:
 
 def test_only_the_roles_own_limit_is_taken_back() -> None:
     for value, tasks in ((LIMIT, ["allow_allocation"]), ("primaries", [])):
-        assert World().finding(action="none").seeing(cluster_settings={ALLOCATION: value}).plan().tasks == tasks
-    assert "replicas back" in refusal(World().seeing(cluster_settings={ALLOCATION: "none"}, copies={"a": 2}))
+        assert (
+            World().update_validations(action="none").update_states(cluster_settings={ALLOCATION: value}).plan().tasks
+            == tasks
+        )
+    assert "replicas back" in refusal(World().update_states(cluster_settings={ALLOCATION: "none"}, copies={"a": 2}))
 
 
 def test_no_colour_of_the_cluster_closes_the_way_for_a_node_that_is_the_trouble() -> None:
@@ -45,34 +48,36 @@ def test_no_colour_of_the_cluster_closes_the_way_for_a_node_that_is_the_trouble(
         well = [host for host, kind in zip(HOSTS, kinds) if not kind]
         for reason, count in itertools.product((MOVING, NO_PLACE, STUCK, VERSION), range(3)):
             shard = {"shard": "a[0]", "holders": well[:count], "kind": reason, "why": ""}
-            world = World().seeing(members=well, unassigned=[shard])
+            world = World().update_states(members=well, unassigned=[shard])
             for host, kind in zip(HOSTS, kinds):
-                world.seeing(host, **kind)
+                world.update_states(host, **kind)
             plan = world.plan()
             assert sorted(list_turns(plan)) == well
             assert plan.details["together"] == [host for host in HOSTS if host not in well]
 
 
 def test_a_member_that_does_not_answer_is_judged_by_another() -> None:
-    details = World().seeing("es1", **{**NO_VIEW, "error": "timed out"}).plan().details
+    details = World().update_states("es1", **{**NO_VIEW, "error": "timed out"}).plan().details
     assert (details["together"], details["via"]["es1"]) == ([], "es2")
 
 
 def test_a_wrong_password_does_not_pass_for_a_cluster_that_is_down() -> None:
-    assert "Check elasticsearch_password" in refusal(World().seeing(**{**NO_VIEW, "error": "GET /: 401 security"}))
+    assert "Check elasticsearch_password" in refusal(
+        World().update_states(**{**NO_VIEW, "error": "GET /: 401 security"})
+    )
 
 
 @pytest.mark.parametrize("size", [1, 2, 3])
 def test_a_cluster_that_is_yellow_by_nature_is_healthy_and_can_be_changed(size: int) -> None:
     shard = {"shard": "a[0]", "holders": HOSTS[:size], "kind": NO_PLACE, "why": ""}
-    world = World(HOSTS[:size]).seeing(unassigned=[shard], copies={"a": size})
+    world = World(HOSTS[:size]).update_states(unassigned=[shard], copies={"a": size})
     assert len(list_turns(world.plan())) == size
     assert (world.plan().steps[0].clients == "no service until it is back") == (size < 3)
-    assert world.finding(action="none").plan().tasks == []
+    assert world.update_validations(action="none").plan().tasks == []
 
 
 def test_the_last_vote_that_is_needed_is_not_stopped() -> None:
-    world = World(HOSTS[:2], members=HOSTS, absent_members=["es3"]).seeing(voting=["es1", "es2", "id"])
+    world = World(HOSTS[:2], members=HOSTS, absent_members=["es3"]).update_states(voting=["es1", "es2", "id"])
     assert "too few master-eligible nodes" in refusal(world)
 
 
@@ -90,8 +95,10 @@ def test_a_node_with_a_new_address_finds_the_others_at_their_old_ones() -> None:
 
 def test_a_cluster_is_formed_only_if_no_node_shows_a_trace_of_one() -> None:
     for identity, elsewhere, joined in itertools.product((None, -1, 0, 7), (None, -1, 0, 7), ("", "/joined")):
-        world = bare().finding("es2", identity={} if identity is None else {"node_id": "x", "accepted": identity})
-        world.seeing("es3", joined=joined, data={} if elsewhere is None else {"/old": {"accepted": elsewhere}})
+        world = bare().update_validations(
+            "es2", identity={} if identity is None else {"node_id": "x", "accepted": identity}
+        )
+        world.update_states("es3", joined=joined, data={} if elsewhere is None else {"/old": {"accepted": elsewhere}})
         if not identity and (elsewhere or joined):
             assert "elasticsearch_data_dir" in refusal(world)
         else:
@@ -106,27 +113,27 @@ def test_a_new_cluster_needs_all_its_voters_and_its_first_password() -> None:
 
 def test_data_is_removed_only_from_the_named_copy() -> None:
     def cloned(words: str) -> World:
-        world = World(wipe_data=words).seeing(members=HOSTS[:2]).seeing("es3", **NO_VIEW)
-        return world.finding("es3", identity=world.validations["es1"]["identity"])
+        world = World(wipe_data=words).update_states(members=HOSTS[:2]).update_states("es3", **NO_VIEW)
+        return world.update_validations("es3", identity=world.validations["es1"]["identity"])
 
     for words in ("", "lose the data of es1, id-es1", "lose the data of es3, other"):
         assert "es1 and es3 have the same node id" in refusal(cloned(words))
     assert "'lose the data of es3, id-es1'" in refusal(cloned("lose the data of es3"))
     assert cloned("lose the data of es3, id-es1").plan().details["wiped"] == "es3"
-    elected = cloned("lose the data of es3, id-es1").seeing("es3", name="es3", master="es3", cluster_uuid="u1")
+    elected = cloned("lose the data of es3, id-es1").update_states("es3", name="es3", master="es3", cluster_uuid="u1")
     assert elected.plan().details["wiped"] == "es3"
 
 
 def test_clusters_are_not_merged() -> None:
-    assert "es3 (id id-es3) in u2" in refusal(World().seeing("es3", cluster_uuid="u2"))
-    world = World(wipe_data="lose the data of es3, id-es3").seeing("es3", cluster_uuid="u2")
+    assert "es3 (id id-es3) in u2" in refusal(World().update_states("es3", cluster_uuid="u2"))
+    world = World(wipe_data="lose the data of es3, id-es3").update_states("es3", cluster_uuid="u2")
     assert world.plan().details["together"] == ["es3"]
 
 
 def test_nodes_leave_if_the_others_can_hold_all_copies() -> None:
-    assert "big has 3" in refusal(World(leaving=["es3"]).seeing(copies={"big": 3, "small": 2}))
+    assert "big has 3" in refusal(World(leaving=["es3"]).update_states(copies={"big": 3, "small": 2}))
     assert (
-        World(leaving=HOSTS[1:], allow_data_move=True).seeing(copies={"a": 1}).plan().details["leaving_voters"]
+        World(leaving=HOSTS[1:], allow_data_move=True).update_states(copies={"a": 1}).plan().details["leaving_voters"]
         == HOSTS[1:]
     )
 
@@ -137,9 +144,11 @@ def test_shards_move_only_with_consent() -> None:
 
 
 def test_what_would_be_lost_is_named() -> None:
-    assert "replace_config" in refusal(World().seeing(is_foreign=True))
-    assert "another CA" in refusal(World().finding(has_other_ca=True))
-    assert "stay behind in /a" in refusal(World().finding(left_behind=["/a"]).seeing(only_copies={"es2": ["x"]}))
+    assert "replace_config" in refusal(World().update_states(is_foreign=True))
+    assert "another CA" in refusal(World().update_validations(has_other_ca=True))
+    assert "stay behind in /a" in refusal(
+        World().update_validations(left_behind=["/a"]).update_states(only_copies={"es2": ["x"]})
+    )
 
 
 def test_warnings() -> None:
@@ -147,14 +156,14 @@ def test_warnings() -> None:
     pair.check()
     warnings = pair.warnings
     assert "the loss of one" in warnings[0]
-    world = World(config={"search.max_buckets": 1}).seeing(cluster_settings={"search.max_buckets": "2"})
+    world = World(config={"search.max_buckets": 1}).update_states(cluster_settings={"search.max_buckets": "2"})
     assert "has no effect" in world.plan().warnings[0]
-    assert "es2 gets no shards" in World().seeing(cluster_settings={EXCLUDED: "es2"}).plan().warnings[0]
+    assert "es2 gets no shards" in World().update_states(cluster_settings={EXCLUDED: "es2"}).plan().warnings[0]
 
 
 def test_an_interrupted_upgrade_goes_on_with_a_node_that_is_not_upgraded() -> None:
     shard = {"shard": "late[0]", "holders": ["es2"], "kind": VERSION, "why": ""}
-    assert list_turns(World().seeing(unassigned=[shard]).plan()) == ["es3", "es1", "es2"]
+    assert list_turns(World().update_states(unassigned=[shard]).plan()) == ["es3", "es1", "es2"]
 
 
 def test_new_roles_cost_neither_the_majority_nor_the_way_back() -> None:
@@ -164,16 +173,16 @@ def test_new_roles_cost_neither_the_majority_nor_the_way_back() -> None:
     world.variables["es2"]["node_roles"] = ["data"]
     assert "too few votes" in refusal(world)
     assert "two runs" in refusal(
-        World(version="7.17.29", node_roles=["master"]).finding(reasons=["node.roles changes"])
+        World(version="7.17.29", node_roles=["master"]).update_validations(reasons=["node.roles changes"])
     )
 
 
 def test_data_is_not_given_up_while_no_cluster_shows_that_it_is_spare() -> None:
-    for world in (World().seeing(**STOPPED), World(allow_unsafe_change=True)):
-        assert "other data in the new directory" in refusal(world.finding(left_behind=["/a"]))
-    assert "may be needed" in refusal(World(wipe_data="lose the data of es3, id-es3").seeing(**STOPPED))
-    assert "Let it join" in refusal(World(leaving=["es3"]).seeing(members=HOSTS[:2], status="red"))
-    assert "starts without data" in World().finding("es3", identity={}).plan().warnings[0]
+    for world in (World().update_states(**STOPPED), World(allow_unsafe_change=True)):
+        assert "other data in the new directory" in refusal(world.update_validations(left_behind=["/a"]))
+    assert "may be needed" in refusal(World(wipe_data="lose the data of es3, id-es3").update_states(**STOPPED))
+    assert "Let it join" in refusal(World(leaving=["es3"]).update_states(members=HOSTS[:2], status="red"))
+    assert "starts without data" in World().update_validations("es3", identity={}).plan().warnings[0]
 
 
 def test_a_users_template_is_not_checked_where_no_test_node_starts() -> None:
@@ -183,9 +192,9 @@ def test_a_users_template_is_not_checked_where_no_test_node_starts() -> None:
 
 
 def test_a_node_that_was_stopped_by_hand_gets_its_files_and_stays_stopped() -> None:
-    world = World().seeing(members=HOSTS[:2]).seeing("es3", **STOPPED, manual_stop="by hand")
+    world = World().update_states(members=HOSTS[:2]).update_states("es3", **STOPPED, manual_stop="by hand")
     assert "Start the others first" in refusal(world)
     assert "es3: by hand" in refusal(world)
-    plan = world.finding("es1", "es2", action="none").plan()
+    plan = world.update_validations("es1", "es2", action="none").plan()
     assert [(step.node, step.action) for step in plan.steps] == [("es3", "write files, leave stopped")]
     assert (plan.details["stopped"], plan.details["tested"], plan.warnings[0]) == (["es3"], ["es3"], "es3: by hand")

@@ -26,7 +26,7 @@ VERSIONS = ("6.8.23", "7.17.28", "8.15.3", "9.1.0")
 
 
 def fresh(**given: Any) -> World:
-    return World(**given).seeing(master="", members=[])
+    return World(**given).update_states(master="", members=[])
 
 
 @pytest.mark.parametrize("version", VERSIONS)

@@ -34,7 +34,7 @@ def use_template(directory: Path, text: str, variable: str = "config_template", 
 def test_unit_and_plan_follow_the_rendered_file(tmp_path: Path) -> None:
     world = use_template(tmp_path, NESTED.replace("name: {{", "name: my-{{") + "bootstrap.memory_lock: true\n")
     assert all(text in world.file(".service") for text in ("RequiresMountsFor=/srv/a\n", " /srv/log", "LimitMEMLOCK"))
-    world.seeing(master="", members=[], running=False, joined="").finding(identity={})
+    world.update_states(master="", members=[], running=False, joined="").update_validations(identity={})
     assert world.plan().details["arguments"] == "-Ecluster.initial_master_nodes=my-es1,my-es2,my-es3"
     assert world.warnings == []
 

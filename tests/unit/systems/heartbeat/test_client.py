@@ -172,7 +172,7 @@ def test_a_group_that_still_starts_is_waited_for(status: dict[str, Any]) -> None
 def test_with_three_nodes_nobody_gives_a_group_to_one_of_two(status: dict[str, Any]) -> None:
     """Heartbeat's standby says only who leaves: the third node could get it."""
     status["peers"].append({**status["peers"][0], "name": "node3"})
-    with pytest.raises(switching.CannotSwitch, match="with more than two nodes, node1 can't choose who gets group"):
+    with pytest.raises(switching.SwitchError, match="with more than two nodes, node1 can't choose who gets group"):
         Daemon(status).switch(WEB, "node2")
 
 
@@ -186,7 +186,7 @@ def test_a_node_is_emptied_whoever_gets_what_it_holds(status: dict[str, Any]) ->
     assert Daemon(status).switch("all", "", dry_run=True).after == {WEB: None, PAGE: "node2"}
     for peer in status["peers"]:
         peer["state"] = "dead"
-    with pytest.raises(switching.CannotSwitch, match="sees no other node as active"):
+    with pytest.raises(switching.SwitchError, match="sees no other node as active"):
         Daemon(status).switch("all", "")
 
 
@@ -207,7 +207,7 @@ def test_a_peer_that_has_just_started_is_waited_for(status: dict[str, Any], seen
 
 
 def test_a_refusal_is_passed_on(status: dict[str, Any]) -> None:
-    with pytest.raises(switching.CannotSwitch, match="peer is busy"):
+    with pytest.raises(switching.SwitchError, match="peer is busy"):
         Daemon(status, refusal="peer is busy").switch(WEB, "node2")
 
 
@@ -223,7 +223,7 @@ def test_an_impossible_move_is_refused(
     status: dict[str, Any], group: str, node: str, peer: str, complaint: str
 ) -> None:
     status["peers"][0]["state"] = peer
-    with pytest.raises(switching.CannotSwitch, match=complaint):
+    with pytest.raises(switching.SwitchError, match=complaint):
         Daemon(status).switch(group, node)
 
 

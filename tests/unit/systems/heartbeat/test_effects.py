@@ -17,9 +17,9 @@ from typing import Any
 import pytest
 import yaml
 from heartbeat_pair import VIP, Pair
-from module_utils.daemon.config.fingerprint import configuration_hash
+from module_utils.daemon.config.fingerprint import hash_configuration
 from module_utils.daemon.config.load import load_directory
-from module_utils.daemon.core.services import make_service_id
+from module_utils.daemon.core.services.table import make_service_id
 from module_utils.host import systemd
 from module_utils.pipeline.errors import ValidationError, raise_errors
 from module_utils.pipeline.plan import Plan
@@ -121,7 +121,9 @@ class ServingPair(Pair):
 
     def _replace_node(self, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(support.Tools, "list_pending", lambda _tools: [])
-        monkeypatch.setattr(validate, "check", lambda directory, name, **_options: load_directory(directory, name))
+        monkeypatch.setattr(
+            validate, "check_directory", lambda directory, name, **_options: load_directory(directory, name)
+        )
         monkeypatch.setattr(validate, "hash_file", self.current["sha256"].get)
         monkeypatch.setattr(validate, "read_arguments", lambda _pid: ["--config-dir", self.current["config_dir"]])
         monkeypatch.setattr(systemd, "read_revision", lambda _pid: self.current["revision"])
@@ -151,7 +153,7 @@ class ServingPair(Pair):
                     path.write_text(entry["content"])
                 path.chmod(int(entry.get("mode", "0644" if is_file else "0755"), 8))
         status = self.states[host]["status"]
-        status["configuration_hash"] = configuration_hash(load_directory(config["config_dir"], host).configuration)
+        status["configuration_hash"] = hash_configuration(load_directory(config["config_dir"], host).configuration)
         status["differences"] = []
         status["groups"][0]["addresses"] = [f"{VIP}/24 dev eth0"]
         status["groups"][0]["services"] = [{"name": "nginx", "id": make_service_id("nginx"), "state": "running"}]

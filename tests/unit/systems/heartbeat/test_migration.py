@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 from jinja2.nativetypes import NativeEnvironment
-from module_utils.daemon.config.fingerprint import configuration_hash
+from module_utils.daemon.config.fingerprint import hash_configuration
 from module_utils.daemon.config.load import load_directory
 from module_utils.daemon.config.model import Configuration
 from module_utils.pipeline.errors import ValidationError, raise_errors
@@ -58,7 +58,7 @@ class Pair:
 
     def cluster(self, direction: str, *, is_unsafe: bool = False) -> Cluster:
         base = {"errors": self.errors, "metrics_reasons": []}
-        status = {"schema_version": 1, "configuration_hash": configuration_hash(self.configuration())}
+        status = {"schema_version": 1, "configuration_hash": hash_configuration(self.configuration())}
         validations = {}
         for node in self.views:
             folder = self.folder / node
@@ -84,7 +84,7 @@ def pair(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Pair:
     monkeypatch.setattr(Node, "read_view", lambda self: made.views[self.node])
     monkeypatch.setattr(linux_ha, "_SOCKET", str(tmp_path / "register"))
     monkeypatch.setattr(linux_ha, "_UNITS", [str(tmp_path)])
-    monkeypatch.setattr(compatibility, "check_way_back", lambda *_files: [])
+    monkeypatch.setattr(compatibility, "check_rollback", lambda *_files: [])
     return made
 
 
@@ -216,7 +216,7 @@ def test_what_linux_ha_cannot_run_blocks_the_way_back(tmp_path: Path, name: str,
     pair.write(name, f"{FILES[name]}{line}\n")
     machine: Any = type("Machine", (), {"is_executable": staticmethod(lambda path: path == "/etc/init.d/shop")})
     ha_cf = (tmp_path / "n1/ha.cf").read_text()
-    (said,) = compatibility.check_way_back(ha_cf, pair.configuration(), machine, "/etc/ha.d")
+    (said,) = compatibility.check_rollback(ha_cf, pair.configuration(), machine, "/etc/ha.d")
     assert reason in said
 
 

@@ -21,7 +21,7 @@ from module_utils.systems.heartbeat.tool_files import (
 from module_utils.systems.heartbeat.tools import Tools
 
 from daemon.cli.tool import _MODULES
-from daemon.cli.tools.retired import INSTEAD
+from daemon.cli.tools.retired import REPLACEMENTS
 
 
 def run(command: Sequence[str]) -> tuple[int, str, str]:
@@ -96,4 +96,4 @@ def test_files_and_diversions_of_the_operator_stay(root: Path) -> None:
 
 
 def test_each_file_has_a_tool_or_a_sentence() -> None:
-    assert {os.path.basename(path) for path in (*DIVERTED, *FILLED_IN)} == {*_MODULES, *INSTEAD, "ha_config"}
+    assert {os.path.basename(path) for path in (*DIVERTED, *FILLED_IN)} == {*_MODULES, *REPLACEMENTS, "ha_config"}

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 from typing import Any
 
@@ -65,44 +64,3 @@ def test_a_check_without_numbers_has_the_documented_ones() -> None:
         "keepalived_scripts": [{"name": "chk", "service": "x"}, {"name": "not_tracked", "interval": 60}],
     }
     assert timing.compute_failover_bounds(wanted, MEMBERS, reaction_ms=0)["web"]["check_fault"] == 6000 + 687.5
-
-
-def load_outages(name: str) -> dict[str, dict[str, int]]:
-    """Title of each drill in a report that is shown in docs/ -> outage of each probe in milliseconds."""
-    runs = json.loads((ROOT / f"docs/reports/{name}.json").read_text(encoding="utf-8"))["runs"]
-    return {
-        run["title"]: {probe["name"]: probe["measures"]["outage_us"] / 1000 for probe in run["probes"]} for run in runs
-    }
-
-
-def compute_lab_bounds() -> dict[str, float]:
-    """The bounds of the lab's group for the address that its drills look at."""
-    variables = yaml.safe_load(
-        (ROOT / "molecule/keepalived/inventory/group_vars/keepalived.yml").read_text(encoding="utf-8")
-    )
-    addresses = [{"ip": "192.0.2.9"}, {"ip": "2001:db8::9"}]
-    web = {**variables["keepalived_instances"][0], "network": "", "addresses": addresses}
-    wanted = {**variables, "keepalived_instances": [web]}
-    return timing.compute_failover_bounds(wanted, ["node1", "node2", "node3"])["web"]
-
-
-@pytest.mark.parametrize(
-    ("report", "title", "bound"),
-    [
-        ("keepalived", "Clean stop of the master", "clean_stop"),
-        ("keepalived", "Power loss of the master", "silent_loss"),
-        ("keepalived-gameday", "Clean stop of the master", "clean_stop"),
-        ("keepalived-gameday", "Power loss of the master", "silent_loss"),
-        ("keepalived-gameday", "Daemon of the master killed", "silent_loss"),
-        ("keepalived-gameday", "Network card of the master down", "silent_loss"),
-        ("keepalived-gameday", "nginx killed on the master", "check_fault"),
-        ("keepalived-gameday", "nginx stopped on the master", "check_fault"),
-        ("keepalived-gameday", "nginx stopped on the master, and cannot start", "check_fault"),
-    ],
-)
-def test_the_published_reports_keep_the_bounds(report: str, title: str, bound: str) -> None:
-    outages = load_outages(report)[title]
-    limit = compute_lab_bounds()[bound]
-    assert outages["page"] <= limit
-    assert outages["ping"] <= limit
-    assert outages["ping6"] <= limit

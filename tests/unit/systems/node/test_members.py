@@ -211,11 +211,11 @@ def test_only_chains_that_drop_the_unknown_get_rules(tool: ModuleType) -> None:
     ruleset = {
         "nftables": [chain("open", "accept"), chain("drops", "drop"), chain("rejects", "accept"), {"rule": reject}]
     }
-    assert [place[2] for place in tool.strict_chains(ruleset)] == ["drops", "rejects"]
+    assert [place[2] for place in tool.find_dropping_chains(ruleset)] == ["drops", "rejects"]
 
 
 def test_nothing_open_is_nothing_left(tool: ModuleType) -> None:
-    assert tool.own_table([]) == "table inet steadfast\ndelete table inet steadfast\n"
+    assert tool.format_own_table([]) == "table inet steadfast\ndelete table inet steadfast\n"
 
 
 VRRP = {"name": "keepalived", "protocol": "vrrp", "from": ["a", "b"]}
@@ -223,7 +223,9 @@ VRRP = {"name": "keepalived", "protocol": "vrrp", "from": ["a", "b"]}
 
 def test_protocols_without_ports_are_opened_by_number(tool: ModuleType) -> None:
     """A small system has no /etc/protocols to tell the names."""
-    rules = tool.own_rules(openings.resolve_openings([VRRP, {**VRRP, "name": "signed", "protocol": "ah"}], ADDRESSES))
+    rules = tool.format_own_rules(
+        openings.resolve_openings([VRRP, {**VRRP, "name": "signed", "protocol": "ah"}], ADDRESSES)
+    )
     assert "ip saddr { 10.0.0.1, 10.0.0.2 } meta l4proto 112 counter accept" in rules
     assert "ip6 saddr { fd00::1 } meta l4proto 112 counter accept" in rules
     assert 'meta l4proto 112 counter drop comment "steadfast: keepalived from others"' in rules
@@ -231,18 +233,20 @@ def test_protocols_without_ports_are_opened_by_number(tool: ModuleType) -> None:
 
 
 def test_icmp_of_others_is_not_dropped(tool: ModuleType) -> None:
-    assert "drop" not in tool.own_rules(openings.resolve_openings([{**VRRP, "protocol": "icmp"}], ADDRESSES))
+    assert "drop" not in tool.format_own_rules(openings.resolve_openings([{**VRRP, "protocol": "icmp"}], ADDRESSES))
 
 
 def test_sctp_has_ports_and_ufw_is_refused_with_it(tool: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     found = openings.resolve_openings(
         [{**HEARTBEAT, "name": "corosync over sctp", "protocol": "sctp", "port": 5405}], ADDRESSES
     )
-    assert "ip6 saddr { fd00::1 } sctp dport { 5405 } counter accept" in tool.own_rules(found)
-    assert '<source address="10.0.0.1"/><port port="5405" protocol="sctp"/><accept/>' in tool.policy(found)
+    assert "ip6 saddr { fd00::1 } sctp dport { 5405 } counter accept" in tool.format_own_rules(found)
+    assert '<source address="10.0.0.1"/><port port="5405" protocol="sctp"/><accept/>' in tool.format_firewalld_policy(
+        found
+    )
     monkeypatch.setattr(tool, "UFW", str(TOOL))
     with pytest.raises(SystemExit, match="ufw has no rules for sctp: corosync over sctp"):
-        tool.told_to_ufw(found)
+        tool.list_pending_ufw_commands(found)
 
 
 def test_tables_of_ufw_and_firewalld_are_left_to_them(tool: ModuleType) -> None:
@@ -250,14 +254,14 @@ def test_tables_of_ufw_and_firewalld_are_left_to_them(tool: ModuleType) -> None:
         return {"chain": {**chain("INPUT", "drop", table)["chain"], "family": family}}
 
     ruleset = {"nftables": [place("ip", "filter"), place("ip6", "filter"), place("inet", "firewalld")]}
-    assert len(tool.strict_chains(ruleset)) == 3
-    assert tool.strict_chains(ruleset, ("ufw",)) == [("inet", "firewalld", "INPUT")]
-    assert tool.strict_chains(ruleset, ("ufw", "firewalld")) == []
+    assert len(tool.find_dropping_chains(ruleset)) == 3
+    assert tool.find_dropping_chains(ruleset, ("ufw",)) == [("inet", "firewalld", "INPUT")]
+    assert tool.find_dropping_chains(ruleset, ("ufw", "firewalld")) == []
 
 
 def test_ufw_is_told_only_what_it_lacks(tool: ModuleType) -> None:
     redis = {"name": "redis", "protocol": "tcp", "port": ["6379-6380", 7000], "from": ["b"]}
-    wanted = tool.ufw_rules(openings.resolve_openings([VRRP, redis], ADDRESSES))
+    wanted = tool.format_ufw_rules(openings.resolve_openings([VRRP, redis], ADDRESSES))
     assert wanted == [
         "allow from 10.0.0.1 proto vrrp comment 'steadfast: keepalived'",
         "allow from 10.0.0.2 proto vrrp comment 'steadfast: keepalived'",
@@ -266,21 +270,23 @@ def test_ufw_is_told_only_what_it_lacks(tool: ModuleType) -> None:
         "allow from 10.0.0.2 to any port 7000 proto tcp comment 'steadfast: redis'",
     ]
     assert not any(
-        "fd00" in rule for rule in tool.ufw_rules(openings.resolve_openings([VRRP], ADDRESSES), has_six=False)
+        "fd00" in rule for rule in tool.format_ufw_rules(openings.resolve_openings([VRRP], ADDRESSES), has_ipv6=False)
     )
     old = "allow from 10.0.0.9 proto vrrp comment 'steadfast: keepalived'"
     shown = "Added user rules (see 'ufw status' for running firewall):\nufw allow 22/tcp\n" + "".join(
         f"ufw {rule}\n" for rule in [*wanted[1:], old]
     )
-    assert tool.ufw_commands(wanted, tool.ufw_marked(shown)) == [
+    assert tool.build_ufw_commands(wanted, tool.parse_own_ufw_rules(shown)) == [
         ["--force", "delete", "allow", "from", "10.0.0.9", "proto", "vrrp"],
         ["prepend", "allow", "from", "10.0.0.1", "proto", "vrrp", "comment", "steadfast: keepalived"],
     ]
-    assert tool.ufw_commands(wanted, wanted) == []
+    assert tool.build_ufw_commands(wanted, wanted) == []
 
 
 def test_firewalld_gets_a_policy_of_its_own(tool: ModuleType) -> None:
-    written = ElementTree.fromstring(tool.policy(openings.resolve_openings([VRRP, HEARTBEAT], ADDRESSES)))
+    written = ElementTree.fromstring(
+        tool.format_firewalld_policy(openings.resolve_openings([VRRP, HEARTBEAT], ADDRESSES))
+    )
     assert written.find("ingress-zone").attrib == {"name": "ANY"}
     assert written.find("egress-zone").attrib == {"name": "HOST"}
     rules = [
@@ -291,7 +297,7 @@ def test_firewalld_gets_a_policy_of_its_own(tool: ModuleType) -> None:
     assert ("ipv6", "fd00::1", "protocol", "112") in rules
     assert ("ipv4", "198.51.100.0/24", "port", "694", "udp") in rules
     assert len(rules) == 7
-    assert tool.policy([]) == ""
+    assert tool.format_firewalld_policy([]) == ""
 
 
 @pytest.mark.needs_root

@@ -19,10 +19,10 @@ from module_utils.pipeline.plan import Plan
 from module_utils.systems.node import apply, health
 from module_utils.systems.node.blocks import BEGIN, END, append_block, remove_block, split_block
 from module_utils.systems.node.prerequisites import managers, members, networks, table, updates
-from node_platforms import GIVEN, generated, params_of, plan_hosts, state_of
+from node_platforms import SPEC, build_params, build_state, plan_hosts, render_files
 from pipeline_run import collection_errors, load_options, resolve_variables
 
-ALL = GIVEN["variables"]
+ALL = SPEC["variables"]
 NAMES = {"manage_hosts": True, "manage_ssh_trust": True}
 KEYS = dict.fromkeys([members.KEY, members.HOST_KEY, members.AUTHORIZED], "ssh-ed25519 AAAA root\n")
 SECOND = {"cluster_address": "10.0.0.1/24", "cluster_interfaces": ["eth1"]}
@@ -32,7 +32,7 @@ NAMED = {"shared_disks": [{"name": "data", "wwid": "36a"}]}
 
 @pytest.fixture
 def state() -> dict[str, Any]:
-    return state_of("Debian 12")
+    return build_state("Debian 12")
 
 
 def of_systems(names: list[str]) -> dict[str, Any]:
@@ -42,7 +42,7 @@ def of_systems(names: list[str]) -> dict[str, Any]:
 
 def run_steps(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> tuple[Plan, Any]:
     states = {"a": state, **(others or {})}
-    params = {host: params_of(host, **{"manage_hosts": False, **variables}) for host in states}
+    params = {host: build_params(host, **{"manage_hosts": False, **variables}) for host in states}
     return plan_hosts(["a"], params, states)
 
 
@@ -64,7 +64,7 @@ def done(state: dict[str, Any], others: dict[str, Any] | None = None, **variable
 
 
 def test_plans_and_table_are_as_rendered() -> None:
-    assert [path.name for path, text in generated().items() if path.read_text() != text] == [], "run: make docs"
+    assert [path.name for path, text in render_files().items() if path.read_text() != text] == [], "run: make docs"
 
 
 def test_nothing_is_done_unless_it_is_asked_for(state: dict[str, Any]) -> None:
@@ -72,12 +72,12 @@ def test_nothing_is_done_unless_it_is_asked_for(state: dict[str, Any]) -> None:
     assert planned(state, manage_hosts=True).tasks == ["apply"]
 
 
-@pytest.mark.parametrize("platform", GIVEN["platforms"])
+@pytest.mark.parametrize("platform", SPEC["platforms"])
 @pytest.mark.parametrize("manager", managers.UNITS.values())
 @pytest.mark.parametrize("time_daemon", ["", "chrony.service", "chronyd.service", "systemd-timesyncd.service"])
 def test_an_undo_leaves_every_file_as_it_was(platform: str, manager: str, time_daemon: str) -> None:
     """With every manager and time daemon, because recorded facts do not say which ones run."""
-    state = {**state_of(platform), "active": [manager, time_daemon]}
+    state = {**build_state(platform), "active": [manager, time_daemon]}
     state["files"].update(KEYS)
     before = dict(state["files"])
     assert done(state, **ALL, **NAMES).keys() == done(state, allow_unsafe_change=True).keys()
@@ -99,7 +99,8 @@ def test_a_line_that_the_operator_appends_to_any_shared_file_is_no_drift(state: 
     assert len(shared) == 7
     state["files"].update({path: state["files"][path] + "\nmine\n" for path in shared})
     assert not any(
-        table.compare(prerequisite, entry["wanted"], state).files for prerequisite, entry in state["record"].items()
+        table.compute_change(prerequisite, entry["wanted"], state).files
+        for prerequisite, entry in state["record"].items()
     )
 
 
@@ -138,10 +139,10 @@ def test_no_variable_brings_a_line_of_its_own_into_a_file() -> None:
     network = {"name": "b0", "addresses": ["10.1.0.1/24"], "ports": ["e"], "mode": "802.3ad", "mtu": 9000}
     good = {**ALL, "networks": [{**network, "gateway": "10.1.0.9", "dns": ["10.1.0.9"]}], "manage_hostname": True}
     good.update(name="a", aliases=["x"], addresses=["192.0.2.2"], bond_mode="broadcast", update_hour=3)
-    params_of("a", **convert(good))
+    build_params("a", **convert(good))
     for variables in spoiled(good):
         with pytest.raises((ValidationError, collection_errors.ValidationError), match=r"^node_"):
-            params_of("a", **convert(variables))
+            build_params("a", **convert(variables))
 
 
 @pytest.mark.parametrize(
@@ -184,7 +185,7 @@ def test_refusals(state: dict[str, Any], variables: dict[str, Any], found: dict[
     ],
 )
 def test_members_have_to_fit(state: dict[str, Any], variables: dict[str, Any], words: str) -> None:
-    params = {"a": params_of("a", **ALL), "b": params_of("b", **{**ALL, **variables})}
+    params = {"a": build_params("a", **ALL), "b": build_params("b", **{**ALL, **variables})}
     with pytest.raises(ValidationError, match=words):
         plan_hosts(["a", "b"], params, {"a": state, "b": state})
 
@@ -311,7 +312,7 @@ def test_a_limit_removes_no_trust_in_a_play_without_a_system(state: dict[str, An
 
 def test_two_openings_with_one_name_are_refused() -> None:
     with pytest.raises(ValidationError, match="app is listed twice"):
-        params_of("a", firewall_openings=[{"name": "app", "port": port, "from": ["a"]} for port in (1, 2)])
+        build_params("a", firewall_openings=[{"name": "app", "port": port, "from": ["a"]} for port in (1, 2)])
 
 
 def test_a_running_system_keeps_its_openings(state: dict[str, Any]) -> None:
@@ -394,7 +395,7 @@ def test_no_two_members_update_in_one_hour(earlier: set[str], now: set[str], hou
 
 def test_only_the_stanzas_of_our_interfaces_are_disabled() -> None:
     texts = {managers.INTERFACES: "auto eth0 eth1\niface eth1 inet dhcp\n mtu 1\niface eth0 inet dhcp\n mtu 2\n"}
-    ours = managers.render_files("ifupdown", params_of("a", **SECOND)["networks"], texts)
+    ours = managers.render_files("ifupdown", build_params("a", **SECOND)["networks"], texts)
     assert [line[0] for line in ours[managers.INTERFACES].splitlines()[:5]] == list("a##i ")
     assert managers.render_files("ifupdown", [], ours) == texts
 

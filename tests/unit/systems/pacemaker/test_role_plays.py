@@ -14,7 +14,7 @@ import pytest
 import yaml
 from module_utils.systems.pacemaker.layout import DEFAULT_LAYOUT
 from pacemaker_simulator import NOTHING_PENDING, Simulator
-from staged import FAILS, ROOT, UNREACHABLE, Stage
+from play_sandbox import FAILS, ROOT, UNREACHABLE, PlaySandbox
 
 VARIABLES = [str(ROOT / "roles/pacemaker" / name / "main.yml") for name in ("defaults", "vars")]
 #: the calls of a restart of all nodes, in their order
@@ -43,8 +43,8 @@ def make_results(cluster: Simulator, tasks: Sequence[str]) -> dict[str, Any]:
     }
 
 
-def with_roles(folder: Path) -> Stage:
-    stage = Stage(folder)
+def with_roles(folder: Path) -> PlaySandbox:
+    stage = PlaySandbox(folder)
     for role in ("cluster", "pacemaker"):
         for file in ROOT.glob(f"roles/{role}/[tv]a*/*.yml"):
             stage.write(re.sub(r"steadfast\.ha\.(cluster)\b", r"\1", file.read_text()), str(file.relative_to(ROOT)))
@@ -100,7 +100,7 @@ def test_a_rescue_keeps_all_hosts_when_a_resource_does_not_start(tmp_path: Path)
 
 
 def test_a_removed_quorum_device_leaves_no_failed_unit(tmp_path: Path) -> None:
-    stage = Stage(tmp_path)
+    stage = PlaySandbox(tmp_path)
     stage.write((ROOT / "roles/pacemaker/tasks/services.yml").read_text(), "services.yml")
     play = {"hosts": "all", "gather_facts": False, "vars_files": VARIABLES, "tasks": [{"import_tasks": "services.yml"}]}
     stage.write(yaml.safe_dump([play]), "play.yml")
@@ -116,7 +116,7 @@ def test_ports_of_the_links(tmp_path: Path) -> None:
         {"debug": {"msg": message}, "vars": {"pacemaker_links": links}}
         for links in ([], [{"number": 0, "mcastport": 5450, "transport": "sctp"}])
     ]
-    stage = Stage(tmp_path)
+    stage = PlaySandbox(tmp_path)
     stage.write(
         json.dumps([{"hosts": "all", "gather_facts": False, "vars_files": VARIABLES, "tasks": tasks}]), "play.yml"
     )

@@ -14,7 +14,7 @@ from module_utils.systems.redis_cluster.params import check_password_strength
 from module_utils.systems.redis_cluster.topology.desired import REPAIRS
 from redis_world import PASSWORD, TLS, make_run, make_state, render_node
 
-OPTIONS = role_docs.entry_points(role_docs.ROOT / "roles" / "redis_cluster")["main"]["options"]
+OPTIONS = role_docs.read_entry_points(role_docs.ROOT / "roles" / "redis_cluster")["main"]["options"]
 
 
 def make_users(**user: Any) -> dict[str, Any]:

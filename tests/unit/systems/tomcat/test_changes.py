@@ -15,8 +15,8 @@ import pytest
 import role_docs
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.plan import plan_change
-from tomcat_cluster import application
-from tomcat_world import World, inventory
+from tomcat_cluster import make_application
+from tomcat_world import World, make_inventory
 
 NOTHING = "^nothing$"
 SOURCE = {"url": "http://192.0.2.9/a.tar.gz", "checksum": "sha256:abc"}
@@ -100,8 +100,8 @@ CHANGES: list[tuple[str, Any, str]] = [
     ("tomcat_interceptors", [{"class": "EncryptInterceptor", "options": {"encryptionKey": "ab"}}], "sessions may end"),
     ("tomcat_interceptors", [{"class": "GzipInterceptor"}], "sessions may end"),
     ("tomcat_farm", {"watchEnabled": False}, "sessions may end"),
-    ("tomcat_applications", [application("cart")], "no answer for /shop/"),
-    ("tomcat_applications", [application("shop##2")], "sessions of shop end"),
+    ("tomcat_applications", [make_application("cart")], "no answer for /shop/"),
+    ("tomcat_applications", [make_application("shop##2")], "sessions of shop end"),
     ("tomcat_application_files", {"shop": "/nonexistent"}, "refused: cannot read the file"),
     ("tomcat_user", "other", "refused: tomcat_user was tomcat in the last run"),
     ("tomcat_service_name", "other", "refused: tomcat_service_name was steadfast-tomcat in the last run"),
@@ -136,12 +136,12 @@ OTHERS = {"mod_jk_disabled_sites"}
 
 @functools.cache
 def start_world() -> World:
-    return World(inventory("12"))
+    return World(make_inventory("12"))
 
 
 def describe_change(changes: dict[str, Any], **more: Any) -> str:
     """Return what the plan says that clients will notice. If that is nothing, check it on the model."""
-    world, variables = copy.copy(start_world()), inventory("12", **more)
+    world, variables = copy.copy(start_world()), make_inventory("12", **more)
     world.running = dict(world.running)
     for name, value in changes.items():
         is_own = name in ("tomcat_address", "tomcat_cluster_address")
@@ -152,14 +152,14 @@ def describe_change(changes: dict[str, Any], **more: Any) -> str:
         return f"refused: {' '.join(error.messages)}"
     effects = "; ".join(sorted({step.clients for step in plan.steps} - {"nothing"}))
     for action in [] if effects else world.list_actions(plan):
-        world.do(*action)
+        world.apply_action(*action)
         world.check()
     return effects or "nothing"
 
 
 def list_variables() -> set[str]:
     roles = (role_docs.ROOT / "roles" / role for role in ("tomcat", "mod_jk"))
-    return {name for role in roles for name in role_docs.entry_points(role)["main"]["options"]}
+    return {name for role in roles for name in role_docs.read_entry_points(role)["main"]["options"]}
 
 
 def test_each_variable_has_a_case() -> None:
@@ -190,7 +190,7 @@ def test_a_template_has_the_effect_of_what_it_renders(tmp_path: Path) -> None:
 
 def test_a_site_that_is_disabled_is_named() -> None:
     world = copy.copy(start_world())
-    world.plan(inventory("12"))
+    world.plan(make_inventory("12"))
     validation = {**world.cluster.validations["lb"], "apache_action": "reload", "ending_sites": ["wiki"]}
     cluster = dataclasses.replace(world.cluster, validations={**world.cluster.validations, "lb": validation})
     assert [step.clients for step in plan_change(cluster).steps] == ["no answer from the site wiki"]

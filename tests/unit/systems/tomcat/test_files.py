@@ -15,9 +15,9 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.catalina.parser import parse_environment
 from module_utils.systems.tomcat.catalina.war import inspect, is_valid_name
 from module_utils.systems.tomcat.file_set import File, FileSet, read_path
-from tomcat_cluster import application, get_instance, render_cluster
+from tomcat_cluster import get_instance, make_application, render_cluster
 
-SHOP = application("shop", checksum="sha256:" + "0123456789abcdef" * 4)
+SHOP = make_application("shop", checksum="sha256:" + "0123456789abcdef" * 4)
 
 
 def render_instance(address: str = "192.0.2.1", **variables: Any) -> dict[str, Any]:
@@ -78,12 +78,12 @@ def test_an_environment_variable_of_the_role_is_refused(name: str) -> None:
 
 
 def test_pages_are_below_their_application() -> None:
-    instance = render_instance(applications=[SHOP, application("ROOT", pages=["/a"]), application("a#b")])
+    instance = render_instance(applications=[SHOP, make_application("ROOT", pages=["/a"]), make_application("a#b")])
     assert instance["pages"] == {"/shop": ["/shop/"], "": ["/a"], "/a/b": ["/a/b/"]}
 
 
 def test_an_instance_may_have_some_applications_only() -> None:
-    applications = [SHOP, application("blog")]
+    applications = [SHOP, make_application("blog")]
     instance = render_instance(applications=applications, instances=[{"name": "main", "applications": ["shop"]}])
     assert list(instance["contexts"]) == ["shop"]
     with pytest.raises(ValidationError, match="has no 'shops'"):

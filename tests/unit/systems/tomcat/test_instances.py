@@ -11,7 +11,7 @@ import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.catalina.instances import check_distinct, compute_unique_id, list_instances
 from module_utils.systems.tomcat.catalina.params import parse_settings
-from role_defaults import defaults_of
+from role_defaults import read_defaults
 
 ADDRESS = {"address": "192.0.2.1"}
 
@@ -21,7 +21,7 @@ def instances(host: str, variables: dict[str, Any]) -> list[Any]:
 
 
 def test_the_defaults_are_those_of_the_role() -> None:
-    assert instances("web", ADDRESS) == instances("web", {**defaults_of("tomcat"), **ADDRESS})
+    assert instances("web", ADDRESS) == instances("web", {**read_defaults("tomcat"), **ADDRESS})
 
 
 def test_two_on_one_machine_have_the_ports_of_the_tutorial() -> None:

@@ -13,8 +13,8 @@ from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Turn
-from tomcat_cluster import application
-from tomcat_world import Inventory, World, inventory, list_instances
+from tomcat_cluster import make_application
+from tomcat_world import Inventory, World, list_instances, make_inventory
 
 
 def list_restarts(turns: list[Turn]) -> list[dict[str, Any]]:
@@ -22,12 +22,12 @@ def list_restarts(turns: list[Turn]) -> list[dict[str, Any]]:
 
 
 inventories = st.builds(
-    inventory,
+    make_inventory,
     numbers=st.sampled_from(["12", "123", "124"]),
     ajp_secret=st.sampled_from(["old", "new"]),
     ports=st.sampled_from([{}, {"ajp": 8010}]),
     ajp_options=st.sampled_from([{}, {"packetSize": 16384}]),
-    applications=st.sampled_from([[application("shop")], [application("shop"), application("cart")]]),
+    applications=st.sampled_from([[make_application("shop")], [make_application("shop"), make_application("cart")]]),
     mod_jk_sites=st.sampled_from(["", "JkEnvVar a.b c"]).map(
         lambda line: [{"name": "a", "mounts": ["/*"], "extra": line}]
     ),
@@ -41,7 +41,7 @@ def test_users_are_served_rightly_after_every_action(old: Any, new: Any, done: i
     world = World(old)
     for variables, count in ((new, done), (old if goes_back else new, None)):
         for action in world.list_actions(world.plan(variables))[:count]:
-            world.do(*action)
+            world.apply_action(*action)
             world.check()
         # Apache may be reloaded between two runs, which ends a drain.
         world.drained = []
@@ -56,7 +56,7 @@ def test_users_are_served_rightly_after_every_action(old: Any, new: Any, done: i
 @pytest.mark.parametrize("faults", list(itertools.product(["", "down", "hangs", "fails"], repeat=2)), ids=str)
 def test_no_sick_tomcat_stops_the_change_and_each_goes_first(faults: tuple[str, ...]) -> None:
     sick = {f"app{number}/main": fault for number, fault in enumerate(faults, 1) if fault}
-    plan = World(inventory("12"), sick).plan(inventory("12", java_options="-Xmx1g"))
+    plan = World(make_inventory("12"), sick).plan(make_inventory("12", java_options="-Xmx1g"))
     assert {step.node for step in plan.steps[: len(sick)]} == set(sick)
     assert len(plan.steps) == 2
     restarts = list_restarts(plan.turns)
@@ -65,7 +65,7 @@ def test_no_sick_tomcat_stops_the_change_and_each_goes_first(faults: tuple[str, 
 
 
 def test_a_tomcat_that_left_is_stopped_before_any_other_changes() -> None:
-    turns = World(inventory("123")).plan(inventory("23")).turns
+    turns = World(make_inventory("123")).plan(make_inventory("23")).turns
     assert [task for turn in turns for task in turn.tasks] == [
         "wait_members",
         "load_apache",
@@ -76,7 +76,9 @@ def test_a_tomcat_that_left_is_stopped_before_any_other_changes() -> None:
 
 
 def test_before_each_drain_every_running_tomcat_has_to_list_every_other() -> None:
-    turns = World(inventory("123"), {"app3/main": "down"}).plan(inventory("1234", java_options="-Xmx1g")).turns
+    turns = (
+        World(make_inventory("123"), {"app3/main": "down"}).plan(make_inventory("1234", java_options="-Xmx1g")).turns
+    )
     running = {"app1", "app2"}
     for previous, turn in zip(turns, turns[1:]):
         if turn.tasks == ["drain"]:
@@ -88,41 +90,43 @@ def test_before_each_drain_every_running_tomcat_has_to_list_every_other() -> Non
 
 
 def test_a_worker_that_an_operator_has_drained_is_no_spare() -> None:
-    world = World(inventory("12"))
+    world = World(make_inventory("12"))
     world.switched = {"app2": "stopped"}
     with pytest.raises(ValidationError, match=r"app1/main has to restart .* no other Tomcat can take"):
-        world.plan(inventory("12", java_options="-Xmx1g"))
+        world.plan(make_inventory("12", java_options="-Xmx1g"))
 
 
 def test_a_host_with_a_new_name_is_not_stopped() -> None:
     renamed = {"hosts": {"web1": {"address": "192.0.2.1"}, "app2": {"address": "192.0.2.2"}}}
-    assert ["remove_instances"] not in [turn.tasks for turn in World(inventory("12")).plan(renamed).turns]
+    assert ["remove_instances"] not in [turn.tasks for turn in World(make_inventory("12")).plan(renamed).turns]
 
 
 def test_two_instances_of_one_host_take_turns() -> None:
     two = [{"name": "a"}, {"name": "b"}]
-    steps = World(inventory("1", instances=two)).plan(inventory("1", instances=two, java_options="-Xmx1g")).steps
+    steps = (
+        World(make_inventory("1", instances=two)).plan(make_inventory("1", instances=two, java_options="-Xmx1g")).steps
+    )
     assert [(step.node, step.clients) for step in steps] == [("app1/a", "nothing"), ("app1/b", "nothing")]
 
 
 def test_the_only_tomcat_of_an_application_waits_until_another_has_it() -> None:
-    both = [application("shop"), application("cart")]
-    before = inventory("12")
+    both = [make_application("shop"), make_application("cart")]
+    before = make_inventory("12")
     before["hosts"]["app1"]["applications"] = both
-    steps = World(before).plan(inventory("12", applications=both, java_options="-Xmx1g")).steps
+    steps = World(before).plan(make_inventory("12", applications=both, java_options="-Xmx1g")).steps
     assert [step.node for step in steps] == ["lb", "app2/main", "app1/main"]
 
 
 def test_a_tomcat_that_is_down_keeps_its_secret_at_the_balancer() -> None:
-    world = World(inventory("123"))
-    for action in world.list_actions(world.plan(inventory("123", ajp_secret="new", absent_members=["app3"]))):
-        world.do(*action)
+    world = World(make_inventory("123"))
+    for action in world.list_actions(world.plan(make_inventory("123", ajp_secret="new", absent_members=["app3"]))):
+        world.apply_action(*action)
     assert [world.balancer.workers.get_secret(name) for name in ("app1", "app2", "app3")] == ["new", "new", "kept"]
 
 
 def test_after_a_failed_restart_the_balancer_goes_back_to_the_old_secret() -> None:
-    world = World(inventory("12"))
-    turn = next(turn for turn in world.plan(inventory("12", ajp_secret="new")).turns if turn.tasks == ["restart"])
+    world = World(make_inventory("12"))
+    turn = next(turn for turn in world.plan(make_inventory("12", ajp_secret="new")).turns if turn.tasks == ["restart"])
     assert list(turn.hosts) == ["app1", "app2", "lb"]
     world.load(turn.hosts["lb"]["step_on_failure"])
     assert list(world.find_serving()) == ["app1/main", "app2/main"]
@@ -130,19 +134,19 @@ def test_after_a_failed_restart_the_balancer_goes_back_to_the_old_secret() -> No
 
 
 def test_nothing_is_done_and_one_step_is_rendered_when_all_is_well() -> None:
-    world = World(inventory("12"))
-    assert world.plan(inventory("12")).tasks == []
+    world = World(make_inventory("12"))
+    assert world.plan(make_inventory("12")).tasks == []
     assert len(world.cluster.configs["lb"]["balancer"]["steps"]) == 1
 
 
 def test_a_plain_workers_file_allows_a_restart_but_no_new_secret(tmp_path: Path) -> None:
     def with_plain_file(secret: str, **variables: Any) -> Inventory:
-        text = World(inventory("12", ajp_secret=secret)).files["workers"]["text"]
+        text = World(make_inventory("12", ajp_secret=secret)).files["workers"]["text"]
         (tmp_path / secret).write_text(text)
-        return inventory("12", ajp_secret=secret, mod_jk_workers_template=str(tmp_path / secret), **variables)
+        return make_inventory("12", ajp_secret=secret, mod_jk_workers_template=str(tmp_path / secret), **variables)
 
     world = World(with_plain_file("old"))
-    more = [application("shop"), application("cart")]
+    more = [make_application("shop"), make_application("cart")]
     assert len(list_restarts(world.plan(with_plain_file("old", applications=more)).turns)) == 2
     with pytest.raises(
         ValidationError, match=r"lb: workers.properties:\d+ .*app1 would get its new secret before app1/main"
@@ -165,17 +169,21 @@ def test_each_refusal_names_the_variable_that_opens_it(
     before: str, after: str, variables: dict[str, Any], message: str
 ) -> None:
     with pytest.raises(ValidationError, match=f"{message}.*tomcat_allow_unsafe_change=true"):
-        World(inventory(before)).plan(inventory(after, ajp_secret="new", **variables))
+        World(make_inventory(before)).plan(make_inventory(after, ajp_secret="new", **variables))
     assert (
-        World(inventory(before)).plan(inventory(after, ajp_secret="new", allow_unsafe_change=True, **variables)).steps
+        World(make_inventory(before))
+        .plan(make_inventory(after, ajp_secret="new", allow_unsafe_change=True, **variables))
+        .steps
     )
 
 
-@pytest.mark.parametrize("after", [inventory("123", java_options="-Xmx1g"), inventory("12")], ids=["restart", "leave"])
+@pytest.mark.parametrize(
+    "after", [make_inventory("123", java_options="-Xmx1g"), make_inventory("12")], ids=["restart", "leave"]
+)
 def test_no_tomcat_stops_without_consent_while_members_are_unknown(
     after: Inventory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    world = World(inventory("123"))
+    world = World(make_inventory("123"))
     states = world.read_states(list(after["hosts"]))
     states["app2"]["instances"]["main"]["membership"] = None
     monkeypatch.setattr(world, "read_states", lambda _hosts: states)
@@ -184,9 +192,11 @@ def test_no_tomcat_stops_without_consent_while_members_are_unknown(
     assert any("writes" in step.clients for step in world.plan({**after, "allow_data_loss": True}).steps)
 
 
-@pytest.mark.parametrize("after", [inventory("123", java_options="-Xmx1g"), inventory("12")], ids=["restart", "leave"])
+@pytest.mark.parametrize(
+    "after", [make_inventory("123", java_options="-Xmx1g"), make_inventory("12")], ids=["restart", "leave"]
+)
 def test_no_tomcat_stops_without_consent_after_a_cut(after: Inventory, monkeypatch: pytest.MonkeyPatch) -> None:
-    world = World(inventory("123"))
+    world = World(make_inventory("123"))
     states = world.read_states(list(after["hosts"]))
     for host in after["hosts"]:
         peers = ["app1/main", "app2/main"] if host == "app3" else ["app3/main"]
@@ -206,7 +216,7 @@ def test_no_tomcat_stops_without_consent_after_a_cut(after: Inventory, monkeypat
 def test_the_plan_names_what_the_running_tomcats_do_not_copy(
     running: dict[str, list[str]], effect: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    world, after = World(inventory("12")), inventory("12", java_options="-Xmx1g")
+    world, after = World(make_inventory("12")), make_inventory("12", java_options="-Xmx1g")
     states = world.read_states(list(after["hosts"]))
     states["app2"]["instances"]["main"].update(running)
     monkeypatch.setattr(world, "read_states", lambda _hosts: states)

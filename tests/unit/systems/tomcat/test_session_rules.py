@@ -19,8 +19,8 @@ from module_utils.systems.tomcat.lines import split_text
 from module_utils.systems.tomcat.mod_jk import failover_rules
 from module_utils.systems.tomcat.mod_jk.workers_parser import parse_workers
 from module_utils.systems.tomcat.state import check_membership
-from tomcat_cluster import NEW_NODE, TWO, application, get_instance, list_warnings, render_cluster
-from tomcat_world import World, inventory
+from tomcat_cluster import NEW_NODE, TWO, get_instance, list_warnings, make_application, render_cluster
+from tomcat_world import World, make_inventory
 
 WATCHER = '<Deployer className="a.FarmWarDeployer" watchEnabled="true"/></Cluster>'
 #: rule -> a change of both server.xml, and whether it is an error
@@ -55,7 +55,7 @@ WORKERS_FAULTS = [
 
 @pytest.fixture(scope="module")
 def world() -> World:
-    return World(inventory("12"))
+    return World(make_inventory("12"))
 
 
 def test_each_rule_has_a_case() -> None:
@@ -88,7 +88,7 @@ def test_rules_that_compare_hosts() -> None:
     with pytest.raises(ValidationError, match="a click can overtake the copy"):
         render_cluster(send_options=8, **not_sticky)
     assert "without a cluster, users lose their sessions" in str(list_warnings(cluster_enabled=False, **not_sticky))
-    other = {**TWO["app2"], "applications": [application("shop", checksum="sha256:" + "1" * 64)]}
+    other = {**TWO["app2"], "applications": [make_application("shop", checksum="sha256:" + "1" * 64)]}
     assert "app1 and app2 have different archives of shop" in str(list_warnings({**TWO, "app2": other}))
 
 

@@ -20,10 +20,10 @@ from module_utils.systems.tomcat.file_set import write_path
 from tomcat_cluster import (
     SECRET_FILE,
     TWO,
-    application,
     get_instance,
     get_workers,
     list_warnings,
+    make_application,
     parse_balancer,
     render_cluster,
 )
@@ -91,7 +91,7 @@ def test_every_default_of_the_role_gives_way_to_a_reference(kind: str, name: str
 def test_no_list_of_either_role_lets_the_second_of_a_name_win() -> None:
     twins = {
         "instances": [{"name": "a"}] * 2,
-        "applications": [application("shop")] * 2,
+        "applications": [make_application("shop")] * 2,
         "interceptors": [{"class": "MessageDispatchInterceptor"}, {"class": "MessageDispatch15Interceptor"}],
         "mod_jk_workers": [{"name": "a"}] * 2,
         "mod_jk_sites": [{"name": "shop", "server_name": name} for name in "ab"],
@@ -99,7 +99,7 @@ def test_no_list_of_either_role_lets_the_second_of_a_name_win() -> None:
     }
     all_count = {"valves", "engine_valves", "firewall_openings", "mod_jk_verify_pages"}
     options = [
-        role_docs.entry_points(role_docs.ROOT / "roles" / role)["main"]["options"] for role in ("tomcat", "mod_jk")
+        role_docs.read_entry_points(role_docs.ROOT / "roles" / role)["main"]["options"] for role in ("tomcat", "mod_jk")
     ]
     lists = {
         name.removeprefix("tomcat_")
@@ -177,9 +177,9 @@ def test_a_new_cluster_gets_a_secret_of_48_digits() -> None:
     [
         ({"environment": {"JAVA_OPTS": "-Xmx2g"}}, "the heap is set twice"),
         ({"java_options": "-DjvmRoute=a"}, "set route in tomcat_instances"),
-        ({"applications": [application("a", environment={"b": None})]}, "b: invalid 'value'"),
-        ({"applications": [application("a", resources=[{"name": "b", "type": "DataSource"}])]}, "a full type"),
-        ({"applications": [application("a", environment={"b": 1, "java:comp/env/b": 2})]}, "b is listed twice"),
+        ({"applications": [make_application("a", environment={"b": None})]}, "b: invalid 'value'"),
+        ({"applications": [make_application("a", resources=[{"name": "b", "type": "DataSource"}])]}, "a full type"),
+        ({"applications": [make_application("a", environment={"b": 1, "java:comp/env/b": 2})]}, "b is listed twice"),
         ({"mod_jk_sites": [{"name": "a", "port": 80, "tls": {"certificate_file": "/a", "key_file": "/a"}}]}, "HTTP"),
         ({"ajp_secret": "a#b"}, "a secret has no #"),
         ({"ajp_secret": "a${b}"}, "no \\${"),
@@ -235,7 +235,7 @@ def test_el_gets_its_own_layout() -> None:
 
 
 def test_two_versions_share_one_path() -> None:
-    own = get_instance(render_cluster(applications=[application("shop##2"), application("shop##1")]))
+    own = get_instance(render_cluster(applications=[make_application("shop##2"), make_application("shop##1")]))
     assert (list(own["contexts"]), own["pages"]) == (["shop##1", "shop##2"], {"/shop": ["/shop/"]})
 
 

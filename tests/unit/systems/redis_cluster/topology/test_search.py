@@ -235,4 +235,4 @@ def test_a_master_in_the_middle_of_a_move_is_not_handed_over(healthy: Any) -> No
 @pytest.mark.parametrize("word", REPAIRS)
 def test_every_word_is_in_the_table_of_gates(word: str) -> None:
     page = (Path(__file__).parents[5] / "docs/redis-cluster-repair.md").read_text()
-    assert f"`{word}`" in page.partition("## Open a gate")[2]
+    assert f"`{word}`" in page.partition("## Resolve a refusal")[2]

@@ -13,7 +13,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.mod_jk import drains, mounts, schema, status
 from module_utils.systems.tomcat.mod_jk.certificates import check_certificates
 from module_utils.systems.tomcat.mod_jk.service import Apache
-from tomcat_cluster import application, parse_balancer
+from tomcat_cluster import make_application, parse_balancer
 
 BOTH = {"app1", "app2"}
 OLD_FILE = """
@@ -58,7 +58,7 @@ def test_sites_with_one_server_name_both_serve_and_no_site_hides_another(stage: 
         {"name": "b", "server_name": "x.example"},
         {"name": "c", "server_name": "X.example", "mounts": ["/cart/*"]},
         {"name": "rest", "mounts": ["/* app2"]},
-        applications=[application("shop"), application("cart"), application("ROOT")],
+        applications=[make_application("shop"), make_application("cart"), make_application("ROOT")],
     )
     assert stage.routes("/shop/", host="x.example") == stage.routes("/cart/", host="x.example") == BOTH
     assert stage.get("/", "y.example") == "app1 /"
@@ -86,8 +86,8 @@ def test_an_old_file_serves_the_tomcats_of_the_inventory(stage: Any) -> None:
 
 def test_an_application_goes_only_to_the_tomcats_that_have_it(stage: Any) -> None:
     hosts = {
-        "app1": {"applications": [application("shop"), application("ROOT")]},
-        "app2": {"applications": [application("shop"), application("cart")]},
+        "app1": {"applications": [make_application("shop"), make_application("ROOT")]},
+        "app2": {"applications": [make_application("shop"), make_application("cart")]},
     }
     stage.serve({"mounts": ["/*"]}, hosts=hosts)
     assert [stage.routes(path) for path in ("/", "/shop/", "/cart/a", "/cart")] == [{"app1"}, BOTH, {"app2"}, {"app2"}]
@@ -131,7 +131,7 @@ def test_the_role_and_mod_jk_agree_on_the_worker_of_every_path(stage: Any) -> No
         }
         for number, (one, two, three) in enumerate(itertools.permutations(patterns, 3))
     ]
-    stage.serve(*sites, applications=[application("ROOT")])
+    stage.serve(*sites, applications=[make_application("ROOT")])
     for site, path in itertools.product(
         parse_balancer(stage.cluster).sites, ["/a", "/a/b", "/a/bc", "/a/b/c.jsp", "/a/c.jsp"]
     ):

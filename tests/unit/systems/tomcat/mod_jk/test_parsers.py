@@ -12,7 +12,7 @@ from module_utils.systems.tomcat.lines import split_text
 from module_utils.systems.tomcat.mod_jk import status
 from module_utils.systems.tomcat.mod_jk.mounts import find_worker
 from module_utils.systems.tomcat.mod_jk.workers_parser import parse_workers
-from tomcat_cluster import application, parse_balancer
+from tomcat_cluster import make_application, parse_balancer
 
 #: Directives that the status worker shows under the same name.
 SHOWN = ("port", "route", "lbfactor", "max_packet_size", "reply_timeout")
@@ -97,7 +97,7 @@ def test_mod_jk_and_the_parser_agree_on_generated_workers(stage: Any) -> None:
 def test_apache_and_the_parser_agree_on_the_worker_of_each_path(stage: Any, main: str, body: str) -> None:
     template = stage.root.parent / "my-site.conf"
     template.write_text(f"{main}\n<virtualhost {stage.address}:{stage.port} >\nServerName a\n{body}\n</VirtualHost>\n")
-    variables = {"mod_jk_site_template": str(template), "applications": [application("ROOT")]}
+    variables = {"mod_jk_site_template": str(template), "applications": [make_application("ROOT")]}
     stage.serve({"mounts": ["/1 app1", "/2 app2"]}, **variables)
     [site] = parse_balancer(stage.cluster).sites
     for path in ("/a/x", "/a/x.gif", "/b", "/b/x", "/c"):

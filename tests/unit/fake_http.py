@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A node that answers what a test says, over real sockets, and as much of the runner as a prober sees."""
+"""An HTTP server with responses that a test defines, and a minimal runner for probers."""
 
 from __future__ import annotations
 
@@ -16,26 +16,26 @@ from typing import Any, NamedTuple, Optional
 from urllib.parse import parse_qsl
 
 from drill.model import Outcome
-from drill.probe.prober import Hub, Watched
+from drill.probe.prober import RunnerInterface, Selectable
 
 
-class Asked(NamedTuple):
-    """What came in; path without a query."""
+class HttpRequest(NamedTuple):
+    """A received request. ``path`` is without the query."""
 
     method: str
     path: str
     body: Any
     user: str
-    """name:password, empty for nobody."""
+    """name:password, empty without authentication."""
     query: Mapping[str, str]
 
 
-Answers = Callable[[Asked], tuple[int, Any]]
-"""To status and body."""
+Responder = Callable[[HttpRequest], tuple[int, Any]]
+"""Returns status and body for a request."""
 
 
 class _Server(ThreadingHTTPServer):
-    def __init__(self, answers: Answers) -> None:
+    def __init__(self, answers: Responder) -> None:
         super().__init__(("127.0.0.1", 0), _Handler)
         self.answers = answers
 
@@ -51,8 +51,8 @@ class _Handler(BaseHTTPRequestHandler):
         _kind, _blank, pair = self.headers.get("Authorization", "").partition(" ")
         user = base64.b64decode(pair).decode()
         path, _mark, query = self.path.partition("?")
-        asked = Asked(self.command, path, json.loads(text or b"null"), user, dict(parse_qsl(query)))
-        status, data = self.server.answers(asked)
+        request = HttpRequest(self.command, path, json.loads(text or b"null"), user, dict(parse_qsl(query)))
+        status, data = self.server.answers(request)
         body = json.dumps(data).encode()
         self.send_response(status)
         self.send_header("Content-Length", str(len(body)))
@@ -63,8 +63,8 @@ class _Handler(BaseHTTPRequestHandler):
 
 
 @contextmanager
-def serving(answers: Answers) -> Iterator[int]:
-    """Serve until the block ends; its port."""
+def serve_http(answers: Responder) -> Iterator[int]:
+    """Run the server during a ``with`` block, and yield its port."""
     with _Server(answers) as server:
         thread = threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True)
         thread.start()
@@ -73,26 +73,23 @@ def serving(answers: Answers) -> Iterator[int]:
         thread.join()
 
 
-class Loop(Hub):
-    """Ends of attempts by their number; the test says how long to go on."""
+class FakeRunner(RunnerInterface):
+    """A runner that records the outcome of each attempt by its number."""
 
     def __init__(self) -> None:
         self.selector = selectors.DefaultSelector()
         self.ends: dict[int, tuple[Outcome, Optional[Mapping[str, Any]]]] = {}
 
-    def watch(self, sock: Watched, events: int, ready: Callable[[int], None]) -> None:
+    def watch(self, sock: Selectable, events: int, ready: Callable[[int], None]) -> None:
         self.selector.register(sock, events, ready)
 
-    def unwatch(self, sock: Watched) -> None:
+    def unwatch(self, sock: Selectable) -> None:
         self.selector.unregister(sock)
 
-    def done(self, seq: int, outcome: Outcome, detail: Optional[Mapping[str, Any]] = None) -> None:
+    def report_outcome(self, seq: int, outcome: Outcome, detail: Optional[Mapping[str, Any]] = None) -> None:
         self.ends[seq] = (outcome, detail)
 
-    def waits(self, seq: int) -> bool:
-        return seq not in self.ends
-
-    def age_us(self, seq: int) -> int:
+    def get_age_us(self, seq: int) -> int:
         return 0
 
     def run_until(self, condition: Callable[[], bool]) -> None:

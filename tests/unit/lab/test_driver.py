@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 from steadfast_lab import LabError, agent_process, images, process, state
-from steadfast_lab.freezer import control_file
-from steadfast_lab.identity import Identity, checkout_hash
+from steadfast_lab.freezer import find_control_file
+from steadfast_lab.identity import Identity, hash_checkout
 from steadfast_lab.inventory import make_inventory
 from steadfast_lab.topology import make_plan
 
@@ -19,10 +19,10 @@ PLAN = make_plan({"lab": "x", "nodes": {"a": {"groups": ["g"], "vars": {"color":
 
 
 def test_names_tell_checkouts_apart(tmp_path: Path) -> None:
-    one, other = Identity(tmp_path / "one", "x"), Identity(tmp_path / "other", "x")
-    assert one.container("a") != other.container("a")
-    assert one.netns != other.netns
-    assert len(checkout_hash(tmp_path)) == 6
+    first, other = Identity(tmp_path / "one", "x"), Identity(tmp_path / "other", "x")
+    assert first.container("a") != other.container("a")
+    assert first.netns != other.netns
+    assert len(hash_checkout(tmp_path)) == 6
 
 
 def test_the_inventory_has_groups_addresses_and_room_for_vips(tmp_path: Path) -> None:
@@ -39,7 +39,7 @@ def test_the_inventory_has_groups_addresses_and_room_for_vips(tmp_path: Path) ->
         assert len(set(facts["vips"])) == 40
 
 
-def test_a_state_survives_and_another_version_is_told(tmp_path: Path) -> None:
+def test_the_state_is_saved_and_another_version_is_refused(tmp_path: Path) -> None:
     identity = Identity(tmp_path, "x")
     assert state.load(identity) is None
     before = state.LabState(
@@ -57,15 +57,15 @@ def test_a_state_survives_and_another_version_is_told(tmp_path: Path) -> None:
 
 
 def test_a_pid_counts_only_with_its_start_time() -> None:
-    own = os.getpid()
-    assert process.is_alive(own, process.start_time(own))
-    assert not process.is_alive(own, process.start_time(own) + 1)
+    pid = os.getpid()
+    assert process.is_alive(pid, process.read_start_time(pid))
+    assert not process.is_alive(pid, process.read_start_time(pid) + 1)
     assert not process.is_alive(0, 0)
 
 
-def test_kill_spares_a_stranger_with_the_same_pid() -> None:
+def test_kill_spares_another_process_with_the_same_pid() -> None:
     with subprocess.Popen([sys.executable, "-c", "import time; time.sleep(60)"]) as child:
-        started = process.start_time(child.pid)
+        started = process.read_start_time(child.pid)
         assert process.kill(child.pid, started + 1, signal.SIGKILL)
         assert child.poll() is None
         assert process.kill(child.pid, started, signal.SIGKILL, wait=10)
@@ -85,32 +85,36 @@ def test_kill_spares_a_stranger_with_the_same_pid() -> None:
     ids=["v1 or hybrid", "v2"],
 )
 def test_the_freezer_is_found(text: str, expected: tuple[str, str]) -> None:
-    path, freeze, _thaw = control_file(text, Path("/c"))
+    path, freeze, _thaw = find_control_file(text, Path("/c"))
     assert (str(path.relative_to("/c")), freeze) == expected
 
 
 def test_the_image_changes_with_its_recipe_only(monkeypatch: pytest.MonkeyPatch) -> None:
     # not what this machine's apt sources say, which may be nothing that the lab could use
-    monkeypatch.setattr(images, "mirror", lambda: "http://mirror.example/debian")
-    before = images.image_name("trixie")
-    assert images.image_name("trixie") == before
-    assert images.image_name("bookworm") != before
+    monkeypatch.setattr(images, "find_mirror", lambda: "http://mirror.example/debian")
+    before = images.make_image_name("trixie")
+    assert images.make_image_name("trixie") == before
+    assert images.make_image_name("bookworm") != before
     monkeypatch.setattr(images, "PACKAGES", (*images.PACKAGES, "sudo"))
-    assert images.image_name("trixie") != before
+    assert images.make_image_name("trixie") != before
 
 
 def test_sources_are_debians_own(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(images, "mirror", lambda: "http://mirror.example/debian")
-    assert all(line.startswith("deb http://mirror.example/debian") for line in images.sources("trixie"))
-    assert [line.split()[2] for line in images.sources("trixie")] == ["trixie", "trixie-updates", "trixie-security"]
+    monkeypatch.setattr(images, "find_mirror", lambda: "http://mirror.example/debian")
+    assert all(line.startswith("deb http://mirror.example/debian") for line in images.list_apt_sources("trixie"))
+    assert [line.split()[2] for line in images.list_apt_sources("trixie")] == [
+        "trixie",
+        "trixie-updates",
+        "trixie-security",
+    ]
 
 
 def test_an_agent_that_is_gone_is_not_taken_for_running(tmp_path: Path) -> None:
     identity = Identity(tmp_path, "x")
     assert not agent_process.is_running(identity)
-    note = agent_process.note_path(identity)
-    note.parent.mkdir(parents=True)
-    note.write_text(f'{{"pid": {os.getpid()}, "started": 1, "code": ""}}', encoding="utf-8")
+    pid_file = agent_process.get_pid_file(identity)
+    pid_file.parent.mkdir(parents=True)
+    pid_file.write_text(f'{{"pid": {os.getpid()}, "started": 1, "code": ""}}', encoding="utf-8")
     assert not agent_process.is_running(identity)
     agent_process.stop(identity)
-    assert not note.exists()
+    assert not pid_file.exists()

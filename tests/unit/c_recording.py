@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import base64
 import json
 from dataclasses import dataclass
 from pathlib import Path
@@ -37,13 +38,13 @@ class Packet:
         return str(self.facts["msg_type"])
 
     def get(self, name: str) -> str:
-        """The recorded value of a field (hex for binary ones), empty where there is none."""
-        found = [f.get("value", f.get("hex")) for f in self.facts["fields"] if f["name"] == name]
-        return str(found[0]) if found else ""
+        """Return the recorded value of a field (hex for binary ones), empty where there is none."""
+        values = [f.get("value", f.get("hex")) for f in self.facts["fields"] if f["name"] == name]
+        return str(values[0]) if values else ""
 
 
 @dataclass(frozen=True)
-class Recorded:
+class Recording:
     """All runs: the files they were made with, and their packets in order."""
 
     runs: dict[str, Any]
@@ -55,7 +56,7 @@ class Recorded:
         return keyring
 
     def configuration(self, run: str) -> Configuration:
-        """The run's three files as our daemon reads them (respawn lines, which need the machine, left out)."""
+        """Return the run's three files as our daemon reads them (respawn lines, which need the machine, left out)."""
         lines = [line for line in self.runs[run]["ha_cf"].splitlines() if not line.startswith("respawn")]
         settings = parse_ha_cf("\n".join(lines)).settings
         assert settings is not None
@@ -63,9 +64,10 @@ class Recorded:
         return Configuration(settings, self.keyring(run), groups)
 
 
-def read() -> Recorded:
-    """The recorded runs of Linux-HA heartbeat 3.0.6."""
+def read_recording() -> Recording:
+    """Return the recorded runs of Linux-HA heartbeat 3.0.6."""
     index = json.loads((VECTORS / "index.json").read_text(encoding="utf-8"))
-    packets = [Packet(facts, (VECTORS / facts["file"]).read_bytes()) for facts in index["packets"]]
-    assert packets, "nothing recorded: every comparison would hold"
-    return Recorded(index["runs"], packets)
+    datagrams = json.loads((VECTORS / "datagrams.json").read_text(encoding="utf-8"))
+    packets = [Packet(facts, base64.b64decode(datagrams[facts["file"]])) for facts in index["packets"]]
+    assert packets, "nothing recorded, so the tests would compare nothing"
+    return Recording(index["runs"], packets)
