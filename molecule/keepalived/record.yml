@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Saves the state of each node for tests_after/test_states.py. Variable: record_name.
-- name: "Record the state: {{ record_name }}"
+- name: "Record the state: {{ record_name | default('') }}"
   hosts: keepalived
   gather_facts: false
   tasks:

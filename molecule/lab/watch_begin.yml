@@ -4,7 +4,7 @@
 
 # Starts the probes before a planned change. watch_end.yml evaluates them like a drill. Variable: watch_id.
 # Tests use the name of this play to find the change that follows it.
-- name: "Start watching: {{ watch_id }}"
+- name: "Start watching: {{ watch_id | default('') }}"
   hosts: lab_clients
   gather_facts: false
   tasks:
