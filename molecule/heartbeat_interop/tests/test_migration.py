@@ -60,7 +60,7 @@ def test_an_interrupted_migration_resumes(pair: Pair) -> None:
         ((), ("Install the daemon", 2), ["", OURS], "node2"),
         ((), ("", 0), [OURS, OURS], "node1"),
         (BACK, ("Remove the units of this role", 1), [OURS, ""], "node1"),
-        (BACK, ("Create the folders of Linux-HA heartbeat", 2), ["", C], "node2"),
+        (BACK, ("Create the directories of Linux-HA heartbeat", 2), ["", C], "node2"),
         (BACK, ("", 0), [C, C], "node1"),
     ):
         pair.run_playbook("heartbeat_migrate", *arguments, killed_at=task)
