@@ -189,8 +189,10 @@ _TABLE: tuple[Directive, ...] = (
         "debug", "integer", "0", values.parse_debug_level,
         "Debug level, 0 to 255. Only digits at the beginning count, as in Linux-HA.",
     ),
-    _define_option("log_badpack", "boolean", "true", _BOOL, "Log malformed and unauthentic packets.",
-            "They are counted in any case; log lines are rate-limited.", Effect.ADAPTED),
+    _define_option(
+        "log_badpack", "boolean", "true", _BOOL, "Log malformed and unauthentic packets.",
+        "They are counted in any case; log lines are rate-limited.", Effect.ADAPTED,
+    ),
     _define_option(
         "realtime", "boolean", "true", _BOOL, "Run with real-time priority and locked memory where permitted.",
     ),
