@@ -126,9 +126,10 @@ build: setup ## Build and check the collection's artefact, and install it into b
 figures: prepare build ## Run the demo, and write the example report and the README's picture
 	@$(TOOLS)/figures
 
-docs: setup ## Write the tables of docs/roles and docs/daemon/faults.md from argument specs and tests
-	@$(PYTHON_ENV) $(TOOLS)/role_docs.py write
+docs: setup ## Write docs/reference and the other generated pages
+	@$(PYTHON_ENV) $(TOOLS)/role_docs.py
 	@$(PYTHON_ENV) $(TOOLS)/daemon_faults.py
+	@PYTHONPATH=plugins/module_utils $(PYTHON_ENV) $(TOOLS)/daemon_reference.py
 	@$(PYTHON_ENV) $(TOOLS)/node_platforms.py
 	@$(MATRIX) --page
 

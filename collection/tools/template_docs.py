@@ -89,11 +89,11 @@ def format_section(role: str) -> list[str]:
     """Return the lines of the section "Templates"; none for a role without templates."""
     lines = []
     for template in load_templates(role):
-        lines += [f"#### `{template.name}`", "", f"Replace it with `{template.variable}`.", ""]
+        lines += [f"### `{template.name}`", "", f"Replace it with `{template.variable}`.", ""]
         rows = list(list_rows(template.computed, "computed."))
         lines += ["| value | type | meaning |", "| --- | --- | --- |", *rows, ""] if rows else []
     introduction = (
         "A template can use all variables of its host, and the values below. "
-        "See [Use your own template](cluster.md#use-your-own-template)."
+        "See [Use your own template](../systems/cluster.md#use-your-own-template)."
     )
-    return ["### Templates", "", introduction, "", *lines] if lines else []
+    return ["## Templates", "", introduction, "", *lines] if lines else []

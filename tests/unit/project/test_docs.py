@@ -1,12 +1,13 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What people copy from the docs has to work: YAML loads, links lead somewhere, playbooks exist."""
+"""The docs are correct: YAML loads, and links, playbooks and the named tests exist."""
 
 from __future__ import annotations
 
 import re
 from pathlib import Path
 
+import daemon_faults
 import pytest
 import yaml
 
@@ -55,3 +56,32 @@ def test_what_a_page_shows_can_be_copied(page: Path) -> None:
         elif heading and target_path.suffix == ".md" and heading not in list_anchors(target_path):
             errors.append(f"no heading {target}{heading}")
     assert errors == []
+
+
+def test_the_page_equals_the_tests() -> None:
+    assert daemon_faults.PAGE.read_text(encoding="utf-8") == daemon_faults.render_page(), "run: make docs"
+    assert daemon_faults.render_table().count("\n") > 40
+
+
+def test_a_row_is_a_marked_test() -> None:
+    source = """
+import pytest
+@pytest.mark.fault("A node dies", "Its peer takes over")
+@pytest.mark.parametrize("seed", [1])
+def test_death(seed): ...
+def test_other(): ...
+"""
+    assert list(daemon_faults.parse_fault_marks(source)) == [("A node dies", "Its peer takes over", "test_death")]
+    with pytest.raises(ValueError, match=r"test_death: .* needs two texts"):
+        list(daemon_faults.parse_fault_marks(source.replace(', "Its peer takes over"', "")))
+
+
+def test_each_difference_names_its_test(project: Path) -> None:
+    files = [path for directory in ("tests", "molecule") for path in (project / directory).rglob("test_*.py")]
+    tests = {name for path in files for name in re.findall(r"\ndef (test_\w+)", path.read_text(encoding="utf-8"))}
+    lines = (project / "docs/daemon/differences.md").read_text(encoding="utf-8").splitlines()
+    rows = [[cell.strip() for cell in line.strip("|").split("|")] for line in lines if line.startswith("|")]
+    rows = [row for row in rows if row[0] not in ("Difference", "---")]
+    assert len(rows) > 50
+    assert [row[0] for row in rows if len(row) != 6 or not all(row)] == []
+    assert [row[-1] for row in rows if row[-1].strip("`") not in tests] == []

@@ -8,6 +8,9 @@ Imports inside functions and under TYPE_CHECKING count too.
 from __future__ import annotations
 
 import ast
+import json
+import subprocess
+import sys
 from collections.abc import Iterator
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
@@ -30,6 +33,14 @@ MAY_IMPORT: dict[str, set[str]] = {
 }
 #: These connect the packages, and may import all of them.
 TOP_LEVEL = {"local_host.py", "daemon.py", "cli", "__main__.py", "__init__.py"}
+
+LOAD = """
+import json, sys
+from ansible.plugins.loader import filter_loader, init_plugin_loader
+init_plugin_loader([sys.argv[1]])
+assert filter_loader.get("steadfast.ha.node_own_addresses") is not None
+print(json.dumps(sorted(name for name in sys.modules if name.startswith("ansible_collections.steadfast.ha.plugins"))))
+"""
 
 
 def list_imports(package: Path, path: Path) -> Iterator[Path]:
@@ -91,3 +102,14 @@ def test_a_cycle_is_found(tmp_path: Path, statement: str, is_cycle: bool) -> Non
         (package / name).parent.mkdir(parents=True)
         (package / name).write_text(text)
     assert bool(find_cycle(build_graph(package))) == is_cycle
+
+
+def test_a_filter_brings_only_what_it_uses(project: Path) -> None:
+    command = [sys.executable, "-c", LOAD, str(project / "collection")]
+    result = subprocess.run(command, check=True, capture_output=True, text=True, timeout=120)
+    loaded = [name.split(".plugins.", 1)[1] for name in json.loads(result.stdout) if ".plugins." in name]
+    files = {f"filter.{path.stem}" for path in (project / "plugins" / "filter").glob("*.py")}
+    # The files themselves all come, which is Ansible's way.
+    assert files
+    assert files <= set(loaded)
+    assert [name for name in loaded if name.startswith("module_utils.")] == []

@@ -8,10 +8,10 @@ import re
 from pathlib import Path
 
 import pytest
+from daemon_reference import render
 
 from daemon.config.directives import DIRECTIVES, Effect, Kind
 from daemon.config.ha_cf import parse_ha_cf
-from daemon.config.reference import COMMAND, render
 
 DOCS = Path(__file__).parents[4] / "docs"
 
@@ -29,7 +29,7 @@ ping_group
 
 def test_page_is_current() -> None:
     current = (DOCS / "daemon/configuration.md").read_text(encoding="utf-8")
-    assert current == render(), f"from plugins/module_utils: {COMMAND} > ../../docs/daemon/configuration.md"
+    assert current == render(), "run: make docs"
 
 
 @pytest.mark.parametrize("name", KNOWN)
