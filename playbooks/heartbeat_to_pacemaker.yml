@@ -13,13 +13,13 @@
 #      Needs all members, because an unreachable one may run the resources. If one is certainly off: -e '{"pacemaker_absent_members": ["db3"]}'
 #   4. ansible-playbook steadfast.ha.heartbeat_to_pacemaker -e step=finish     removes heartbeat's files
 # Another file: -e reviewed=/path/to/file.yml. Other hosts: -e target=GROUP.
-- name: Validate the variable step
+- name: Check that the variable 'step' names a migration step
   hosts: "{{ target | default('pacemaker') }}"
   gather_facts: false
   tasks:
-    - name: Validate the variable step
+    - name: Check that the variable 'step' names a migration step
       steadfast.ha.cluster_stop:
-        msg: "step={{ step | default('convert') }}: has to be convert, switch, back or finish."
+        msg: "Unknown migration step '{{ step | default('convert') }}'. Set -e step= to convert, switch, back or finish."
       when: step | default('convert') not in ['convert', 'switch', 'back', 'finish']
 
 - name: Convert heartbeat's files to Pacemaker variables
@@ -41,7 +41,7 @@
     # the cluster knows its resources and leaves them alone: heartbeat still runs them
     pacemaker_maintenance: true
   pre_tasks:
-    - name: Load the reviewed variables
+    - name: Load the reviewed Pacemaker variables
       ansible.builtin.include_vars:
         file: "{{ from_heartbeat_file }}"
 
@@ -58,12 +58,12 @@
           - {name: heartbeat, protocol: udp, port: "{{ heartbeat_udpport | default(694) }}", from: "{{ pacemaker_members }}"}
     - role: steadfast.ha.pacemaker
 
-- name: Hand over, go back, or remove heartbeat's files
+- name: Switch to Pacemaker, roll back, or remove heartbeat's files
   hosts: "{{ ((step | default('convert')) != 'convert') | ternary(target | default('pacemaker'), 'all:!all') }}"
   become: true
   gather_facts: false
   tasks:
-    - name: Carry out the plan
+    - name: Run the migration steps
       ansible.builtin.include_tasks: tasks/heartbeat_to_pacemaker_step.yml
       vars:
         __migration_goal: "{{ step }}"

@@ -4,7 +4,7 @@
 
 # Removes the constraints that moves and bans of a resource have left, also those of pcs and crm_resource:
 #   ansible-playbook steadfast.ha.pacemaker_clear -e resource=web
-- name: Remove the constraints of moves
+- name: Remove the location constraints that moves of a resource have left
   hosts: "{{ __target_found }}"
   vars:
     __target: "{{ target | default('pacemaker') }}"

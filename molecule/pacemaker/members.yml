@@ -30,18 +30,9 @@
 - name: Enable maintenance mode
   ansible.builtin.import_playbook: steadfast.ha.pacemaker_maintenance
 
-- name: Check that maintenance mode is on
-  hosts: pacemaker[0]
-  gather_facts: false
-  tasks:
-    - name: Read the cluster state
-      steadfast.ha.pacemaker_info:
-      register: members_state
-
-    - name: Fail unless the cluster is in maintenance
-      ansible.builtin.assert:
-        that: members_state.maintenance_mode and not members_state.resources['web-server'].managed
-        quiet: true
+- name: Record the state in maintenance mode
+  ansible.builtin.import_playbook: record_state.yml
+  vars: {record_name: maintenance}
 
 - name: Simulate an interrupted run
   hosts: pacemaker[0]
@@ -79,7 +70,7 @@
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars: {target: "node1,node2", pacemaker_members: [node1, node2], pacemaker_removed_members: [node3]}
 
-- name: Check that node3 has left the cluster
+- name: Record the state without node3
   hosts: pacemaker:!node3
   gather_facts: false
   tasks:
@@ -89,13 +80,11 @@
         wait: 60
       register: members_remaining
 
-    - name: Fail unless only node1 and node2 are members
-      ansible.builtin.assert:
-        that:
-          - members_remaining.nodes.keys() | sort == ['node1', 'node2']
-          - members_remaining.problems | length == 0
-        fail_msg: "{{ members_remaining.nodes.keys() | list }}; {{ members_remaining.problems }}"
-        quiet: true
+    - name: Record the states of the remaining nodes
+      ansible.builtin.include_tasks: ../lab/tasks/record.yml
+      vars:
+        record_name: node_removed
+        record_data: "{{ ansible_play_hosts_all | map('extract', hostvars, 'members_remaining') | list }}"
 
 - name: Add node3 again
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
@@ -123,6 +112,6 @@
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
     watch_id: members
-    watch_title: Nodes that come and go
-    watch_text: Maintenance and its end; a node was taken out, let in again, lost and replaced
+    watch_title: A node is removed, added and replaced
+    watch_text: Maintenance and its end; a node was removed, added again, lost and replaced
     watch_budgets: "{{ drill_allowed.untouched }}"

@@ -35,75 +35,32 @@
         content: "deb [trusted=yes] file:/srv/newer ./\n"
         mode: "0644"
 
-    - name: Read the process id of pacemakerd
-      ansible.builtin.command: &processes
-        argv: [pidof, pacemakerd]
-      register: upgrade_before
-      changed_when: false
-
-- name: Run the playbook without pacemaker_upgrade
-  ansible.builtin.import_playbook: steadfast.ha.pacemaker
-
-- name: Check that nothing was upgraded
-  hosts: pacemaker
-  gather_facts: false
-  tasks:
-    - name: Read the package version
-      ansible.builtin.command: &version
-        argv: [dpkg-query, --show, "--showformat=${Version}", pacemaker-cli-utils]
-      register: upgrade_version
-      changed_when: false
-      failed_when: upgrade_version.stdout is search('lab1')
-
-- name: Watch an upgrade of packages
-  ansible.builtin.import_playbook: ../lab/watch_begin.yml
-  vars:
-    watch_id: upgrade
-
-- name: Upgrade the packages
-  ansible.builtin.import_playbook: steadfast.ha.pacemaker
-  vars:
-    pacemaker_upgrade: true
-
-- name: Evaluate the change like a drill
-  ansible.builtin.import_playbook: ../lab/watch_end.yml
+- name: Upgrade the packages only on request
+  ansible.builtin.import_playbook: steps.yml
   vars:
     watch_id: upgrade
     watch_title: Newer packages, one node at a time
-    watch_text: A newer package was brought to each node, resources were unmanaged meanwhile
-    watch_budgets: "{{ drill_allowed.untouched }}"
+    steps:
+      - {name: Run the playbook without pacemaker_upgrade}
+      - name: Check that nothing was upgraded, and save the process id of pacemakerd
+        at: &nodes [node1, node2, node3]
+        shell: dpkg-query --show pacemaker-cli-utils | grep -v lab1; pidof pacemakerd > /srv/newer/old.pid
+      - {name: Upgrade the packages, with: {pacemaker_upgrade: true}}
+      - name: Check that the package is new and Pacemaker has restarted
+        at: *nodes
+        shell: |
+          dpkg-query --show pacemaker-cli-utils | grep lab1
+          pidof pacemakerd > /srv/newer/new.pid
+          test "$(cat /srv/newer/new.pid)" != "$(cat /srv/newer/old.pid)"
+      - {name: Upgrade again without a newer package, with: {pacemaker_upgrade: true}}
+      - name: Check that Pacemaker has not restarted
+        at: *nodes
+        shell: test "$(pidof pacemakerd)" = "$(cat /srv/newer/new.pid)"
 
-- name: Check that the package is new and Pacemaker has restarted
+- name: Remove the repository of the newer package
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Read the package version again
-      ansible.builtin.command: *version
-      register: upgrade_version
-      changed_when: false
-      failed_when: upgrade_version.stdout is not search('lab1')
-
-    - name: Fail unless pacemakerd has a new process id
-      ansible.builtin.command: *processes
-      register: upgrade_after
-      changed_when: false
-      failed_when: upgrade_after.rc != 0 or upgrade_after.stdout == upgrade_before.stdout
-
-- name: Upgrade again, without a newer package
-  ansible.builtin.import_playbook: steadfast.ha.pacemaker
-  vars:
-    pacemaker_upgrade: true
-
-- name: Check that no node has restarted
-  hosts: pacemaker
-  gather_facts: false
-  tasks:
-    - name: Fail if pacemakerd has a new process id
-      ansible.builtin.command: *processes
-      register: upgrade_later
-      changed_when: false
-      failed_when: upgrade_later.stdout != upgrade_after.stdout
-
     - name: Remove the repository
       ansible.builtin.file:
         path: "{{ item }}"

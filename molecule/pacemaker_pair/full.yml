@@ -7,17 +7,8 @@
 - name: Go back to the role's template
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
 
-- name: Stop qnetd
-  ansible.builtin.import_playbook: third_party.yml
-
-- name: Leave alone what an operator has stopped
-  ansible.builtin.import_playbook: stopped_helpers.yml
-
-- name: Change the timeout of the quorum device
-  ansible.builtin.import_playbook: device.yml
-
-- name: Remove and add the quorum device
-  ansible.builtin.import_playbook: without_device.yml
+- name: Stop, change, remove and add the quorum device
+  ansible.builtin.import_playbook: quorum_device.yml
 
 - name: Inject the common faults into a pair without a quorum device
   ansible.builtin.import_playbook: common_faults.yml

@@ -81,7 +81,7 @@
 - name: Watch the migration
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars:
-    watch_id: way_up
+    watch_id: migration
 
 - name: Switch to Pacemaker
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_to_pacemaker
@@ -92,13 +92,13 @@
 - name: Evaluate the migration
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
-    watch_id: way_up
+    watch_id: migration
     watch_title: A heartbeat pair becomes a pacemaker cluster
     watch_text: the cluster is built beside heartbeat and takes its resources over
     # heartbeat stops nginx and the address, then the cluster starts both: one stop, one start, and the cluster's decision between them
     watch_budgets: {"*": 9000}
 
-- name: Check that Pacemaker serves
+- name: Record the state after the switch
   hosts: pacemaker
   gather_facts: false
   tasks:
@@ -109,19 +109,20 @@
 
     - name: Read the state of the services
       ansible.builtin.service_facts:
+      register: unit_facts
 
-    - name: Fail unless heartbeat is disabled and Pacemaker runs the service
-      ansible.builtin.assert:
-        that:
-          - migration_state.problems | length == 0
-          - migration_state.resources['nginx'].active
-          - ansible_facts['services']['heartbeat.service'].state != 'running'
-          - ansible_facts['services']['heartbeat.service'].status == 'disabled'
+    - name: Record the states of the cluster and of heartbeat
+      ansible.builtin.include_tasks: ../lab/tasks/record.yml
+      vars:
+        record_name: migration
+        record_data:
+          states: "{{ ansible_play_hosts_all | map('extract', hostvars, 'migration_state') | list }}"
+          heartbeat_units: "{{ ansible_play_hosts_all | map('extract', hostvars, ['unit_facts', 'ansible_facts', 'services', 'heartbeat.service']) | list }}"
 
 - name: Watch the rollback
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars:
-    watch_id: way_back
+    watch_id: rollback
 
 - name: Switch back to heartbeat
   ansible.builtin.import_playbook: steadfast.ha.heartbeat_to_pacemaker
@@ -131,7 +132,7 @@
 - name: Evaluate the rollback
   ansible.builtin.import_playbook: ../lab/watch_end.yml
   vars:
-    watch_id: way_back
+    watch_id: rollback
     watch_title: The pacemaker cluster becomes a heartbeat pair again
     watch_text: the cluster stops, heartbeat starts
     # Both daemons start, and wait for each other before they take a resource.

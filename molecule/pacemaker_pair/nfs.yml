@@ -102,10 +102,6 @@
   hosts: pacemaker
   gather_facts: false
   tasks:
-    - name: Read the cluster state
-      steadfast.ha.pacemaker_info:
-      register: share_state
-
     - name: Fail if its server, mount or address is left
       ansible.builtin.command:
         argv: "{{ item.argv }}"
@@ -119,11 +115,6 @@
       changed_when: false
       failed_when: share_leftover.stdout not in item.none
 
-    - name: Fail unless only the NFS resources were removed
-      ansible.builtin.assert:
-        that:
-          - share_state.resources | select('match', 'share') | length == 0
-          - share_state.resources['web-vip'].active
-          - share_state.problems | length == 0
-        fail_msg: "{{ share_state.resources | join(', ') }}; {{ share_state.problems }}"
-        quiet: true
+- name: Record the state without the NFS group
+  ansible.builtin.import_playbook: ../pacemaker/record_state.yml
+  vars: {record_name: nfs_removed}

@@ -7,7 +7,7 @@
   ansible.builtin.slurp:
     src: "{{ heartbeat_config_dir | default('/etc/ha.d') }}/{{ item }}"
   loop: [ha.cf, haresources]
-  register: from_heartbeat_read
+  register: from_heartbeat_files
   no_log: "{{ ha_no_log | default(true) }}"
 
 - name: Stop if haresources differs between the nodes
@@ -15,7 +15,7 @@
     msg: "haresources differs between nodes, which heartbeat forbids; make it the same first: {{ ansible_play_hosts | join(', ') }}"
   when: from_heartbeat_texts | unique | length > 1
   vars:
-    from_heartbeat_texts: "{{ ansible_play_hosts | map('extract', hostvars, ['from_heartbeat_read', 'results', 1, 'content']) | list }}"
+    from_heartbeat_texts: "{{ ansible_play_hosts | map('extract', hostvars, ['from_heartbeat_files', 'results', 1, 'content']) | list }}"
 
 - name: List the scripts in resource.d
   ansible.builtin.find:
@@ -23,16 +23,16 @@
     file_type: any
   register: from_heartbeat_scripts
 
-- name: Convert the files
+- name: Convert ha.cf and haresources to Pacemaker variables
   vars:
     from_heartbeat_conversion: >-
-      {{ from_heartbeat_read.results[0].content | b64decode
-         | steadfast.ha.heartbeat_to_pacemaker(from_heartbeat_read.results[1].content | b64decode,
+      {{ from_heartbeat_files.results[0].content | b64decode
+         | steadfast.ha.heartbeat_to_pacemaker(from_heartbeat_files.results[1].content | b64decode,
                                                from_heartbeat_scripts.files | map(attribute='path') | map('basename') | list) }}
   run_once: true
   block:
     # A file that was reviewed is not overwritten.
-    - name: Write the variables for review
+    - name: Write the Pacemaker variables to a file for review
       ansible.builtin.copy:
         content: "{{ from_heartbeat_conversion.text }}"
         dest: "{{ from_heartbeat_file }}"

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Variable: __migration_goal. The decisions are in module_utils/systems/pacemaker/migration/plan.py.
-- name: Decide the next step
+- name: Decide the next migration step
   steadfast.ha.pacemaker_migration_plan:
     goal: "{{ __migration_goal }}"
     members: "{{ pacemaker_members | default(groups[pacemaker_group | default(target | default('pacemaker'))]) }}"
@@ -17,7 +17,7 @@
     msg: "{{ __migration.decision.error }}"
   when: __migration.decision.step == 'end' and __migration.decision.error | length > 0
 
-- name: Carry out the step {{ __migration.decision.step }}
+- name: Run the migration step {{ __migration.decision.step }}
   steadfast.ha.pacemaker_migration:
     step: "{{ __migration.decision.step if inventory_hostname in __migration.decision.nodes else '' }}"
     # Only what shows where a resource is. Other keys may be secret.

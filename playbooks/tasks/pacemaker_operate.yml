@@ -4,7 +4,7 @@
 
 # Variable: operation, an action of the module pacemaker_node. It is also done in a cluster that is not healthy.
 
-- name: Validate the variable node
+- name: Check that the variable 'node' names one host of the inventory
   steadfast.ha.cluster_stop:
     msg: Name one node with -e node=NAME. NAME has to be a host of the inventory.
   when: >-
@@ -29,7 +29,7 @@
   register: operation_result
   failed_when: false  # The next task prints the reason once.
 
-- name: Stop if the operation has failed
+- name: Stop if the Pacemaker operation has failed
   steadfast.ha.cluster_stop:
     msg: "{{ operation_errors | unique | join(' ') }}"
   vars:

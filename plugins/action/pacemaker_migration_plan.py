@@ -24,7 +24,7 @@ class ActionModule(ActionBase):
     _requires_connection = False
 
     def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> dict[str, Decision]:
-        """Return the decision."""
+        """Return the next step of the migration from heartbeat to Pacemaker."""
         super().run(tmp, task_vars)
         arguments = to_builtin(self.validate_argument_spec(argument_spec=_OPTIONS)[1])
         last = arguments["last"] if arguments["last"].get("step", "end") != "end" else None

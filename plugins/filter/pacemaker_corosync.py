@@ -9,14 +9,14 @@ from typing import Any
 
 
 def compute_detection_time(*arguments: Any, **keywords: Any) -> object:
-    """See the function of the same name in ``systems/pacemaker/corosync/timers.py``."""
+    """Return the milliseconds that corosync needs at most to form a membership without a lost node."""
     from ..module_utils.systems.pacemaker.corosync import timers
 
     return timers.compute_detection_time(*arguments, **keywords)
 
 
 def compute_settling_time(*arguments: Any, **keywords: Any) -> object:
-    """See the function of the same name in ``systems/pacemaker/corosync/timers.py``."""
+    """Return the milliseconds that Pacemaker's coordinator (DC) waits at most for its updates about a lost node."""
     from ..module_utils.systems.pacemaker.corosync import timers
 
     return timers.compute_settling_time(*arguments, **keywords)

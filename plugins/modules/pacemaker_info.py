@@ -159,7 +159,7 @@ stopped_helpers:
   returned: always
   sample: {}
 manual_stop:
-  description: If it was stopped or masked by hand, a warning with the command that starts it. Otherwise empty.
+  description: If Pacemaker was stopped or masked by hand, a warning with the start command. Otherwise empty.
   type: str
   returned: always
   sample: ""
@@ -220,7 +220,7 @@ secrets:
   sample: {power: [password]}
 not_expressible:
   description:
-    - What the configuration has and the variables cannot express, one sentence each that says where. Secrets of
+    - What the configuration has and the variables cannot express, one message each with its place. Secrets of
       operations, recipients and nodes are among it, and stay in the cluster.
     - Whole things, such as a bundle, are left alone by scope V(additive) and go with V(full). What is part of a
       declared thing, such as an option of an operation, goes in every scope once that is declared.
@@ -238,7 +238,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.fence_check import check_fence_devices
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.health import (
     KINDS,
-    judge_node,
+    check_node,
     list_awaited_nodes,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import LAYOUT_OPTION
@@ -265,8 +265,8 @@ def main() -> None:
     )
     params, cli = module.params, make_cli(module)
 
-    def read() -> State:
-        return judge_node(
+    def read_checked_state() -> State:
+        return check_node(
             read_state(cli, params["layout"]),
             params["expected_nodes"],
             params["absent"],
@@ -276,11 +276,12 @@ def main() -> None:
         )
 
     def is_final(state: State) -> bool:
+        """Return whether to stop waiting: the node is healthy, was stopped by hand, or waits only for absent nodes."""
         awaited = set(list_awaited_nodes(state))
         return not state["problems"] or bool(state["manual_stop"] or (awaited and awaited <= set(params["absent"])))
 
     try:
-        state = poll(read, is_final, params["wait"], 1)
+        state = poll(read_checked_state, is_final, params["wait"], 1)
         if params["simulates_failover"]:
             failover, fencing = check_failover(cli, state), check_fence_devices(cli, state)
             state["problems"] += failover.errors

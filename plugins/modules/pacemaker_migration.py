@@ -10,7 +10,7 @@ module: pacemaker_migration
 short_description: Carry out one step from heartbeat to Pacemaker, or back (internal)
 version_added: 0.2.0
 description:
-  - Internal to the playbook C(heartbeat_to_pacemaker). M(steadfast.ha.pacemaker_migration_plan) decides the steps.
+  - Internal. The playbook C(heartbeat_to_pacemaker) uses it.
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
@@ -43,7 +43,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 report:
-  description: The units, addresses and mounts of the node, what Pacemaker says, and why the step has failed.
+  description: The units, addresses and mounts of the node, the problems of the cluster, and why the step has failed.
   type: dict
   returned: success
 """
@@ -57,7 +57,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.lay
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.migration.steps import (
     CHANGES,
     Node,
-    carry_out,
+    run_migration_step,
 )
 
 
@@ -84,7 +84,7 @@ def main() -> None:
         timeout_s=module.params["timeout"],
     )
     try:
-        report = carry_out(node, "" if module.check_mode and step in CHANGES else step)
+        report = run_migration_step(node, "" if module.check_mode and step in CHANGES else step)
     except HostError as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=step in CHANGES, report=report)

@@ -10,7 +10,7 @@ module: pacemaker_migration_plan
 short_description: Decide the next step from heartbeat to Pacemaker, or back (internal)
 version_added: 0.2.0
 description:
-  - Internal to the playbook C(heartbeat_to_pacemaker). It reads what the hosts have registered as C(__migration_node).
+  - Internal. The playbook C(heartbeat_to_pacemaker) uses it. It reads the reports in C(__migration_node).
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   action:

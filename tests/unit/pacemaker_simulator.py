@@ -20,9 +20,10 @@ from module_utils.pipeline.errors import raise_errors
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.templates import add_header, format_mark
 from module_utils.pipeline.types import Cluster, Host, HostInput
+from module_utils.systems.pacemaker.cib.summary import summarize_cib
 from module_utils.systems.pacemaker.corosync.parser import index_nodes, parse_config
-from module_utils.systems.pacemaker.health import judge_node
-from module_utils.systems.pacemaker.state import summarize_cib, summarize_file
+from module_utils.systems.pacemaker.health import check_node
+from module_utils.systems.pacemaker.state import summarize_file
 from module_utils.systems.pacemaker.system import PACEMAKER
 from pacemaker_variables import make_bare_state, make_run
 from pipeline_run import ROOT
@@ -128,7 +129,7 @@ class Simulator:
                 for name in parents:
                     parent = parent[name]
                 parent[last] = value
-            states[host] = judge_node(state, absent=self.variables["absent_members"])
+            states[host] = check_node(state, absent=self.variables["absent_members"])
         cluster = Cluster(members, params, states, inventory=self.variables.get("inventory", {}))
         values = PACEMAKER.compute_values(cluster)
         configs = {

@@ -10,8 +10,9 @@ from typing import Any, Optional
 
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.pacemaker.cib.compose import DesiredCib, compose_cib
+from module_utils.systems.pacemaker.cib.summary import summarize_cib
 from module_utils.systems.pacemaker.layout import DEFAULT_LAYOUT
-from module_utils.systems.pacemaker.state import summarize_cib, summarize_file
+from module_utils.systems.pacemaker.state import summarize_file
 from module_utils.systems.pacemaker.status import make_stopped_status
 from module_utils.systems.pacemaker.system import PACEMAKER
 from pipeline_run import PipelineRun, collection_errors

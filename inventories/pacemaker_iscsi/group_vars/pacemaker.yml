@@ -6,7 +6,7 @@ node_addresses: ["{{ ansible_host }}"]
 node_manage_firewall: true
 
 pacemaker_cluster_name: san
-# targetcli is what the agents configure the kernel's target with
+# the agents need targetcli to configure the kernel's iSCSI target
 pacemaker_agent_packages: [resource-agents, fence-agents-ipmilan, targetcli-fb]
 
 pacemaker_fence_devices:

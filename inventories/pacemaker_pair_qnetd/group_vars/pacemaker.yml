@@ -20,7 +20,7 @@ pacemaker_fence_devices:
     ports: {db1: "1", db2: "2"}
     parameters: {ip: 203.0.113.5}
 
-# a disk that both reach, exported by whichever has it
+# a shared disk; the server that mounts it also exports it
 pacemaker_resources:
   - {name: share-disk, filesystem: {device: /dev/disk/by-id/shared, directory: /srv/share, type: ext4}}
   - {name: share-nfs, service: {unit: nfs-server.service}}

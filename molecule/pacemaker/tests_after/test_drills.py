@@ -39,7 +39,7 @@ CORE = {
 FULL = {
     "A change of corosync.conf, by reload": "config_change",
     "A resource made by hand, in each scope": "config_change",
-    "One of each thing a configuration may have": "config_change",
+    "One CIB object of each kind": "config_change",
     "Standby of the serving node": "config_change",
     "End of the standby": "config_change",
     "A new key, corosync restarted on all nodes": "config_change",
@@ -49,10 +49,10 @@ FULL = {
     "The serving host is renamed": "config_change",
     "Other addresses and links": "config_change",
     "Machines with leftovers join": "config_change",
-    "What operators and interrupted runs leave": "config_change",
+    "Runs after manual changes and an interrupted run": "config_change",
     "A node that was stopped by hand, and a ban": "config_change",
     "A planned move": "config_change",
-    "Nodes that come and go": "config_change",
+    "A node is removed, added and replaced": "config_change",
     "A service that fails twice": "config_change",
     **dict.fromkeys((f"{daemon} killed on the serving node" for daemon in DAEMONS), "process_kill"),
 }

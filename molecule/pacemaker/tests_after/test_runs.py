@@ -11,7 +11,7 @@ PLAY = "Pacemaker cluster"
 
 
 def test_a_run_after_failovers_changes_nothing(runs: Runs) -> None:
-    assert runs.side_effects(PLAY)[0].changed == ()
+    assert runs.behind("Record the state: drills_rerun_before", PLAY).changed == ()
 
 
 @pytest.mark.full_list
@@ -32,7 +32,7 @@ def test_shared_settings_change_in_maintenance_mode(runs: Runs) -> None:
 
 @pytest.mark.full_list
 def test_a_timer_change_takes_one_reload_and_is_idempotent(runs: Runs) -> None:
-    reload, again = runs.side_effects(PLAY)[-2:]
+    reload = runs.behind("Start watching: reload", PLAY)
     reloads = [host for host, task in reload.changed if "Reload corosync everywhere" in task]
     assert len(reloads) == 1
     # The transition delay follows from the timers. One node pushes the CIB for all.
@@ -43,4 +43,4 @@ def test_a_timer_change_takes_one_reload_and_is_idempotent(runs: Runs) -> None:
         "Reload corosync everywhere",
         "Push the changes of the CIB",
     }
-    assert again.changed == ()
+    assert runs.behind("Record the state: reload_rerun_before", PLAY).changed == ()

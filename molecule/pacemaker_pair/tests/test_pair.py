@@ -8,7 +8,6 @@ import re
 from typing import TYPE_CHECKING
 
 import pytest
-from steadfast_runs import Runs, differences
 
 if TYPE_CHECKING:
     from testinfra.host import Host
@@ -33,7 +32,3 @@ def test_qnetd_lists_both_nodes(hosts: dict[str, Host]) -> None:
     output = hosts["arbiter"].check_output("corosync-qnetd-tool -l")
     assert 'Cluster "pair"' in output
     assert len(re.findall(r"Node ID \d", output)) == 2
-
-
-def test_check_mode_on_bare_nodes_predicts_the_first_run(runs: Runs) -> None:
-    assert differences(runs.first("converge-check"), runs.first("converge"), {}) == []

@@ -66,12 +66,12 @@ argument_specs:
         description:
           - Addresses of this node, one per link, in the order of the links. All nodes need as many. By default one link, on the first
             address of the interface of the default route, or of the first interface.
-          - Two links on separate networks are what keeps a broken cable from becoming a split cluster.
+          - Two links on separate networks prevent a split of the cluster when one cable breaks.
       pacemaker_links:
         type: list
         elements: dict
         default: []
-        description: What is special about a link. Links without an entry have corosync's own values.
+        description: Options of single links. Links without an entry have corosync's defaults.
         options:
           number:
             type: int
@@ -83,7 +83,7 @@ argument_specs:
           transport:
             type: str
             choices: [udp, sctp]
-            description: What the link goes over. A change restarts corosync on all nodes while resources are unmanaged.
+            description: Protocol of the link. A change restarts corosync on all nodes while resources are unmanaged.
           mcastport:
             type: int
             description: Its UDP port. 5405 plus the link's number by default.
@@ -113,7 +113,7 @@ argument_specs:
         type: str
         choices: [sha512, sha384, sha256, sha1, md5, none]
         default: sha256
-        description: How they are signed. V(none) lets any host join that reaches the port.
+        description: How packets are signed. V(none) lets any host join that reaches the port.
       pacemaker_totem:
         type: dict
         default: {}
@@ -124,7 +124,7 @@ argument_specs:
             C(consensus) more at the latest.
         options:
           token: {type: int, description: "Time without a token after which a node counts as lost, for two nodes. 3000 when left out."}
-          token_coefficient: {type: int, description: What each further node adds to it. 650 when left out.}
+          token_coefficient: {type: int, description: Time that each further node adds to C(token). 650 when left out.}
           token_warning: {type: int, description: Percent of the time after which a slow token is logged.}
           token_retransmit: {type: int, description: Time after which a token is sent again.}
           token_retransmits_before_loss_const: {type: int, description: How often a token is sent again.}
@@ -141,16 +141,16 @@ argument_specs:
           miss_count_const: {type: int, description: How often a lost message is asked for again.}
           max_messages: {type: int, description: Messages that a node may send while it has the token.}
           window_size: {type: int, description: Messages in one rotation of the token.}
-          knet_pmtud_interval: {type: int, description: Seconds between two looks for the largest packet that passes.}
-          knet_mtu: {type: int, description: "Largest packet, instead of looking for it."}
-          knet_compression_model: {type: str, description: "How long messages are compressed, such as C(zlib) or C(lz4)."}
-          knet_compression_threshold: {type: int, description: Bytes from which on they are.}
-          knet_compression_level: {type: int, description: How thoroughly.}
+          knet_pmtud_interval: {type: int, description: Seconds between two runs of the path MTU discovery.}
+          knet_mtu: {type: int, description: "Fixed MTU, in place of the path MTU discovery."}
+          knet_compression_model: {type: str, description: "Compression algorithm, such as C(zlib) or C(lz4)."}
+          knet_compression_threshold: {type: int, description: Size in bytes from which messages are compressed.}
+          knet_compression_level: {type: int, description: Compression level.}
           netmtu: {type: int, description: Largest packet with udpu. A change restarts corosync on all nodes while resources are unmanaged.}
           ip_version:
             type: str
             choices: [ipv4, ipv6, ipv4-6, ipv6-4]
-            description: What names are resolved to. A change restarts corosync on all nodes while resources are unmanaged.
+            description: IP version to which names are resolved. A change restarts corosync on all nodes while resources are unmanaged.
       pacemaker_corosync_logging:
         type: dict
         default: {}
@@ -176,18 +176,18 @@ argument_specs:
         type: dict
         default: {}
         description:
-          - What votequorum(5) does beside counting. Two nodes without O(pacemaker_qdevice) and C(auto_tie_breaker) get C(two_node) by themselves, and with it
+          - Options of votequorum(5). Two nodes without O(pacemaker_qdevice) and C(auto_tie_breaker) get C(two_node) by themselves, and with it
             C(wait_for_all).
-          - But for C(two_node), a change restarts corosync on all nodes while resources are unmanaged.
+          - Except for C(two_node), a change restarts corosync on all nodes while resources are unmanaged.
         options:
           two_node: {type: bool, description: One of two nodes may go on alone. Fencing decides which one.}
           wait_for_all: {type: bool, description: After a start as a whole there is no quorum until all nodes have been seen once.}
           auto_tie_breaker: {type: bool, description: "Of two equal halves, the one with a certain node goes on."}
           auto_tie_breaker_node: {type: str, description: "Which node: V(lowest), V(highest) or numbers."}
           last_man_standing: {type: bool, description: The number of expected votes follows nodes that are lost one after the other.}
-          last_man_standing_window: {type: int, description: Milliseconds after which it does.}
+          last_man_standing_window: {type: int, description: Milliseconds before the expected votes are recalculated.}
           expected_votes_tracking: {type: bool, description: The number of expected votes follows nodes that join.}
-          allow_downscale: {type: bool, description: And nodes that leave in an orderly way.}
+          allow_downscale: {type: bool, description: The number of expected votes follows nodes that leave cleanly.}
       pacemaker_qdevice:
         type: dict
         default: {}
@@ -195,7 +195,7 @@ argument_specs:
           - A quorum device, C(corosync-qnetd) on a host outside of the cluster. Needed where two nodes, or two sites, have to know which of
             them goes on. Not for C(two_node), C(auto_tie_breaker) and C(last_man_standing).
         options:
-          host: {type: str, description: Address of the host that runs qnetd. Needed in a device.}
+          host: {type: str, description: Address of the host that runs qnetd. Required.}
           algorithm:
             type: str
             choices: [ffsplit, lms]
@@ -203,17 +203,17 @@ argument_specs:
             description: V(ffsplit) lets exactly one of two halves go on; V(lms) lets the last node go on that qnetd sees.
           qnetd:
             type: str
-            description: Inventory name of that host, which then signs the cluster's certificate. Left out, certificates are the user's.
+            description: Inventory name of that host, which then signs the cluster's certificate. Without it, you manage the certificates.
           tls:
             type: str
             choices: ["off", "on", required]
             default: required
-            description: Whether nodes and qnetd prove who they are and encrypt.
+            description: Whether nodes and qnetd use TLS.
           port:
             type: int
             description:
               - TCP port of qnetd. 5403 when left out.
-              - It is opened on the third host, and the nodes use it. That qnetd listens on another one is the user's to set up there, by C(-p) in
+              - It is opened on the third host, and the nodes use it. Set the port of qnetd yourself, with C(-p) in
                 C(COROSYNC_QNETD_OPTIONS) of C(/etc/default/corosync-qnetd), or C(/etc/sysconfig/corosync-qnetd) on EL.
           tie_breaker: {type: str, description: "Which half when qnetd sees no difference: V(lowest), V(highest) or a node's number."}
           connect_timeout: {type: int, description: Milliseconds for connecting.}
@@ -299,7 +299,7 @@ argument_specs:
         default: ""
         no_log: true
         description:
-          - Password of the user C(hacluster), with which pcs and its web page let people in.
+          - Password of the user C(hacluster), for the login to pcs and its web interface.
           - When empty, the role makes a random one whenever pcs has to log in, and does not keep it.
       pacemaker_rotate_hacluster_password:
         type: bool
@@ -369,7 +369,7 @@ argument_specs:
         elements: str
         default: []
         description: >-
-          Names of resources, constraints, alerts and so on that have to go, with the constraints that need them. Running resources are stopped.
+          Names of resources, constraints, alerts and so on to remove, with the constraints that need them. Running resources are stopped.
       pacemaker_without_fencing:
         type: str
         default: ''
@@ -473,10 +473,10 @@ argument_specs:
               on_fail:
                 type: str
                 choices: [ignore, block, stop, restart, fence, standby, restart-container, demote]
-                description: What follows a failure.
+                description: Reaction to a failure of the operation.
               start_delay:
                 type: str
-                description: How long to wait before the first.
+                description: Delay before the first run of the operation.
               enabled:
                 type: bool
                 description: Whether the operation runs. True by default.
@@ -486,13 +486,13 @@ argument_specs:
           recommended_operations:
             type: bool
             default: true
-            description: Are there the operations that the agent recommends, besides those that are declared?
+            description: Add the operations that the agent recommends to the declared ones?
       pacemaker_fence_levels:
         type: list
         elements: dict
         default: []
         description:
-          - What is tried in which order to fence a node.
+          - The order in which fence devices are tried for a node.
         options:
           node:
             type: str
@@ -602,7 +602,7 @@ argument_specs:
           utilization:
             type: dict
             default: {}
-            description: What it takes of a node's capacity.
+            description: Capacity that the resource uses on its node.
           operations:
             type: list
             elements: dict
@@ -627,10 +627,10 @@ argument_specs:
               on_fail:
                 type: str
                 choices: [ignore, block, stop, restart, fence, standby, restart-container, demote]
-                description: What follows a failure.
+                description: Reaction to a failure of the operation.
               start_delay:
                 type: str
-                description: How long to wait before the first.
+                description: Delay before the first run of the operation.
               enabled:
                 type: bool
                 description: Whether the operation runs. True by default.
@@ -640,7 +640,7 @@ argument_specs:
           recommended_operations:
             type: bool
             default: true
-            description: Are there the operations that the agent recommends, besides those that are declared?
+            description: Add the operations that the agent recommends to the declared ones?
       pacemaker_web_servers:
         type: list
         elements: dict
@@ -838,7 +838,7 @@ argument_specs:
                 description: Do the members of the set depend on each other, too? True by default.
               require_all:
                 type: bool
-                description: Does it take all members? True by default.
+                description: Must all members of the set be active? True by default.
               action:
                 type: str
                 choices: [start, stop, promote, demote]
@@ -859,10 +859,10 @@ argument_specs:
             description: Name of the constraint. By default it is made from the names of its resources.
           first:
             type: str
-            description: The first.
+            description: The resource that starts first.
           then:
             type: str
-            description: The one after it.
+            description: The resource that starts second.
           first_action:
             type: str
             choices: [start, stop, promote, demote]
@@ -894,7 +894,7 @@ argument_specs:
                 description: Do the members of the set depend on each other, too? True by default.
               require_all:
                 type: bool
-                description: Does it take all members? True by default.
+                description: Must all members of the set be active? True by default.
               action:
                 type: str
                 choices: [start, stop, promote, demote]
@@ -907,12 +907,12 @@ argument_specs:
         type: dict
         default: {}
         description:
-          - Node to attributes of it. Others that it has are left alone.
+          - Attributes by node name. Other attributes of a node stay.
       pacemaker_node_utilization:
         type: dict
         default: {}
         description:
-          - Node to capacity of it.
+          - Capacities by node name.
       pacemaker_alerts:
         type: list
         elements: dict
@@ -990,7 +990,7 @@ argument_specs:
             type: list
             elements: dict
             default: []
-            description: What it may do.
+            description: Permissions of the role.
             options:
               kind:
                 type: str
@@ -1059,7 +1059,7 @@ argument_specs:
             type: list
             elements: str
             required: true
-            description: What it stands for.
+            description: Names of the tagged resources and constraints.
       pacemaker_operation_timeout:
         type: int
         default: 120

@@ -6,7 +6,7 @@
 - name: Get a certificate for the quorum device
   when: inventory_hostname in __pacemaker_hosts.certificate
   block:
-    - name: Make a key and a certificate request
+    - name: Create a private key and a certificate request for corosync-qdevice
       ansible.builtin.shell:
         chdir: "{{ pacemaker_config_dir }}"
         cmd: |
@@ -21,7 +21,7 @@
       register: __pacemaker_certificate_request
       changed_when: true
 
-    - name: Sign the request on qnetd
+    - name: Sign the certificate request on qnetd
       ansible.builtin.shell:
         chdir: "{{ pacemaker_qnetd_database_dir }}"
         cmd: |
@@ -35,7 +35,7 @@
       register: __pacemaker_certificate
       changed_when: true
 
-    - name: Install the certificate
+    - name: Install the signed certificate for corosync-qdevice
       ansible.builtin.shell:
         chdir: "{{ pacemaker_config_dir }}/qdevice/net/nssdb"
         cmd: umask 077 && base64 -d > node.crt && corosync-qdevice-net-certutil -M -c node.crt

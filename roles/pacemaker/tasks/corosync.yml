@@ -10,13 +10,14 @@
   when: inventory_hostname in __pacemaker_hosts.stop
 
 - name: Stop corosync
-  steadfast.ha.pacemaker_corosync:
-    state: stopped
+  steadfast.ha.pacemaker_step:
+    step: stop
     layout: "{{ __pacemaker_layout }}"
   when: inventory_hostname in __pacemaker_hosts.stop
 
 - name: Write corosync.conf and the key
-  steadfast.ha.pacemaker_corosync:
+  steadfast.ha.pacemaker_step:
+    step: write
     content: "{{ __pacemaker_render.config.corosync_conf.content }}"
     authkey: "{{ __pacemaker_values.by_host[inventory_hostname].authkey }}"
     layout: "{{ __pacemaker_layout }}"

@@ -9,12 +9,13 @@
     enabled: true
 
 - name: Set the password of hacluster
-  steadfast.ha.pacemaker_password: &login
+  steadfast.ha.pacemaker_step: &login
+    step: password
     user: "{{ pacemaker_user }}"
     password: "{{ __pacemaker_values.by_host[inventory_hostname].hacluster_password }}"
 
 - name: Authenticate pcs on all nodes
-  steadfast.ha.pacemaker_password:
+  steadfast.ha.pacemaker_step:
     <<: *login
     pcs_hosts: "{{ __pacemaker_render.config.pcs_hosts }}"
   # pcs sends the tokens to all members, and two at once would disagree about their version.

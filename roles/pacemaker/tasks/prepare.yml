@@ -2,10 +2,10 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Prepare the node for the resources
+- name: Install the role's agents, and set what starts at boot
   when: inventory_hostname in __pacemaker_hosts.prepare
   block:
-    - name: Create the directories of the link monitor and of the delay at boot
+    - name: Create the directories for the link monitor agent and Pacemaker's systemd drop-in
       ansible.builtin.file:
         path: "{{ __pacemaker_render.config[item].path | dirname }}"
         state: directory
@@ -20,7 +20,7 @@
       loop: [link_agent, link_fence_agent]
       diff: false
 
-    - name: Write Pacemaker's delay at boot
+    - name: Write the systemd drop-in that delays Pacemaker at boot
       ansible.builtin.copy:
         dest: "{{ __pacemaker_render.config.boot_delay.path }}"
         content: "{{ __pacemaker_render.config.boot_delay.content }}"

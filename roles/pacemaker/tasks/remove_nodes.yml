@@ -2,12 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Remove former members
+- name: Remove former members from the cluster
   when: inventory_hostname == __pacemaker_coordinator
   block:
     - name: Stop former members, and set their files aside
-      steadfast.ha.pacemaker_corosync:
-        state: reset
+      steadfast.ha.pacemaker_step:
+        step: reset
         layout: "{{ __pacemaker_layout }}"
       delegate_to: "{{ item }}"
       loop: "{{ __pacemaker_hosts.remove }}"
@@ -29,7 +29,7 @@
       when: item.msg is defined or item.module_stderr is defined
 
     # A node that Ansible cannot reach may still run.
-    - name: Wait until the cluster has seen them leave
+    - name: Wait until the cluster sees the former members as offline
       steadfast.ha.pacemaker_node:
         action: wait_offline
         node: "{{ item }}"

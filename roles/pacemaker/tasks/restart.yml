@@ -9,7 +9,7 @@
     state: stopped
   loop: "{{ cluster_turn.services | reverse | list }}"
 
-- name: Upgrade the packages
+- name: Upgrade the packages of corosync and Pacemaker
   ansible.builtin.include_role:
     name: steadfast.ha.cluster
     tasks_from: install
@@ -20,5 +20,5 @@
     cluster_package_state: latest
   when: __pacemaker_validation.validation.upgrades | length > 0
 
-- name: Set up the services
+- name: Configure and start the cluster services
   ansible.builtin.import_tasks: services.yml

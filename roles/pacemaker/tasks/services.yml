@@ -14,14 +14,14 @@
   when: __pacemaker_validation.validation.environment_differs
 
 # See STOP_MARK in host/systemd.py. If the device is declared again, that run starts the client.
-- name: Mark the stop of the client of the quorum device as ours
+- name: Record that the role stops corosync-qdevice, and not an operator
   ansible.builtin.file:
     path: /run/steadfast-stopped-{{ __pacemaker_layout.services.qdevice }}
     state: touch
     mode: "0644"
   when: __pacemaker_change.removes_qdevice
 
-- name: Disable the client of the quorum device
+- name: Stop and disable corosync-qdevice
   ansible.builtin.systemd_service:
     name: "{{ __pacemaker_layout.services.qdevice }}"
     state: stopped
@@ -29,7 +29,7 @@
   when: __pacemaker_change.removes_qdevice
 
 # The client exits with an error when a reload removes its device. A pattern, because the name of a unit that is not loaded is an error.
-- name: Clear the failed state of that client
+- name: Clear the failed state of corosync-qdevice
   ansible.builtin.command:
     argv: [systemctl, reset-failed, "{{ __pacemaker_layout.services.qdevice }}*"]
   changed_when: true

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Examples of what a cluster runs and is fenced by, composed with what the agents say of their parameters."""
+"""The example inventories and fence devices are valid for the recorded metadata of their agents."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker.cib import agents
+from module_utils.systems.pacemaker.cib import agents, elements
 from module_utils.systems.pacemaker.cib.compose import DesiredCib
 from module_utils.systems.pacemaker.cib.existing import (
     ExistingObjects,
@@ -44,56 +44,55 @@ INVENTORIES = sorted(path.parents[1] for path in ROOT.glob("inventories/pacemake
 FENCING = sorted((ROOT / "examples" / "pacemaker_fencing").glob("*.yml"))
 
 
-def declared(path: Path) -> dict[str, Any]:
+def load_variables(path: Path) -> dict[str, Any]:
     return {key.removeprefix("pacemaker_"): value for key, value in yaml.safe_load(path.read_text()).items()}
 
 
-def composed(variables: dict[str, Any], members: Collection[str]) -> DesiredCib:
-    """What comes out where these are the members, each of which has to be fenced."""
+def compose(variables: dict[str, Any], members: Collection[str]) -> DesiredCib:
+    """Return the desired CIB for these members. Each of them needs a fence device."""
     configuration = {key: value for key, value in variables.items() if key in CONFIGURATION_KEYS}
-    around = ExistingObjects().with_members(members)
-    return compose_variables(configuration, variables.get("secrets", {}), METADATA, around)
+    existing = ExistingObjects().with_members(members)
+    return compose_variables(configuration, variables.get("secrets", {}), METADATA, existing)
 
 
-def members_of(folder: Path) -> list[str]:
-    groups = yaml.safe_load((folder / "hosts.yml").read_text(encoding="utf-8"))
-    found: list[str] = []
+def list_members(directory: Path) -> list[str]:
+    groups = yaml.safe_load((directory / "hosts.yml").read_text(encoding="utf-8"))
+    members: list[str] = []
     for name, group in groups.items():
         children = group.get("children") or {}
         for key, inner in ((name, group), *children.items()):
-            found += list((inner or {}).get("hosts") or ()) if key == "pacemaker" else []
-    return found
+            members += list((inner or {}).get("hosts") or ()) if key == "pacemaker" else []
+    return members
 
 
-def agents_of(wanted: DesiredCib) -> set[str]:
-    found = (entry for top in wanted.resources for entry in top.iter("primitive"))
-    names = (":".join(filter(None, (one.get("class"), one.get("provider"), one.get("type")))) for one in found)
+def list_agents(desired: DesiredCib) -> set[str]:
+    names = (elements.read_agent_name(primitive) for top in desired.resources for primitive in top.iter("primitive"))
     return {name for name in names if not name.startswith("systemd:")}
 
 
-@pytest.mark.parametrize("folder", INVENTORIES, ids=lambda folder: folder.name)
-def test_what_a_worked_inventory_runs_can_be_run(folder: Path) -> None:
-    variables, members = declared(folder / "group_vars" / "pacemaker.yml"), members_of(folder)
-    wanted = composed(variables, members)
-    assert any(found.get("class") == "stonith" for found in wanted.resources)
-    assert [found.get("id") for found in wanted.resources if found.tag == "group"]
-    # none was let through because nobody knew its parameters
-    assert agents_of(wanted) <= METADATA.keys()
+@pytest.mark.parametrize("directory", INVENTORIES, ids=lambda directory: directory.name)
+def test_an_example_inventory_gives_a_valid_cib(directory: Path) -> None:
+    variables, members = load_variables(directory / "group_vars" / "pacemaker.yml"), list_members(directory)
+    desired = compose(variables, members)
+    assert any(resource.get("class") == "stonith" for resource in desired.resources)
+    assert [resource.get("id") for resource in desired.resources if resource.tag == "group"]
+    # an agent without metadata would pass unchecked
+    assert list_agents(desired) <= METADATA.keys()
     with pytest.raises(ValidationError, match="fences another"):
-        composed(variables, [*members, "another"])
+        compose(variables, [*members, "another"])
 
 
 @pytest.mark.parametrize("file", FENCING, ids=lambda file: file.stem)
 def test_every_node_is_fenced_by_devices_that_know_their_parameters(file: Path) -> None:
-    variables = declared(file)
-    assert agents_of(composed(variables, ["web1", "web2", "web3"])) <= METADATA.keys()
+    variables = load_variables(file)
+    assert list_agents(compose(variables, ["web1", "web2", "web3"])) <= METADATA.keys()
     fenced = [node for device in variables["fence_devices"] for node in device.get("nodes") or device["ports"]]
     assert sorted(fenced) == ["web1", "web2", "web3"]
-    # a word that the agent does not know is refused here as on a node
-    wrong = copy.deepcopy(variables)
-    wrong["fence_devices"][0].setdefault("parameters", {})["adress"] = "203.0.113.1"
+    # a parameter that the agent does not know is refused here as on a node
+    misspelt_variables = copy.deepcopy(variables)
+    misspelt_variables["fence_devices"][0].setdefault("parameters", {})["adress"] = "203.0.113.1"
     with pytest.raises(ValidationError, match="adress"):
-        composed(wrong, ["web1", "web2", "web3"])
+        compose(misspelt_variables, ["web1", "web2", "web3"])
 
 
 def test_each_kind_of_device_has_an_example() -> None:

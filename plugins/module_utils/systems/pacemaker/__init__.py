@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The system pacemaker: corosync and Pacemaker. ``system.py`` lists its steps.
 
-* ``corosync/`` parses corosync.conf, and decides what a change of it takes; ``rules`` judges it
+* ``corosync/`` parses corosync.conf, and decides what a change of it takes; ``rules`` checks it
 * ``cib/`` patches the CIB
-* ``identity`` finds out which machine is which node; ``preconditions`` says why a change must not start
+* ``identity`` finds out which machine is which node; ``preconditions`` refuses unsafe changes
 * ``operations`` and ``moves`` are the day-two verbs; ``cli`` runs Pacemaker's tools
 """

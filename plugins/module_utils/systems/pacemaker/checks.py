@@ -29,15 +29,16 @@ def check_configs(cluster: PacemakerCluster) -> Findings:
             *_check_members(parsed, values),
             *_check_node_ids(parsed, values),
         ]
-        errors[host] = _format(
-            file, [*findings, *_check_against_variables(parsed, params), *_check_ports(parsed, params)]
+        errors[host] = _format_findings(
+            file, [*findings, *_check_against_variables(parsed, params), *_check_firewall_ports(parsed, params)]
         )
         errors[host] += _compare_with_coordinator(cluster, host)
-        warnings[host] = _format(file, [*rules.find_warnings(parsed), *_check_addresses(parsed, params)])
+        warnings[host] = _format_findings(file, [*rules.find_warnings(parsed), *_check_addresses(parsed, params)])
     return Findings(group_by_message(errors), group_by_message(warnings))
 
 
-def _format(file: RenderedFile, findings: Iterable[Finding]) -> list[str]:
+def _format_findings(file: RenderedFile, findings: Iterable[Finding]) -> list[str]:
+    """Return one message for each finding, with file, line, and the variable to correct."""
     is_own_template = file["template"] == COROSYNC_CONF.name
     return [
         f"{format_location(file, line)}: {message}" + (f". See {variable}" if variable and is_own_template else "")
@@ -46,6 +47,7 @@ def _format(file: RenderedFile, findings: Iterable[Finding]) -> list[str]:
 
 
 def _compare_with_coordinator(cluster: PacemakerCluster, host: str) -> list[str]:
+    """Return an error if the rendered corosync.conf of a host differs from that of the coordinator."""
     coordinator = cluster.values[host]["coordinator"]
     file, reference = cluster.configs[host]["corosync_conf"], cluster.configs[coordinator]["corosync_conf"]
     pairs = itertools.zip_longest(file["text"].split("\n"), reference["text"].split("\n"))
@@ -59,6 +61,7 @@ def _compare_with_coordinator(cluster: PacemakerCluster, host: str) -> list[str]
 
 
 def _check_members(config: Config, values: Values) -> Iterator[Finding]:
+    """Yield an error for each node that is only in the nodelist, or only in the inventory."""
     nodes, members = index_nodes(config.keys).values(), {node["name"]: node["host"] for node in values["nodes"]}
     for node in nodes:
         if node.name not in members:
@@ -71,7 +74,7 @@ def _check_members(config: Config, values: Values) -> Iterator[Finding]:
 
 
 def _check_node_ids(config: Config, values: Values) -> Iterator[Finding]:
-    """The cluster would fence a node whose id changes."""
+    """Yield an error for each node id that changes or is taken. The cluster would fence a node whose id changes."""
     hosts = {node["name"]: node["host"] for node in values["nodes"]}
     known_nodes = [node for node in values["known_nodes"] if node["id"] > 0]
     known_ids = {node["host"]: node["id"] for node in known_nodes if node["is_member"]}
@@ -90,7 +93,7 @@ def _check_node_ids(config: Config, values: Values) -> Iterator[Finding]:
 
 
 def _check_against_variables(config: Config, params: Params) -> Iterator[Finding]:
-    """What the role relies on outside of this file."""
+    """Yield an error where corosync.conf contradicts the variables: cluster name, key file and signing."""
     keys, key_path = config.keys, get_key_path(params["layout"])
     if keys.get("totem.cluster_name", params["cluster_name"]) != params["cluster_name"]:
         message = (
@@ -112,7 +115,8 @@ def _check_against_variables(config: Config, params: Params) -> Iterator[Finding
         yield Finding(config.find_line("totem.crypto_hash") or config.find_line("totem."), message)
 
 
-def _check_ports(config: Config, params: Params) -> Iterator[Finding]:
+def _check_firewall_ports(config: Config, params: Params) -> Iterator[Finding]:
+    """Yield an error for each corosync link whose port the managed firewall would block."""
     open_ports = params["open_ports"]
     if open_ports is None:
         return
@@ -128,6 +132,7 @@ def _check_ports(config: Config, params: Params) -> Iterator[Finding]:
 
 
 def _check_addresses(config: Config, params: Params) -> Iterator[Finding]:
+    """Yield a warning if the nodelist has other addresses for this node than ``pacemaker_addresses``."""
     for node in index_nodes(config.keys).values():
         if node.name == params["node_name"] and list(node.addresses.values()) != params["addresses"]:
             message = (

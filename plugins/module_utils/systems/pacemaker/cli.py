@@ -24,9 +24,8 @@ from ...host.process import HostError, run_checked
 from ...pipeline.errors import ValidationError, find_nearest
 from .cib.agents import Agent, parse_metadata
 from .cib.elements import complete_unit_name, to_text
-from .cib.simulate import Move, parse_moves
 from .layout import Layout, get_cib_path
-from .status import parse_status
+from .status import Move, parse_moves, parse_status
 from .types import Status
 
 #: (arguments, standard input) -> (exit code, output, error output)
@@ -43,7 +42,7 @@ class MissingAgentError(ValidationError):
 
 
 class Cli:
-    """The tools of this node. Unless a method says otherwise, it raises HostError if a tool fails."""
+    """The tools of this node. By default, a method raises HostError if a tool fails."""
 
     def __init__(self, run: RunWithInput, temporary_dir: str) -> None:
         self._run = run
@@ -62,7 +61,7 @@ class Cli:
         return run_checked(self.run, arguments)
 
     @contextlib.contextmanager
-    def temporary_file(self, text: str) -> Iterator[str]:
+    def write_temporary_file(self, text: str) -> Iterator[str]:
         """Yield the path of a file that only root can read."""
         with tempfile.NamedTemporaryFile("w", encoding="utf-8", dir=self._temporary_dir) as file:
             file.write(text)
@@ -105,7 +104,7 @@ class Cli:
         # With the status, it would object to the instances of a removed clone that still run.
         configuration = Element(cib.tag, cib.attrib)
         configuration.extend(child for child in cib if child.tag != "status")
-        with self.temporary_file(to_text(configuration)) as path:
+        with self.write_temporary_file(to_text(configuration)) as path:
             code, output, error_output = self.run(["crm_verify", "--xml-file", path, "--verbose"])
             if code == 0:
                 return []
@@ -120,7 +119,7 @@ class Cli:
 
     def simulate(self, cib: Element, *events: str) -> list[Move]:
         """Return what the cluster would do with a CIB. ``events`` are options such as ``--node-fail=NAME``."""
-        with self.temporary_file(to_text(cib)) as path:
+        with self.write_temporary_file(to_text(cib)) as path:
             if events:
                 # A call of its own: in Pacemaker 3.0, the XML output ends after the first event.
                 self.check_output("crm_simulate", "--quiet", "--xml-file", path, "--save-input", path, *events)
@@ -131,14 +130,14 @@ class Cli:
         """Return the patch between two CIBs, or ''. It applies only to the version of ``before``."""
         next_version = copy.deepcopy(after)
         next_version.attrib.update(epoch=str(int(after.get("epoch", "0")) + 1), num_updates="0")
-        with self.temporary_file(to_text(before)) as old, self.temporary_file(to_text(next_version)) as new:
+        with self.write_temporary_file(to_text(before)) as old, self.write_temporary_file(to_text(next_version)) as new:
             code, output, error_output = self.run(["crm_diff", "--original", old, "--new", new])
         if code not in (0, 1):
             raise HostError(f"crm_diff failed with exit code {code}: {error_output.strip()[-600:]}")
         return output if "<diff" in output else ""
 
     def apply_patch(self, patch: str) -> bool:
-        """Push a patch. Return False if the CIB has changed since the patch was made."""
+        """Apply a patch to the CIB. Return False if the CIB has changed since the patch was made."""
         code, output, error_output = self._run(["cibadmin", "--patch", "--xml-pipe"], patch)
         if code not in (0, _OUTDATED_PATCH):
             raise HostError(f"cibadmin --patch failed with exit code {code}: {(error_output or output).strip()[-600:]}")
@@ -153,7 +152,7 @@ class Cli:
 
 
 def _extract_errors(output: str, marker: str) -> list[str]:
-    """The lines that have the marker, without the prefixes of crm_verify."""
+    """Return the lines that have the marker, without the prefixes of crm_verify."""
     lines = (line.partition("error: ")[2] or line for line in output.splitlines() if marker in line.lower())
     return [line.partition(":1: ")[2] or line.strip() for line in lines]
 
@@ -177,7 +176,7 @@ def are_tools_installed() -> bool:
 
 
 def make_cli(module: AnsibleModule) -> Cli:
-    """Return the tools of the node on which a module runs."""
+    """Return a Cli that runs Pacemaker's tools through an Ansible module."""
 
     def run(arguments: Sequence[str], stdin: Optional[str]) -> tuple[int, str, str]:
         program = _find_program(arguments[0])

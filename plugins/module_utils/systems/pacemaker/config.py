@@ -19,7 +19,7 @@ from .corosync.changes import COMPARED_SECTIONS, compare_keys, find_secret_keys,
 from .corosync.parser import Config as ParsedConfig
 from .corosync.parser import Keys, ParseError, index_nodes, parse_config
 from .corosync.timers import compute_detection_time, select_totem
-from .environment import parse_environment
+from .daemons import parse_environment
 from .layout import LINK_AGENT_PATH, LINK_FENCE_AGENT_PATH, get_boot_delay_path, get_config_path
 from .types import BootDelayValues, Config, CorosyncValues, NodeChange, Params, State, Values
 
@@ -34,7 +34,7 @@ PacemakerHost = Host[Params, State, Values]
 
 
 def render_config(host: PacemakerHost, render: Render) -> Config:
-    """Return the files of a host, and what they take. Raises ValidationError for a file that cannot be parsed."""
+    """Return the files of a host, and the action they need. Raises ValidationError for invalid syntax."""
     params, values = host.params, host.values
     corosync_conf = render(COROSYNC_CONF, CorosyncValues(nodes=values["nodes"]), get_config_path(params["layout"]))
     environment = render(ENVIRONMENT, NoValues(), params["environment_file"] or "pacemaker")
@@ -80,14 +80,17 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
 
 
 def _adapt_fencing(host: PacemakerHost, keys: Keys) -> Configuration:
-    """Only in a pair whose halves both fence does it matter which one is faster."""
+    """Return the CIB variables with the fence delay and link fencing that fit this corosync.conf.
+
+    Only in a pair whose halves both fence does it matter which one is faster.
+    """
     configuration, nodes = host.params["configuration"], index_nodes(keys).values()
     if not do_both_halves_fence(keys, str(configuration["properties"].get("no-quorum-policy"))):
         return {**configuration, "fence_delay": 0}
     links = [address for node in nodes if node.name == host.params["node_name"] for address in node.addresses.values()]
     if len(links) == 1 and can_fence_without_link(configuration["fence_devices"], links[0], host.state["interfaces"]):
-        staying = [] if host.params["scope"] == "full" else host.state["cib"]["fencing_ids"]
-        return add_link_fencing(configuration, [node.name for node in nodes], staying)
+        remaining_ids = [] if host.params["scope"] == "full" else host.state["cib"]["fencing_ids"]
+        return add_link_fencing(configuration, [node.name for node in nodes], remaining_ids)
     return configuration
 
 
@@ -101,16 +104,17 @@ def parse_rendered(file: RenderedFile) -> ParsedConfig:
 
 def list_secrets(host: PacemakerHost) -> list[str]:
     """Return the values that no message and no diff may show."""
-    declared = [value for pairs in host.params["secrets"].values() if pairs for value in _list_texts(pairs)]
+    declared = [value for pairs in host.params["secrets"].values() if pairs for value in _list_secret_values(pairs)]
     return [host.values["authkey"], host.values["hacluster_password"], *declared]
 
 
-def _list_texts(pairs: object) -> list[str]:
-    """The CIB checks the shape of pacemaker_secrets later."""
+def _list_secret_values(pairs: object) -> list[str]:
+    """Return the values of one entry of ``pacemaker_secrets`` as text. Its type is validated later."""
     return [str(value) for value in pairs.values() if value is not None] if isinstance(pairs, dict) else [str(pairs)]
 
 
 def _derive_change(host: PacemakerHost, keys: Keys, content: str) -> NodeChange:
+    """Return what the new corosync.conf needs on one node: the action, the services, and the nodes to remove."""
     params, state, values = host.params, host.state, host.values
     nodes = index_nodes(keys)
     action, reasons = _choose_action(host, keys, content)
@@ -141,6 +145,7 @@ def _derive_change(host: PacemakerHost, keys: Keys, content: str) -> NodeChange:
 
 
 def _choose_action(host: PacemakerHost, keys: Keys, content: str) -> tuple[Action, list[str]]:
+    """Return the action that brings corosync to the new file (none, write, reload, restart, start), and why."""
     corosync = host.state["corosync"]
     is_same_text = corosync["file"]["checksum"] == hashlib.sha256(content.encode()).hexdigest()
     if not corosync["loaded"] and host.values["stays_stopped"]:
@@ -151,7 +156,7 @@ def _choose_action(host: PacemakerHost, keys: Keys, content: str) -> tuple[Actio
     differences = compare_keys(corosync["loaded"], keys, [*corosync["file"]["secret_keys"], *find_secret_keys(content)])
     if host.params["current_authkey"] != host.values["authkey"] or not corosync["is_key_loaded"]:
         differences = {"totem.keyfile": "the key changes", **differences}
-    # corosync does not show these as they are written, so the old file has to do
+    # corosync does not show these as they are written, so compare with the old file
     for key in sorted({*keys, *corosync["file"]["keys"]}):
         if not key.startswith(COMPARED_SECTIONS) and keys.get(key) != corosync["file"]["keys"].get(key):
             differences[key] = f"{key} changes"
@@ -162,6 +167,7 @@ def _choose_action(host: PacemakerHost, keys: Keys, content: str) -> tuple[Actio
 
 
 def _compare_services(host: PacemakerHost, services: list[str]) -> Iterator[str]:
+    """Yield a message for each service that is stopped, or wrongly enabled or disabled at boot."""
     for service in services:
         unit, name = host.state["units"][service], host.params["layout"]["services"][service].removesuffix(".service")
         if not unit["pid"]:

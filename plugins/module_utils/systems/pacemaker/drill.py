@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a drill has to know about a Pacemaker cluster."""
+"""Describes a Pacemaker cluster for a drill: the holder, the probes and the expected outages."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from .corosync.timers import compute_consensus_timeout, compute_token_timeout, s
 from .serving import get_own_name
 from .types import LocalResource, State
 
-#: No timer says how long these take, in milliseconds: one action of an agent with the scheduler's run before it, the
+#: Estimates for which there is no timer, in ms: one action of an agent with the scheduler's run before it, the
 #: stop or start of a systemd unit (Pacemaker asks every two seconds whether it is done), and the election of a DC.
 _ACTION_MS, _UNIT_MS, _ELECTION_MS = 500, 2000, 1000
 #: fence_ipmilan switches off and on, waits two seconds after each (``power_wait``), and asks for the state.
@@ -18,7 +18,7 @@ _FENCING_MS = 6000
 
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
-    """Return the profile of one address and what runs with it. Raises ValidationError."""
+    """Return the drill profile of one VIP and the resources that run with it. Raises ValidationError."""
     service = choose_vip({node: state["offers"] for node, state in query.states.items()}, query)
     state = query.states[service.holder]
     timers, containers = state["cib"]["timers_ms"], set(state["local"][service.offer["name"]]["containers"])
@@ -28,11 +28,11 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     move = Bound(
         timers["transition-delay"] + 2 * start_ms, "Pacemaker stops the resources, and starts them on another node"
     )
-    silence = _compute_silence(state, timers["transition-delay"] + start_ms)
-    daemon_loss = _compute_daemon_loss(state, move, silence)
+    node_loss = _compute_node_loss_bound(state, timers["transition-delay"] + start_ms)
+    daemon_loss = _compute_daemon_loss_bound(state, move, node_loss)
     monitor = format_timer("the longest monitor interval", timers["monitor"])
     banned = {ban["node"] for ban in state["bans"] if ban["resource"] in containers and not ban["promoted_only"]}
-    bystanders = [node for node, own in query.states.items() if get_own_name(own) in banned]
+    bystanders = [node for node, node_state in query.states.items() if get_own_name(node_state) in banned]
     has_storage = any(
         resource["agent"].endswith(("Filesystem", "LVM-activate", "drbd")) for resource in state["resources"].values()
     )
@@ -42,8 +42,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         holder=service.holder,
         standbys=[
             node
-            for node, own in query.states.items()
-            if node not in (service.holder, *bystanders) and not state["nodes"][get_own_name(own)]["standby"]
+            for node, node_state in query.states.items()
+            if node not in (service.holder, *bystanders) and not state["nodes"][get_own_name(node_state)]["standby"]
         ],
         units=dict.fromkeys(query.states, "pacemaker.service"),
         other_units=["corosync.service"],
@@ -55,7 +55,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
                 Effect.STOP: move,
                 Effect.CRASH: daemon_loss,
                 Effect.HANG: daemon_loss,
-                Effect.SILENCE: silence,
+                Effect.SILENCE: node_loss,
                 Effect.SERVICE: Bound(timers["monitor"] + move.outage_ms, monitor),
                 # Without stickiness, or with a preferred node, the resources move back.
                 Effect.RETURN: move if state["cib"]["may_fail_back"] else NO_OUTAGE,
@@ -73,7 +73,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     )
 
 
-def _compute_silence(state: State, start_ms: float) -> Bound:
+def _compute_node_loss_bound(state: State, start_ms: float) -> Bound:
+    """Return the longest expected outage when the serving node stops answering: detection, fencing and start."""
     totem = select_totem(state["corosync"]["loaded"])
     token_ms, consensus_ms = (
         compute(totem, len(state["nodes"])) for compute in (compute_token_timeout, compute_consensus_timeout)
@@ -88,13 +89,16 @@ def _compute_silence(state: State, start_ms: float) -> Bound:
     return Bound(outage_ms, ", ".join(causes))
 
 
-def _compute_daemon_loss(state: State, move: Bound, silence: Bound) -> Bound:
-    """Without its daemons, a node serves until it is fenced. But a watchdog may reset it before its peers notice."""
+def _compute_daemon_loss_bound(state: State, move: Bound, node_loss: Bound) -> Bound:
+    """Return the longest expected outage when Pacemaker crashes or hangs on the serving node.
+
+    Without its daemons, a node serves until it is fenced. But a watchdog may reset it before its peers notice.
+    """
     outage_ms = _ELECTION_MS + _FENCING_MS + move.outage_ms
-    if not state["fencing"]["enabled"] or state["cib"]["has_watchdog"] or outage_ms >= silence.outage_ms:
-        return silence
+    if not state["fencing"]["enabled"] or state["cib"]["has_watchdog"] or outage_ms >= node_loss.outage_ms:
+        return node_loss
     cause = "the node is fenced, and the resources start on another one"
-    return Bound(outage_ms, cause, delay_ms=silence.outage_ms - outage_ms)
+    return Bound(outage_ms, cause, delay_ms=node_loss.outage_ms - outage_ms)
 
 
 def _find_address(state: State, member: LocalResource) -> str:

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether this node reaches the fence devices of its peers. Pacemaker monitors a device from one node only."""
+"""Checks that this node reaches the fence devices of its peers. Pacemaker monitors a device from one node only."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _HIDDEN_VALUE = "lrm://"
 
 
 class FenceCheck(NamedTuple):
-    """What one node finds."""
+    """The result of the check of the fence devices on one node."""
 
     #: peer -> why this node could not fence it
     failures: dict[str, str]
@@ -44,7 +44,7 @@ def check_fence_devices(cli: Cli, state: State) -> FenceCheck:
             for name, nodes in targets.items()
             if name != LINK_FENCE_DEVICE and (nodes is None or peer.lower() in nodes)
         ]
-        answers.update({name: _ask_device(cli, elements[name]) for name in devices if name not in answers})
+        answers.update({name: _monitor_fence_device(cli, elements[name]) for name in devices if name not in answers})
         if not devices or any(answers[name] for name in devices):
             continue
         if unknown := [name for name in devices if answers[name] is None]:
@@ -57,8 +57,8 @@ def check_fence_devices(cli: Cli, state: State) -> FenceCheck:
     return FenceCheck(failures, warnings)
 
 
-def judge_fence_failures(states: Mapping[str, State]) -> Findings:
-    """Judge the failures of all running nodes. One is an error if no other node could fence that peer either."""
+def classify_fence_failures(states: Mapping[str, State]) -> Findings:
+    """Return a finding for each peer that a node cannot fence: an error if no node can, otherwise a warning."""
     errors: list[str] = []
     warnings: list[str] = []
     for host, state in states.items():
@@ -69,10 +69,10 @@ def judge_fence_failures(states: Mapping[str, State]) -> Findings:
     return Findings(errors, warnings)
 
 
-def _ask_device(cli: Cli, device: Element) -> Optional[bool]:
-    """Run the agent's monitor as the fencer would. Return None if only the fencer knows how.
+def _monitor_fence_device(cli: Cli, device: Element) -> Optional[bool]:
+    """Return whether the monitor action of a fence device succeeds here, or None if only Pacemaker can run it.
 
-    ``stonith_admin --query`` does not do: it monitors a device only on the node where that is started.
+    ``stonith_admin --query`` is not enough: it monitors a device only on the node where that is started.
     """
     agent, parameters = device.get("type", ""), read_pairs(device, "instance_attributes")
     has_rules = any(map(has_rule, device.findall("instance_attributes")))

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Judges the health of a node and of the cluster: for the end of a run, between turns, for verify and for drills."""
+"""Checks the health of a node and of the cluster: for the end of a run, between turns, for verify and for drills."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from .corosync import qdevice
 from .corosync.changes import compare_keys
 from .corosync.parser import get_link_port, get_number, index_nodes
 from .daemons import RESTART_COMMAND
-from .fence_check import judge_fence_failures
-from .serving import check_declared_resources, check_local_resources, list_available_nodes, list_leftovers
+from .fence_check import classify_fence_failures
+from .serving import check_declared_resources, check_local_resources, list_available_nodes, list_leftover_addresses
 from .state import list_own_addresses, list_own_names
 from .types import Failure, Finding, Params, State, Status
 
@@ -25,7 +25,7 @@ from .types import Failure, Finding, Params, State, Status
 KINDS = ("resources", "fencing", "corosync", "device", "failures", "maintenance", "probes", "takeover")
 
 
-def judge_node(
+def check_node(
     state: State,
     expected_nodes: Collection[str] = (),
     absent: Collection[str] = (),
@@ -34,19 +34,19 @@ def judge_node(
     wants_fencing: bool = False,
     expected_resources: Optional[Mapping[str, str]] = None,
 ) -> State:
-    """Return the state with ``problems``, ``notes`` and ``lost_redundancy``.
+    """Check the health of one node, and return its state with ``problems``, ``notes`` and ``lost_redundancy``.
 
     By default, all nodes that are not absent are expected.
     """
     if not state["running"]:
         cause = state["manual_stop"] or "pacemaker does not run here"
-        return {**state, "problems": [cause, *list_leftovers(state)], "notes": []}
+        return {**state, "problems": [cause, *list_leftover_addresses(state)], "notes": []}
     absent_names = {name.lower() for name in absent}
     expected = expected_nodes or [name for name in state["nodes"] if name.lower() not in absent_names]
     findings = [
         *_check_corosync(state, expected),
         *check_status(state, expected, wants_fencing=wants_fencing),
-        *_check_switches(state),
+        *_check_cluster_properties(state),
         *check_local_resources(state),
         *check_declared_resources(state, expected_resources or {}),
     ]
@@ -79,6 +79,7 @@ def list_awaited_nodes(state: State) -> list[str]:
 
 
 def _describe_wait_for_all(awaited: Collection[str]) -> str:
+    """Return the message for a cluster that has no quorum because corosync waits for these nodes."""
     names = " and ".join(awaited)
     confirm = "; ".join(f"stonith_admin --confirm {name}" for name in awaited)
     return (
@@ -89,6 +90,7 @@ def _describe_wait_for_all(awaited: Collection[str]) -> str:
 
 
 def _list_lost_redundancy(state: State) -> Iterator[str]:
+    """Yield a warning for each setting that prevents a failover, such as standby or an unmanaged resource."""
     if len(state["nodes"]) == 1:
         yield "the cluster has one node, so nothing can fail over"
     for name, node in state["nodes"].items():
@@ -99,8 +101,10 @@ def _list_lost_redundancy(state: State) -> Iterator[str]:
                 f"To end that, run steadfast.ha.pacemaker_{switch} -e node={name} -e {switch}=false"
             )
     for name, resource in state["resources"].items():
-        is_on_held_node = any(node["maintenance"] for host, node in state["nodes"].items() if host in resource["nodes"])
-        if not resource["managed"] and not state["maintenance_mode"] and not is_on_held_node:
+        is_node_in_maintenance = any(
+            node["maintenance"] for host, node in state["nodes"].items() if host in resource["nodes"]
+        )
+        if not resource["managed"] and not state["maintenance_mode"] and not is_node_in_maintenance:
             yield f"{name} is unmanaged (is-managed or maintenance), so it is neither restarted nor moved"
         if resource["target_role"] == "Stopped" and not resource["active"]:
             yield f"{name} is stopped (target-role), and serves no clients. 'pcs resource enable' starts it"
@@ -129,12 +133,12 @@ def check_health(states: Mapping[str, State]) -> Health:
         for host, state in running.items()
         if not state["units"]["pacemaker"]["is_enabled"]
     ]
-    health = Health(problems, _summarize(states), warnings)
-    return health.add(check_manual_stops(states)).add(judge_fence_failures(running))
+    health = Health(problems, _summarize_placement(states), warnings)
+    return health.add(check_manual_stops(states)).add(classify_fence_failures(running))
 
 
 def list_missing(params: Params, state: State) -> list[str]:
-    """Return the declared links that a running node does not have. The node compares the resources itself."""
+    """Return the corosync links that are declared, but that a running node does not have."""
     node = index_nodes(state["corosync"]["loaded"]).get(state["corosync"]["id"])
     declared = [address for address in params["addresses"] if address]
     if node is None or len(declared) <= len(node.addresses):
@@ -151,26 +155,28 @@ def _list_problems_without(state: State, stopped: Collection[str]) -> list[str]:
     """Return the problems of a node that remain if the nodes ``stopped`` are not expected. Unclean ones count."""
     explained = {state["manual_stop"]}
     if clean := [name for name, node in state["nodes"].items() if name in stopped and not node["unclean"]]:
-        explained = set(judge_node(state)["problems"]) - set(judge_node(state, absent=clean)["problems"])
+        explained = set(check_node(state)["problems"]) - set(check_node(state, absent=clean)["problems"])
     return [problem for problem in state["problems"] if problem not in explained]
 
 
-def _summarize(states: Mapping[str, State]) -> str:
+def _summarize_placement(states: Mapping[str, State]) -> str:
+    """Return a summary of which node runs which resources, and which nodes can take over."""
     state = next((state for state in states.values() if state["running"]), None)
     if state is None:
         return "Pacemaker runs on no node."
     online = {name: node for name, node in state["nodes"].items() if node["online"]}
     drained = [name for name, node in online.items() if node["standby"] or node["maintenance"]]
     notes = dict.fromkeys(f"Note: {note}." for other in states.values() for note in other["notes"])
-    held = {name: list_resources_on(state, name) for name in online}
-    running = list(dict.fromkeys(resource for resources in held.values() for resource in resources))
-    banned = [name for name in online if not held[name] and _is_banned_from_all(state, name, running)]
-    holders = describe_holders({name: held[name] for name in online if name not in banned}, drained)
+    resources_by_node = {name: list_resources_on(state, name) for name in online}
+    running = list(dict.fromkeys(resource for resources in resources_by_node.values() for resource in resources))
+    banned = [name for name in online if not resources_by_node[name] and _is_banned_from_all(state, name, running)]
+    holders = describe_holders({name: resources_by_node[name] for name in online if name not in banned}, drained)
     bans = [f"Constraints keep these resources off {', '.join(banned)}."] if banned else []
     return "\n".join([" ".join([holders, *bans]), *notes])
 
 
 def _is_banned_from_all(state: State, node: str, resources: Collection[str]) -> bool:
+    """Return whether constraints keep all of these resources off a node."""
     bans = {ban["resource"] for ban in state["bans"] if ban["node"] == node and not ban["promoted_only"]}
     return bool(resources) and all(bans & {name, state["resources"][name]["parent"]} for name in resources)
 
@@ -223,6 +229,7 @@ def _format_reason(failure: Failure) -> str:
 
 
 def _check_corosync(state: State, expected: Collection[str]) -> Iterator[Finding]:
+    """Yield the problems of corosync: links that are down, a file that is not loaded, a lost quorum device."""
     corosync = state["corosync"]
     keys, file = corosync["loaded"], corosync["file"]
     nodes = index_nodes(keys)
@@ -250,7 +257,8 @@ def _check_corosync(state: State, expected: Collection[str]) -> Iterator[Finding
         )
 
 
-def _check_switches(state: State) -> Iterator[Finding]:
+def _check_cluster_properties(state: State) -> Iterator[Finding]:
+    """Yield a finding for each cluster property that disables failover or probes, such as maintenance-mode."""
     if state["maintenance_mode"]:
         is_left_over = state["cib"]["in_run_maintenance"]
         playbook = "pacemaker: a run was interrupted" if is_left_over else "pacemaker_maintenance -e maintenance=false"
@@ -283,6 +291,7 @@ def check_status(status: Status, expected_nodes: Collection[str] = (), *, wants_
 
 
 def _check_nodes(status: Status, expected_nodes: Collection[str]) -> Iterator[str]:
+    """Yield the problems of the membership: no quorum, no DC, nodes that are not online, missing daemons."""
     if not status["quorate"]:
         offline = [name for name, node in status["nodes"].items() if not node["online"]]
         yield "this part of the cluster has no quorum" + (f" without {' and '.join(offline)}" if offline else "")
@@ -303,6 +312,7 @@ def _check_nodes(status: Status, expected_nodes: Collection[str]) -> Iterator[st
 
 
 def _check_resources(status: Status) -> Iterator[str]:
+    """Yield a message for each resource that has failed, is blocked or orphaned, or runs nowhere or twice."""
     for name, resource in status["resources"].items():
         if resource["failed"]:
             yield f"resource {name} has failed on {', '.join(resource['nodes']) or 'no node'}"
@@ -312,12 +322,13 @@ def _check_resources(status: Status) -> Iterator[str]:
             yield f"resource {name} runs and is no longer configured"
         may_be_stopped = resource["target_role"] == "Stopped" or status["maintenance_mode"] or not resource["managed"]
         if not resource["active"] and not may_be_stopped and not resource["agent"].startswith("stonith:"):
-            yield f"resource {name} runs nowhere{_explain_stop(status, name, resource['parent'])}"
+            yield f"resource {name} runs nowhere{_explain_stopped_resource(status, name, resource['parent'])}"
         if len(resource["nodes"]) > 1 and not resource["cloned"] and not resource["failed"]:
             yield f"resource {name} runs on {' and '.join(resource['nodes'])} at once"
 
 
-def _explain_stop(status: Status, *names: str) -> str:
+def _explain_stopped_resource(status: Status, *names: str) -> str:
+    """Return the probable reason why a resource runs nowhere, as the end of a message; '' if it is unknown."""
     if not list_available_nodes(status):
         return ": every node is offline, in standby or in maintenance"
     unclean = [name for name, node in status["nodes"].items() if node["unclean"]]
@@ -341,6 +352,7 @@ def _check_failures(status: Status) -> Iterator[str]:
 
 
 def _check_clones(status: Status) -> Iterator[str]:
+    """Yield a message for each clone that has too few instances, or no promoted one."""
     for name, clone in status["clones"].items():
         if status["maintenance_mode"] or not clone["managed"] or clone["target_role"] == "Stopped":
             continue
@@ -361,6 +373,7 @@ def _check_clones(status: Status) -> Iterator[str]:
 
 
 def _check_fencing(status: Status, expected_nodes: Collection[str], wants_fencing: bool) -> Iterator[str]:
+    """Yield the problems of fencing: it is off, a node has no fence device, or a device does not run."""
     fencing = status["fencing"]
     for name, node in status["nodes"].items():
         if node["unclean"] and expected_nodes and name not in expected_nodes:

@@ -29,40 +29,40 @@ class Machine:
 
     @cached_property
     def keys(self) -> Keys:
-        """What corosync runs with, or would start with. Empty for the package's example, which uses loopback."""
+        """The settings that corosync runs with, or would start with. Empty for the package's example file."""
         keys = self.state["corosync"]["loaded"] or self.state["corosync"]["file"]["keys"]
         addresses = [address for node in index_nodes(keys).values() for address in node.addresses.values()]
         return {} if all(address.startswith("127.") for address in addresses) else keys
 
     @property
     def cib(self) -> CibSummary:
-        """Its CIB."""
+        """The summary of this machine's CIB."""
         return self.state["cib"]
 
     @cached_property
     def nodes(self) -> dict[int, Node]:
-        """The nodes of its cluster. Without corosync.conf, a CIB with resources still has their names."""
+        """The nodes of this machine's cluster. Without corosync.conf, a CIB with resources still has their names."""
         names = self.cib["nodes"] if self.cib["resources"] else {}
         return index_nodes(self.keys) or {int(node_id): Node(name, {}) for node_id, name in names.items()}
 
     @property
     def cluster_name(self) -> str:
-        """The name of its cluster."""
+        """The cluster name in this machine's corosync.conf or CIB."""
         return self.keys.get("totem.cluster_name") or self.cib["cluster_name"]
 
     @property
     def has_declared_name(self) -> bool:
-        """Whether its cluster has the name from the inventory."""
+        """Whether this machine's cluster has the name from the inventory."""
         return self.cluster_name == self.params["cluster_name"]
 
     @property
     def authkey(self) -> str:
-        """Its key in base64."""
+        """The corosync key of this machine, in base64."""
         return self.params["current_authkey"]
 
     @property
     def may_be_reset(self) -> bool:
-        """Whether the user allows to set its files aside."""
+        """Whether this machine is in ``pacemaker_reset_members``, so that its cluster files may be removed."""
         return self.host in self.params["reset_members"]
 
     @property
@@ -104,12 +104,14 @@ def identify_cluster(cluster: PacemakerCluster) -> Identity:
     machines = [
         Machine(host, cluster.params[host], cluster.states[host]) for host in cluster.members if host in cluster.params
     ]
-    ours = _select_our_machines(cluster, machines)
-    node_ids = _match_node_ids(cluster, ours[0].nodes, machines, ours) if ours else {}
+    cluster_machines = _select_cluster_machines(cluster, machines)
+    node_ids = (
+        _match_node_ids(cluster, cluster_machines[0].nodes, machines, cluster_machines) if cluster_machines else {}
+    )
     resets, errors = {}, []
     for machine in machines:
         host = machine.host
-        leftovers = _describe_leftovers(machine, ours, is_member=host in node_ids)
+        leftovers = _describe_leftovers(machine, cluster_machines, is_member=host in node_ids)
         if leftovers and not machine.may_be_reset:
             errors.append(
                 f"{host} has {leftovers}. To stop the cluster software on {host} and set its files aside, "
@@ -117,33 +119,36 @@ def identify_cluster(cluster: PacemakerCluster) -> Identity:
             )
         elif leftovers:
             resets[host] = f"it has {leftovers}"
-        elif machine in ours and host not in node_ids:
+        elif machine in cluster_machines and host not in node_ids:
             resets[host] = "it has files of this cluster, but is not a member"
-        elif machine not in ours and (machine.cib["exists"] or machine.state["corosync"]["loaded"]):
+        elif machine not in cluster_machines and (machine.cib["exists"] or machine.state["corosync"]["loaded"]):
             resets[host] = "it has an empty cluster of its own"
-    if errors and not ours:
+    if errors and not cluster_machines:
         errors.append(
-            "These files do not match the inventory. If they are your cluster, do not reset it: "
+            "The cluster files on these hosts do not match the inventory. If they are your cluster, do not reset it: "
             "set pacemaker_cluster_name, and pacemaker_node_name of each host, to the old names for one run"
         )
     raise_errors(errors)
-    if not ours:
+    if not cluster_machines:
         return Identity(machines[0].host, resets)
     return Identity(
-        coordinator=ours[0].host,
+        coordinator=cluster_machines[0].host,
         resets=resets,
-        nodes=ours[0].nodes,
-        authkey=next((machine.authkey for machine in ours if machine.authkey), ""),
+        nodes=cluster_machines[0].nodes,
+        authkey=next((machine.authkey for machine in cluster_machines if machine.authkey), ""),
         node_ids=node_ids,
-        replacements=[machine.host for machine in machines if machine not in ours and machine.host in node_ids],
+        replacements=[
+            machine.host for machine in machines if machine not in cluster_machines and machine.host in node_ids
+        ],
     )
 
 
-def _select_our_machines(cluster: PacemakerCluster, machines: Sequence[Machine]) -> list[Machine]:
-    """The machines whose files belong to the cluster of the inventory. The first one knows it best."""
-    peers = {machine: [other for other in machines if _share_cluster(machine, other)] for machine in machines}
+def _select_cluster_machines(cluster: PacemakerCluster, machines: Sequence[Machine]) -> list[Machine]:
+    """Return the machines whose files belong to the cluster of the inventory, the most reliable one first."""
+    peers = {machine: [other for other in machines if _is_same_cluster(machine, other)] for machine in machines}
 
     def is_candidate(machine: Machine) -> bool:
+        """Return whether the files of a machine probably describe the cluster of the inventory."""
         node_ids = _match_node_ids(cluster, machine.nodes, machines, peers[machine])
         if machine.host not in node_ids:
             return False
@@ -153,7 +158,8 @@ def _select_our_machines(cluster: PacemakerCluster, machines: Sequence[Machine])
         is_confirmed_by_peers = bool(machine.keys) and (len(peers[machine]) > 1 or len(machines) == 1)
         return sum([machine.has_declared_name, has_most_nodes_in_inventory, is_confirmed_by_peers]) >= 2
 
-    def rank(machine: Machine) -> tuple[object, ...]:
+    def rank_machine(machine: Machine) -> tuple[object, ...]:
+        """Return a sort key that is highest for the machine with the most reliable cluster files."""
         return (
             # which cluster
             not all(peer.may_be_reset for peer in peers[machine]),
@@ -169,7 +175,7 @@ def _select_our_machines(cluster: PacemakerCluster, machines: Sequence[Machine])
             machine.state["running"],
         )
 
-    best = max(filter(is_candidate, machines), key=rank, default=None)
+    best = max(filter(is_candidate, machines), key=rank_machine, default=None)
     return [best, *(peer for peer in peers[best] if peer is not best)] if best else []
 
 
@@ -182,8 +188,8 @@ def _list_known_addresses(machine: Machine) -> set[str]:
     return {*machine.params["addresses"], *in_nodelist}
 
 
-def _share_cluster(left: Machine, right: Machine) -> bool:
-    """Whether two machines have files of the same cluster. One of them may have missed a change."""
+def _is_same_cluster(left: Machine, right: Machine) -> bool:
+    """Return whether two machines have files of the same cluster. One of them may have missed a change."""
     have_nodelists = bool(left.keys and right.keys)
     if have_nodelists and _list_known_addresses(left).isdisjoint(_list_known_addresses(right)):
         return False
@@ -200,7 +206,7 @@ def _share_cluster(left: Machine, right: Machine) -> bool:
     elif not have_same_name:
         common_nodes = 0
     elif have_nodelists:
-        common_nodes = sum(_get_settings(node) == _get_settings(other) for node, other in pairs)
+        common_nodes = sum(_get_node_settings(node) == _get_node_settings(other) for node, other in pairs)
     else:
         common_nodes = sum(node.name == other.name for node, other in pairs)
     if common_nodes == 1:
@@ -208,7 +214,7 @@ def _share_cluster(left: Machine, right: Machine) -> bool:
     return common_nodes > 1
 
 
-def _get_settings(node: Node) -> tuple[object, ...]:
+def _get_node_settings(node: Node) -> tuple[object, ...]:
     return node.name, node.addresses, node.votes
 
 
@@ -248,13 +254,13 @@ def _format_version(cib: CibSummary) -> str:
     return ".".join(map(str, cib["version"]))
 
 
-def _describe_leftovers(machine: Machine, ours: Sequence[Machine], *, is_member: bool) -> str:
-    """What a machine has that would disturb the cluster or replace its configuration; empty if there is nothing."""
+def _describe_leftovers(machine: Machine, cluster_machines: Sequence[Machine], *, is_member: bool) -> str:
+    """Describe the old files of a machine that would disturb the cluster or replace its CIB; '' if it has none."""
     cib, layout = machine.cib, machine.params["layout"]
     details = (
         f"{get_cib_path(layout)}: version {_format_version(cib)}, resources {', '.join(cib['resources']) or 'none'}"
     )
-    if machine not in ours:
+    if machine not in cluster_machines:
         leftovers = []
         if machine.keys:
             names = ", ".join(node.name for node in machine.nodes.values())
@@ -269,7 +275,7 @@ def _describe_leftovers(machine: Machine, ours: Sequence[Machine], *, is_member:
         return ""
     if not machine.has_matching_cib:
         return f"an old CIB ({details})"
-    best = ours[0]
+    best = cluster_machines[0]
     # While the cluster is down, the newest CIB of its members is the right one. A removed node is reset anyway while
     # the cluster runs.
     must_not_win = best.state["quorate"] if is_member else not best.state["quorate"]

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a node really has of each resource, whatever Pacemaker believes: units, addresses, mounts and cables."""
+"""Reads the real state of each resource on a node, without Pacemaker: units, addresses, mounts and carriers."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from .types import LocalResource
 def read_local_resources(
     run: Run, resources: Iterable[Element], links: Sequence[network.Link]
 ) -> dict[str, LocalResource]:
-    """Return primitive -> what this node has of it. ``resources`` are top-level elements of a CIB."""
+    """Return primitive -> its real state on this node. ``resources`` are top-level elements of a CIB."""
     boot_mounts = parse_boot_mounts(read_text("/etc/fstab"))
     primitives = list_primitives(resources)
     units = {
@@ -40,8 +40,8 @@ def read_local_resources(
     }
 
 
-def list_offers(cib: Element, held: Collection[str], sockets: Sequence[Listener]) -> list[Offer]:
-    """Return what clients find at the addresses of the resources ``held``: what is grouped or colocated with them."""
+def list_offers(cib: Element, active_vips: Collection[str], sockets: Sequence[Listener]) -> list[Offer]:
+    """Return each active VIP with the services that are grouped or colocated with it, and their sockets."""
     primitives = list_primitives(cib.findall("configuration/resources/*"))
     colocations = [
         {entry.get("rsc", ""), entry.get("with-rsc", ""), *map(get_id, entry.iter("resource_ref"))}
@@ -49,7 +49,7 @@ def list_offers(cib: Element, held: Collection[str], sockets: Sequence[Listener]
         if not entry.get("score", "").startswith("-")
     ]
     offers = []
-    for vip in (primitive for primitive in primitives if primitive.name in held):
+    for vip in (primitive for primitive in primitives if primitive.name in active_vips):
         partners = set(vip.containers).union(*(names for names in colocations if not names.isdisjoint(vip.containers)))
         services = [
             primitive.agent
@@ -61,7 +61,7 @@ def list_offers(cib: Element, held: Collection[str], sockets: Sequence[Listener]
 
 
 def parse_boot_mounts(fstab: str) -> list[str]:
-    """Return the directories that a node mounts by itself."""
+    """Return the directories that /etc/fstab mounts at boot."""
     entries = [line.split() for line in fstab.splitlines() if not line.lstrip().startswith("#")]
     return [
         os.path.normpath(fields[1].replace("\\040", " "))
@@ -77,7 +77,7 @@ def describe_resource(
     boot_mounts: Sequence[str],
     boot_triggers: Sequence[str] = (),
 ) -> LocalResource:
-    """Return what a node has of one primitive. ``unit`` is empty if the primitive is not a unit."""
+    """Return the real state of one primitive on this node. ``unit`` is empty if the primitive is not a unit."""
     is_active: Optional[bool] = None
     if unit.get("LoadState") == "loaded":
         is_active = unit.get("ActiveState") not in ("inactive", "failed")
@@ -88,7 +88,7 @@ def describe_resource(
         is_active = None if primitive.parameters.get("nic") == "lo" else has_address
     # every node runs a plain clone anyway
     is_exclusive = not primitive.is_cloned or not primitive.meta.keys().isdisjoint(("clone-max", "promotable"))
-    link = _find_link(primitive, links)
+    link = _find_vip_interface(primitive, links)
     return LocalResource(
         containers=list(primitive.containers),
         address=primitive.address,
@@ -102,7 +102,8 @@ def describe_resource(
     )
 
 
-def _find_link(primitive: Primitive, links: Sequence[network.Link]) -> Optional[network.Link]:
+def _find_vip_interface(primitive: Primitive, links: Sequence[network.Link]) -> Optional[network.Link]:
+    """Return the network interface for the address of a resource: its ``nic``, or the one in the same subnet."""
     if not primitive.address:
         return None
     if name := primitive.parameters.get("nic", "").partition(":")[0]:
@@ -116,6 +117,7 @@ def _find_link(primitive: Primitive, links: Sequence[network.Link]) -> Optional[
 
 
 def _find_missing_part(primitive: Primitive, unit: systemd.Unit, link: Optional[network.Link]) -> str:
+    """Return why this node cannot start a resource (no unit, interface or agent), or ''."""
     if primitive.agent.startswith("systemd:") and unit.get("LoadState") in ("not-found", "masked"):
         return f"the unit {primitive.unit} is {'masked' if unit['LoadState'] == 'masked' else 'not installed'}"
     if primitive.address and primitive.parameters.get("nic") and link is None:

@@ -26,51 +26,60 @@ class _Preference(NamedTuple):
     end: str
 
 
-def list_nodes_of(resource: str, status: Status) -> list[str]:
+def list_resource_nodes(resource: str, status: Status) -> list[str]:
     """Return the nodes on which a resource, or a member of it, runs."""
     primitives = [primitive for name, primitive in status["resources"].items() if is_part_of(name, resource, status)]
     return sorted({node for primitive in primitives for node in primitive["nodes"]})
 
 
 def plan_move(resource: str, node: str, status: Status, cib: Element) -> Operation:
-    """Move a resource to a node, or without a node away from its own. Raises ValidationError."""
-    current = list_nodes_of(resource, status)
-    if node and current == [node]:
+    """Return the command that moves a resource to a node, or for '' away from its node. Raises ValidationError."""
+    current_nodes = list_resource_nodes(resource, status)
+    if node and current_nodes == [node]:
         return Operation()
-    if not current:
-        raise ValidationError(f"resource: {resource} runs nowhere, so it cannot be moved")
+    if not current_nodes:
+        raise ValidationError(f"resource: {resource} runs nowhere, so it cannot be moved. Start it first")
     if node and (not status["nodes"][node]["online"] or status["nodes"][node]["standby"]):
-        raise ValidationError(f"node: {node} is {'in standby' if status['nodes'][node]['standby'] else 'offline'}")
+        condition = "in standby" if status["nodes"][node]["standby"] else "offline"
+        raise ValidationError(f"node: {node} is {condition}, so {resource} cannot move there. Choose another node")
     if len(status["nodes"]) < 2:
-        raise ValidationError("node: the cluster has no other node")
-    moved = _find_group_or_self(resource, cib)
+        raise ValidationError(f"node: the cluster has no other node, so {resource} cannot move. Add a node first")
+    group_or_resource = _find_group_or_self(resource, cib)
     for constraint in find_move_constraints(cib, resource):
         if blocks_move(constraint, node):
             raise ValidationError(
                 f"resource: an earlier move is in the way ({_describe_constraint(constraint)}). "
-                f"Remove it with steadfast.ha.pacemaker_clear -e resource={moved}"
+                f"Remove it with steadfast.ha.pacemaker_clear -e resource={group_or_resource}"
             )
-    if not node and len(current) > 1:
-        raise ValidationError(f"node: {resource} runs on {', '.join(current)}, so name the node that it is to run on")
+    if not node and len(current_nodes) > 1:
+        raise ValidationError(
+            f"node: {resource} runs on {', '.join(current_nodes)}, so name the target node of the move"
+        )
     score = "INFINITY" if node else "-INFINITY"
-    location = make_element("rsc_location", id=MOVE_ID_PREFIX + moved, rsc=moved, node=node or current[0], score=score)
-    targets = [node] if node else [name for name in status["nodes"] if name not in current]
+    location = make_element(
+        "rsc_location",
+        id=MOVE_ID_PREFIX + group_or_resource,
+        rsc=group_or_resource,
+        node=node or current_nodes[0],
+        score=score,
+    )
+    targets = [node] if node else [name for name in status["nodes"] if name not in current_nodes]
     return Operation(
         [("cibadmin", "--scope=constraints", "--modify", "--allow-create", "--xml-text", to_text(location))],
-        f"{resource} leaves {', '.join(current)}" + (f" for {node}" if node else ""),
-        [f"{resource} on {', '.join(current)}"],
+        f"{resource} leaves {', '.join(current_nodes)}" + (f" for {node}" if node else ""),
+        [f"{resource} on {', '.join(current_nodes)}"],
         [f"{resource} on {' or '.join(targets)}"],
     )
 
 
 def plan_clear(resource: str, cib: Element) -> Operation:
-    """Remove all constraints that moves of a resource have left, also those of pcs and crm_resource."""
-    return _plan_removal(find_move_constraints(cib, resource), f"{resource} may run anywhere again")
+    """Return the command that removes all move constraints of a resource, also those of pcs and crm_resource."""
+    return _plan_constraint_removal(find_move_constraints(cib, resource), f"{resource} may run anywhere again")
 
 
 def plan_move_end(resource: str, cib: Element) -> Operation:
-    """Remove the constraint of our own move. Those of operators stay."""
-    return _plan_removal(_find_own_constraints(cib, resource), f"{resource} may move again")
+    """Return the command that removes the constraint of our own move. Those of operators stay."""
+    return _plan_constraint_removal(_find_own_constraints(cib, resource), f"{resource} may move again")
 
 
 def would_move_back(cli: Cli, resource: str) -> bool:
@@ -94,8 +103,8 @@ def finish_move(cli: Cli, resource: str, node: str, timeout_s: int) -> bool:
         f"{resource} may still move, because the constraint {constraint_id} stays. To remove it, ask for the same move "
         "again when it is done, or run steadfast.ha.pacemaker_clear",
     )
-    current = list_nodes_of(resource, cli.read_status())
-    has_failed = bool(node) and current != [node]
+    current_nodes = list_resource_nodes(resource, cli.read_status())
+    has_failed = bool(node) and current_nodes != [node]
     if not has_failed and would_move_back(cli, resource):
         return True
     for command in plan_move_end(resource, cli.query_cib()).commands:
@@ -103,7 +112,7 @@ def finish_move(cli: Cli, resource: str, node: str, timeout_s: int) -> bool:
         cli.wait_until_idle(timeout_s)
     if has_failed:
         raise HostError(
-            f"{resource} was to move to {node}, but runs on {', '.join(current) or 'no node'}. "
+            f"{resource} was to move to {node}, but runs on {', '.join(current_nodes) or 'no node'}. "
             "The constraint of the move was removed"
         )
     return False
@@ -130,23 +139,28 @@ def _find_own_constraints(cib: Element, resource: str) -> list[Element]:
 
 
 def _find_group_or_self(resource: str, cib: Element) -> str:
-    """A group moves only as a whole."""
+    """Return the group of a resource, or the resource if it is in none. A group moves only as a whole."""
     groups = cib.findall("configuration/resources//group")
     return next((get_id(group) for group in groups if resource in map(get_id, group)), resource)
 
 
 def _read_preference(constraint: Element) -> _Preference:
-    """A constraint with a lifetime has its node and score in a rule."""
+    """Return node, score and expiry time of a location constraint.
 
-    def read(path: str, attribute: str) -> str:
+    A constraint with a lifetime has its node and score in a rule.
+    """
+
+    def read_attribute(path: str, attribute: str) -> str:
         return next((element.get(attribute, "") for element in constraint.findall(path)), "")
 
-    node = constraint.get("node") or read("rule/expression[@attribute='#uname']", "value")
-    return _Preference(node, constraint.get("score") or read("rule", "score"), read("rule/date_expression", "end"))
+    node = constraint.get("node") or read_attribute("rule/expression[@attribute='#uname']", "value")
+    return _Preference(
+        node, constraint.get("score") or read_attribute("rule", "score"), read_attribute("rule/date_expression", "end")
+    )
 
 
 def _has_expired(end: str) -> bool:
-    """``end`` is a time as crm_resource writes it. Without a zone it is local."""
+    """Return whether the end of a constraint's lifetime has passed. A time without a zone is local."""
     try:
         moment = datetime.fromisoformat(re.sub(r" (?=[+-])", "", end.replace("Z", "+00:00")))
     except ValueError:
@@ -160,7 +174,7 @@ def _describe_constraint(constraint: Element) -> str:
     return f"constraint {get_id(constraint)}: {constraint.get('rsc')} on {node}, score {score}{lifetime}"
 
 
-def _plan_removal(constraints: Sequence[Element], description: str) -> Operation:
+def _plan_constraint_removal(constraints: Sequence[Element], description: str) -> Operation:
     if not constraints:
         return Operation()
     condition = " or ".join(f"@id='{get_id(constraint)}'" for constraint in constraints)

@@ -50,15 +50,15 @@ def check_names(node: str, resource: str, status: Status, cib: Element) -> None:
         require_known("resource", "resource", resource, names)
 
 
-def _switch(attribute: Command, label: str, value: str, *, enable: bool) -> Operation:
-    """Set an attribute to ``value``, or delete it."""
+def _plan_attribute_change(attribute: Command, label: str, value: str, *, enable: bool) -> Operation:
+    """Return the crm_attribute command that sets an attribute to ``value``, or deletes it."""
     command = (*attribute, "--update", value) if enable else (*attribute, "--delete")
     old, new = ("off", "on") if enable else ("on", "off")
     return Operation([command], f"{label} is switched {new}", [f"{label}: {old}"], [f"{label}: {new}"])
 
 
 def plan_standby(node: str, status: Status, *, enable: bool) -> Operation:
-    """Put a node into standby, or end that. Raises ValidationError if its resources would stop."""
+    """Return the command that starts or ends the standby of a node. Raises ValidationError if resources stop."""
     if status["nodes"][node]["standby"] == enable:
         return Operation()
     resources = list_resources_on(status, node)
@@ -67,22 +67,22 @@ def plan_standby(node: str, status: Status, *, enable: bool) -> Operation:
             f"{node} runs {', '.join(resources)}, and all other nodes are offline, in standby or in maintenance. "
             f"Bring one back first. To stop the resources on purpose, run 'crm_standby --node {node} --update on'"
         )
-    return _switch(
+    return _plan_attribute_change(
         ("crm_attribute", "--node", node, "--name", "standby"), f"standby of node {node}", "on", enable=enable
     )
 
 
 def plan_maintenance(node: str, status: Status, cib: Element, *, enable: bool) -> Operation:
-    """Start or end the maintenance of a node, or without a node that of the cluster."""
+    """Return the commands that start or end the maintenance of a node, or for '' that of the cluster."""
     if node:
         elements = [element for element in cib.findall("configuration/nodes/node") if element.get("uname") == node]
         values = [read_pairs(element, "instance_attributes").get("maintenance") for element in elements]
         if any(map(parse_boolean, values)) == enable:
             return Operation()
         attribute = ("crm_attribute", "--node", node, "--name", "maintenance")
-        return _switch(attribute, f"maintenance of node {node}", "true", enable=enable)
+        return _plan_attribute_change(attribute, f"maintenance of node {node}", "true", enable=enable)
     if status["maintenance_mode"] != enable:
-        return _switch(_MAINTENANCE_MODE, "maintenance of the cluster", "true", enable=enable)
+        return _plan_attribute_change(_MAINTENANCE_MODE, "maintenance of the cluster", "true", enable=enable)
     if not (enable and is_in_run_maintenance(cib)):
         return Operation()
     # the operator's pair is set before ours is deleted, so that the maintenance does not end in between
@@ -98,7 +98,7 @@ def plan_maintenance(node: str, status: Status, cib: Element, *, enable: bool) -
 
 
 def plan_run_maintenance(status: Status, cib: Element, *, enable: bool) -> Operation:
-    """Start or end the maintenance mode of a run of the role. That of an operator is left alone."""
+    """Return the commands that start or end the role's own maintenance mode. That of an operator stays."""
     if enable and not status["maintenance_mode"]:
         # a pair with the value false would stay beside ours
         commands = [(*_MAINTENANCE_MODE, "--delete"), (*_RUN_MAINTENANCE_MODE, "--update", "true")]
@@ -128,7 +128,7 @@ def check_placement(before: Mapping[str, Sequence[str]], status: Status, cib: El
     ]
     if errors:
         raise ValidationError(
-            f"{'; '.join(errors)}. Maintenance mode stays on. Make sure that it runs on one node at most, "
+            f"{'; '.join(errors)}. Maintenance mode stays on. Make sure that the resource runs on one node at most, "
             "run 'crm_resource --refresh', then run this again"
         )
 
@@ -139,7 +139,7 @@ def may_run_resources(node: str, status: Status) -> bool:
 
 
 def plan_node_removal(node: str, status: Status) -> Operation:
-    """Remove a node from the CIB. Raises ValidationError if it may still run resources."""
+    """Return the command that removes a node from the CIB. Raises ValidationError if it may run resources."""
     if may_run_resources(node, status):
         raise ValidationError(describe_unclean_node(node))
     if node not in status["nodes"]:
@@ -154,7 +154,7 @@ def is_part_of(primitive: str, resource: str, status: Status) -> bool:
 
 
 def plan_cleanup(node: str, resource: str, status: Status) -> Operation:
-    """Clean up failed actions. An empty node or resource means all."""
+    """Return the command that cleans up failed actions. An empty node or resource means all."""
     failures = [
         f"{failure['action']} of {failure['resource']} failed on {failure['node']}: {failure['status']}"
         for failure in status["failures"]

@@ -73,12 +73,13 @@ def parse_params(host_input: HostInput) -> Params:
         "configuration": configuration,
         "current_authkey": base64.b64encode(host_input.read_node_file(get_key_path(layout))).decode(),
         "open_ports": _list_open_ports(variables),
-        "tolerates": _list_declared_findings(configuration),
+        "tolerates": _list_tolerated_findings(configuration),
         "expected_resources": _list_expected_resources(configuration),
     }
 
 
 def _list_expected_resources(configuration: Configuration) -> dict[str, str]:
+    """Return each declared resource that should run -> its VIP, or ''."""
     servers = configuration["web_servers"]
     entries: list[Union[Primitive, Group, Clone, WebServer]] = [
         *configuration["resources"],
@@ -96,6 +97,7 @@ def _list_expected_resources(configuration: Configuration) -> dict[str, str]:
 
 
 def _check_node_services(configuration: Configuration, modes: Mapping[str, str]) -> Iterator[str]:
+    """Yield an error for each unit that both ``node_services`` and Pacemaker would start."""
     units = [server["unit"] for server in configuration["web_servers"]]
     for resource in configuration["resources"]:
         service, agent = resource.get("service"), resource.get("agent") or ""
@@ -116,7 +118,8 @@ def _check_member_lists(params: VariableParams) -> Iterator[str]:
 
 
 def _check_secrets(params: VariableParams) -> Iterator[str]:
-    if params["authkey"] and not _is_valid_key(params["authkey"]):
+    """Yield an error if the corosync key or the hacluster password is invalid, or cannot be rotated."""
+    if params["authkey"] and not _is_valid_authkey(params["authkey"]):
         yield "pacemaker_authkey: must be 128 to 4096 bytes in base64, as from 'openssl rand -base64 256'"
     if "\n" in params["hacluster_password"]:
         yield "pacemaker_hacluster_password: must be one line"
@@ -130,7 +133,7 @@ def _check_secrets(params: VariableParams) -> Iterator[str]:
                 )
 
 
-def _is_valid_key(text: str) -> bool:
+def _is_valid_authkey(text: str) -> bool:
     try:
         return 128 <= len(base64.b64decode(text, validate=True)) <= 4096
     except ValueError:
@@ -146,7 +149,7 @@ def _check_transport(params: VariableParams) -> Iterator[str]:
 
 
 def _check_blanks(variable: str, value: object) -> Iterator[str]:
-    """Corosync would remove the blanks, and read another value than the variable has."""
+    """Yield an error for each text that is empty or has outer blanks, which corosync would remove."""
     if isinstance(value, Mapping):
         for key, entry in value.items():
             yield from _check_blanks(f"{variable}.{key}", entry)
@@ -158,7 +161,10 @@ def _check_blanks(variable: str, value: object) -> Iterator[str]:
 
 
 def _list_open_ports(variables: Variables) -> Optional[dict[str, list[list[int]]]]:
-    """The role node reports a malformed opening."""
+    """Return protocol -> the port ranges that the firewall opens, or None if the firewall is not managed.
+
+    The role node reports a malformed opening.
+    """
     if not variables.get("node_manage_firewall"):
         return None
     ranges: dict[str, list[list[int]]] = {}
@@ -168,7 +174,8 @@ def _list_open_ports(variables: Variables) -> Optional[dict[str, list[list[int]]
     return ranges
 
 
-def _list_declared_findings(configuration: Configuration) -> list[str]:
+def _list_tolerated_findings(configuration: Configuration) -> list[str]:
+    """Return the kinds of health findings that verify tolerates, because the declared properties cause them."""
     properties = configuration["properties"]
     if parse_boolean(to_xml_value(properties.get("maintenance-mode"))):
         return ["maintenance", "probes"]

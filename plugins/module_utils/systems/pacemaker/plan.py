@@ -48,7 +48,7 @@ class Expected(TypedDict):
 
 
 class Details(TypedDict):
-    """What the role's task files read from the plan."""
+    """The part of the plan that the role's task files read."""
 
     #: phase -> the hosts that have a step in it
     hosts: dict[str, list[str]]
@@ -62,7 +62,7 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
     restarts_all = any(config["change"]["action"] == "restart" for config in cluster.configs.values())
     restarts = _plan_rolling_restarts(cluster, restarts_all)
     restarts_corosync = restarts_all or any("corosync" in names for names in restarts.values())
-    change = ClusterChange(cluster, coordinator, restarts_corosync, restarts_all or _starts_anew(cluster, restarts))
+    change = ClusterChange(cluster, coordinator, restarts_corosync, restarts_all or _is_cold_start(cluster, restarts))
     new_addresses = check_new_addresses(
         "pacemaker_resources or pacemaker_web_servers",
         cluster.validations[coordinator]["new_addresses"],
@@ -70,13 +70,13 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
     )
     raise_errors([*check_preconditions(change), *new_addresses.errors])
 
-    reloading = [] if restarts_all else _select_reloading_hosts(change)
-    loses_quorum = bool(reloading) and not change.has_quorum(change.keys, change.list_node_ids(only_running=True))
+    reload_hosts = [] if restarts_all else _select_reloading_hosts(change)
+    loses_quorum = bool(reload_hosts) and not change.has_quorum(change.keys, change.list_node_ids(only_running=True))
     steps = [
         *(step for host in cluster.configs for step in _plan_node(cluster, host, restarts_all)),
         *((Phase.ROLLING, _describe_restart(cluster, host, services)) for host, services in restarts.items()),
-        *_plan_removals(change),
-        *((Phase.RELOAD, Step(host, "reload corosync on all nodes", "corosync.conf changes")) for host in reloading),
+        *_plan_node_removals(change),
+        *((Phase.RELOAD, Step(host, "reload corosync on all nodes", "corosync.conf changes")) for host in reload_hosts),
         *_plan_maintenance(change, is_needed=restarts_all or bool(restarts) or loses_quorum),
     ]
     is_cluster_stopped = cluster.values[coordinator]["stays_stopped"]
@@ -109,8 +109,8 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
     )
 
 
-def _starts_anew(cluster: PacemakerCluster, restarts: Mapping[str, list[str]]) -> bool:
-    """Return whether the first Pacemaker starts, or the only one restarts."""
+def _is_cold_start(cluster: PacemakerCluster, restarts: Mapping[str, list[str]]) -> bool:
+    """Return whether no Pacemaker runs at some moment: the first one starts, or the only one restarts."""
     running = [host for host in cluster.configs if cluster.states[host]["running"]]
     if not running:
         return any(config["change"]["action"] == "start" for config in cluster.configs.values())
@@ -118,6 +118,7 @@ def _starts_anew(cluster: PacemakerCluster, restarts: Mapping[str, list[str]]) -
 
 
 def _list_task_files(hosts: Mapping[Phase, list[str]]) -> list[str]:
+    """Return the task files of the role for the phases that have hosts, in their order."""
     phases = {phase for phase in Phase if hosts[phase]}
     # start.yml also waits until all nodes have joined
     if phases & {Phase.RELOAD, Phase.MAINTENANCE_OFF}:
@@ -159,12 +160,14 @@ def _describe_restart(cluster: PacemakerCluster, host: str, services: list[str])
 
 
 def _select_reloading_hosts(change: ClusterChange) -> list[str]:
+    """Return the hosts on which the command to reload corosync runs."""
     hosts = [host for host, config in change.cluster.configs.items() if config["change"]["action"] == "reload"]
     # one reload reaches a whole partition
     return hosts[:1] if change.state["corosync"]["quorate"] else hosts
 
 
 def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iterator[_PhaseStep]:
+    """Yield the steps of one node, each with its phase: prepare, stop, write corosync.conf, start, set up pcs."""
     change, validation, state = cluster.configs[host]["change"], cluster.validations[host], cluster.states[host]
     if validation["link_agent_differs"]:
         yield Phase.PREPARE, Step(host, "install the link monitor", "it is missing, or has another version")
@@ -197,7 +200,8 @@ def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iter
         yield Phase.PCS, Step(host, "set up pcs", validation["pcs_reason"])
 
 
-def _plan_removals(change: ClusterChange) -> Iterator[_PhaseStep]:
+def _plan_node_removals(change: ClusterChange) -> Iterator[_PhaseStep]:
+    """Yield the steps that stop former members, and remove them from the CIB."""
     reason = "it is no longer a member"
     for node in change.config["change"]["removed_nodes"]:
         # without consent an offline machine is left alone: it may be in another cluster by now
@@ -209,22 +213,24 @@ def _plan_removals(change: ClusterChange) -> Iterator[_PhaseStep]:
 
 
 def _plan_maintenance(change: ClusterChange, *, is_needed: bool) -> Iterator[_PhaseStep]:
+    """Yield the steps that enable maintenance mode for a restart, and disable it afterwards."""
     cluster = change.cluster
-    kept = [host for host in cluster.configs if not cluster.values[host]["reset_reason"]]
+    hosts_without_reset = [host for host in cluster.configs if not cluster.values[host]["reset_reason"]]
     # one host of each partition, if possible the coordinator
     hosts_by_dc = {
         cluster.states[host]["dc"] or host: host
-        for host in sorted(kept, key=lambda host: host == change.coordinator)
+        for host in sorted(hosts_without_reset, key=lambda host: host == change.coordinator)
         if is_needed and cluster.states[host]["running"] and cluster.configs[host]["change"]["action"] != "start"
     }
     for host in hosts_by_dc.values():
         yield Phase.MAINTENANCE_ON, Step(host, "enable maintenance mode", "resources keep running, without failover")
-    if hosts_by_dc or any(cluster.states[host]["cib"]["in_run_maintenance"] for host in kept):
+    if hosts_by_dc or any(cluster.states[host]["cib"]["in_run_maintenance"] for host in hosts_without_reset):
         reason = "all nodes are back" if hosts_by_dc else "an interrupted run has left it on"
         yield Phase.MAINTENANCE_OFF, Step(change.coordinator, "disable maintenance mode", reason)
 
 
 def _plan_cib(change: ClusterChange) -> Iterator[_PhaseStep]:
+    """Yield a step for each change of the CIB, and for each move of a resource that it causes."""
     validation = change.cluster.validations[change.coordinator]
     clients = "see below" if validation["cib_moves"] else "nothing"
     for message in validation["cib_changes"]:
@@ -234,6 +240,7 @@ def _plan_cib(change: ClusterChange) -> Iterator[_PhaseStep]:
 
 
 def _report_undeclared(change: ClusterChange, *, has_work: bool) -> str:
+    """Return a note that lists the objects of the CIB that are not declared and stay, or ''."""
     undeclared = change.cluster.validations[change.coordinator]["undeclared"]
     if not undeclared:
         return ""
@@ -242,6 +249,7 @@ def _report_undeclared(change: ClusterChange, *, has_work: bool) -> str:
 
 
 def _list_warnings(change: ClusterChange) -> Iterator[str]:
+    """Yield the warnings of a plan: nodes that are stopped, renamed or absent, and resources that run twice."""
     cluster = change.cluster
     yield from list_manual_stops(
         {host: state for host, state in cluster.states.items() if cluster.values[host]["stays_stopped"]}
@@ -261,8 +269,8 @@ def _list_warnings(change: ClusterChange) -> Iterator[str]:
         hosts = [host for host, validation in cluster.validations.items() if name in validation["active_resources"]]
         if len(hosts) > 1 and name not in change.state["resources"] and not change.state["maintenance_mode"]:
             yield f"{name} is active on {' and '.join(hosts)}. Pacemaker will stop it there, and start it on one node"
-    if manual := [host for host, params in cluster.params.items() if not params["enabled"]]:
-        yield f"pacemaker_enabled is false: after a reboot, {' and '.join(manual)} must be started by hand"
+    if disabled_hosts := [host for host, params in cluster.params.items() if not params["enabled"]]:
+        yield f"pacemaker_enabled is false: after a reboot, {' and '.join(disabled_hosts)} must be started by hand"
     for host in cluster.members:
-        if change.starts_anew and host not in cluster.params:
+        if change.is_cold_start and host not in cluster.params:
             yield f"{host} is absent. The restarted cluster will fence it. Run this again when it is back"

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Says why a change must not start. docs/pacemaker-changes.md explains what each precondition protects."""
+"""Refuses unsafe changes. docs/systems/pacemaker-changes.md explains what each precondition protects."""
 
 from __future__ import annotations
 
@@ -29,11 +29,11 @@ class ClusterChange:
     #: whether corosync restarts on a running member
     restarts_corosync: bool
     #: whether no Pacemaker runs at some moment, so that the cluster forgets which nodes have left in order
-    starts_anew: bool
+    is_cold_start: bool
 
     @property
     def config(self) -> Config:
-        """The coordinator's config."""
+        """The rendered files of the coordinator, the host that changes the CIB."""
         return self.cluster.configs[self.coordinator]
 
     @property
@@ -43,7 +43,7 @@ class ClusterChange:
 
     @cached_property
     def keys(self) -> Keys:
-        """The keys of the new corosync.conf."""
+        """The settings of the new corosync.conf, by their keys in corosync-cmapctl."""
         return parse_rendered(self.config["corosync_conf"]).keys
 
     def is_online(self, name: str) -> bool:
@@ -56,10 +56,10 @@ class ClusterChange:
 
     def list_node_ids(self, *, only_running: bool = False) -> list[int]:
         """Return the ids of the nodes in this run on which corosync runs, or will run."""
-        changes = [config["change"] for host, config in self.cluster.configs.items() if not self.stays_out(host)]
+        changes = [config["change"] for host, config in self.cluster.configs.items() if not self.has_no_vote(host)]
         return [change["node_id"] for change in changes if not only_running or change["action"] != "start"]
 
-    def stays_out(self, host: str) -> bool:
+    def has_no_vote(self, host: str) -> bool:
         """Return whether a member has no vote after this run: it is absent, or corosync was stopped by hand."""
         state = self.cluster.states.get(host)
         return state is None or (self.cluster.values[host]["stays_stopped"] and not state["corosync"]["loaded"])
@@ -80,13 +80,16 @@ class ClusterChange:
 
 def check_preconditions(change: ClusterChange) -> Iterator[str]:
     """Yield every reason against the change."""
-    of_nodes = _check_services, _check_manual_stops, _check_machines, _check_replacements, _check_removed_nodes
-    for check in (*of_nodes, _check_quorum, _check_links, _check_dlm):
+    node_checks = _check_services, _check_manual_stops, _check_machines, _check_replacements, _check_removed_nodes
+    for check in (*node_checks, _check_quorum, _check_links, _check_dlm):
         yield from check(change)
 
 
 def _check_services(change: ClusterChange) -> Iterator[str]:
-    """The role would start a second daemon, or could not stop the one that runs."""
+    """Yield an error if corosync or Pacemaker runs under another unit name than the declared one.
+
+    The role would start a second daemon, or could not stop the one that runs.
+    """
     for host, state in change.cluster.states.items():
         for service in ("corosync", "pacemaker"):
             if state["running"] and not state["units"][service]["pid"]:
@@ -95,17 +98,21 @@ def _check_services(change: ClusterChange) -> Iterator[str]:
 
 
 def _check_manual_stops(change: ClusterChange) -> Iterator[str]:
-    """A cluster that starts as a whole fences the nodes that it does not see, or waits for them."""
+    """Yield an error for each node that was stopped by hand, if this run starts the whole cluster.
+
+    A cluster that starts as a whole fences the nodes that it does not see, or waits for them.
+    """
     cluster = change.cluster
-    if change.starts_anew:
+    if change.is_cold_start:
         for host in (host for host, values in cluster.values.items() if values["stays_stopped"]):
             yield (
-                f"This run starts the cluster anew, which would fence {host} or wait for it. Start that node first. "
+                f"This run starts the whole cluster, which would fence {host} or wait for it. Start that node first. "
                 f"{host}: {cluster.states[host]['manual_stop']}"
             )
 
 
 def _check_machines(change: ClusterChange) -> Iterator[str]:
+    """Yield an error for a host with a missing address, the name of another node, or a foreign corosync.conf."""
     cluster, nodes = change.cluster, index_nodes(change.keys)
     for host, config in cluster.configs.items():
         params, state = cluster.params[host], cluster.states[host]
@@ -145,26 +152,29 @@ def _lacks_address(state: State, address: str) -> bool:
 
 
 def _check_replacements(change: ClusterChange) -> Iterator[str]:
-    """If the new machine joined while the old one runs, the cluster would start its resources a second time."""
+    """Yield an error if a new machine replaces a node whose old machine may still run.
+
+    If the new machine joined while the old one runs, the cluster would start its resources a second time.
+    """
     state = change.state
     for node in change.config["values"]["known_nodes"]:
         host, name = node["host"], node["name"]
         if not (node["is_member"] and host in change.cluster.values and change.cluster.values[host]["is_replacement"]):
             continue
-        replaces = f"{host} has no files of this cluster, so it would replace the node {name}"
+        explanation = f"{host} has no files of this cluster, so it would replace the node {name}"
         if change.is_online(name) and not change.cluster.states[host]["corosync"]["quorate"]:
-            yield f"{replaces}, which is online. Switch the old machine off first"
+            yield f"{explanation}, which is online. Switch the old machine off first"
         elif change.is_unclean(name):
-            yield f"{replaces}. {describe_unclean_node(name)}"
+            yield f"{explanation}. {describe_unclean_node(name)}"
         elif not state["running"] and state["cib"]["resources"] and not state["cib"]["in_run_maintenance"]:
             yield (
-                f"{replaces}. Only a running member can tell whether the old machine is off. "
+                f"{explanation}. Only a running member can tell whether the old machine is off. "
                 f"Run 'systemctl start pacemaker' on {change.coordinator}, then run this again"
             )
 
 
 def _check_removed_nodes(change: ClusterChange) -> Iterator[str]:
-    """A node is removed only when it runs nothing."""
+    """Yield an error for each node that cannot be removed, because it may still run resources."""
     state = change.state
     for node in change.config["change"]["removed_nodes"]:
         name, host = node["name"], node["host"]
@@ -193,16 +203,20 @@ def _check_removed_nodes(change: ClusterChange) -> Iterator[str]:
 
 
 def _check_quorum(change: ClusterChange) -> Iterator[str]:
-    """A cluster that has quorum must keep it. One without quorum may do anything to get it back."""
+    """Yield an error if the cluster would lose its quorum. One without quorum may do anything to get it back."""
     if not change.state["quorate"] or change.config["values"]["reset_reason"]:
         return
-    leaving = [node["name"] for node in change.config["change"]["removed_nodes"] if change.is_online(node["name"])]
-    if leaving and not change.has_quorum(change.state["corosync"]["loaded"], change.list_node_ids(only_running=True)):
+    leaving_nodes = [
+        node["name"] for node in change.config["change"]["removed_nodes"] if change.is_online(node["name"])
+    ]
+    if leaving_nodes and not change.has_quorum(
+        change.state["corosync"]["loaded"], change.list_node_ids(only_running=True)
+    ):
         yield (
-            f"The cluster has no quorum without {', '.join(leaving)}. "
+            f"The cluster has no quorum without {', '.join(leaving_nodes)}. "
             "Start the other members first, or remove fewer at a time"
         )
-    absent = [node for node in change.config["values"]["nodes"] if change.stays_out(node["host"])]
+    absent = [node for node in change.config["values"]["nodes"] if change.has_no_vote(node["host"])]
     if not absent or not (change.restarts_corosync or change.config["change"]["action"] == "reload"):
         return
     for node in absent:
@@ -214,11 +228,12 @@ def _check_quorum(change: ClusterChange) -> Iterator[str]:
     if not change.has_quorum(change.keys, change.list_node_ids(), after_restart=change.restarts_corosync):
         yield (
             f"After this change the cluster has no quorum without {', '.join(node['host'] for node in absent)}. "
-            "Bring that back first, or remove it from the group"
+            "Start these nodes first, or remove them from the group"
         )
 
 
 def _check_links(change: ClusterChange) -> Iterator[str]:
+    """Yield an error if the change removes the only working corosync link to a node."""
     if not change.state["quorate"] or change.config["values"]["reset_reason"] or change.restarts_corosync:
         return
     corosync = change.state["corosync"]
@@ -230,10 +245,10 @@ def _check_links(change: ClusterChange) -> Iterator[str]:
 
 
 def _check_dlm(change: ClusterChange) -> Iterator[str]:
-    """Resources keep running while corosync restarts, unless they need corosync themselves."""
+    """Yield an error if corosync would restart while DLM, the distributed lock manager, runs and needs it."""
     for name, resource in change.state["resources"].items():
         if change.restarts_corosync and resource["active"] and resource["agent"].endswith(":controld"):
             yield (
                 "This change restarts corosync, and DLM would have the nodes fenced. "
-                f"Stop it first: pcs resource disable {name}"
+                f"Stop DLM first: pcs resource disable {name}"
             )

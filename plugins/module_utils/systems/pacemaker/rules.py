@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from ...pipeline.errors import find_nearest
-from .corosync import options, qdevice, timers
+from .corosync import qdevice, timers
 from .corosync.changes import COMPARED_SECTIONS
 from .corosync.parser import (
     MAX_LINKS,
@@ -40,9 +40,38 @@ _CONFLICTS_WITH_DEVICE = (
 #: option -> the option that enables it
 _DEPENDENT_OPTIONS = {"auto_tie_breaker_node": "auto_tie_breaker", "last_man_standing_window": "last_man_standing"}
 
+_LOGGER = "debug logfile logfile_priority syslog_facility syslog_priority to_logfile to_stderr to_syslog"
+#: The options of corosync 3.1. It ignores all others without a message, also in ``corosync -t``.
+#: section, without the numbers and names of its instances -> its options
+_OPTIONS = {
+    "totem": """
+        block_unlisted_ips cancel_token_hold_on_retransmit clear_node_high_bit cluster_name config_version consensus
+        crypto_cipher crypto_hash crypto_model downcheck fail_recv_const heartbeat_failures_allowed hold ip_dscp
+        ip_version join key keyfile knet_compression_level knet_compression_model knet_compression_threshold knet_mtu
+        knet_pmtud_interval link_mode max_messages max_network_delay merge miss_count_const netmtu nodeid rrp_mode
+        secauth send_join seqno_unchanged_const threads token token_coefficient token_retransmit
+        token_retransmits_before_loss_const token_warning transport version window_size""",
+    "totem.interface": """
+        bindnetaddr broadcast knet_link_priority knet_ping_interval knet_ping_precision knet_ping_timeout
+        knet_pong_count knet_transport linknumber mcastaddr mcastport ringnumber ttl""",
+    "nodelist.node": "name nodeid quorum_votes " + " ".join(f"ring{link}_addr" for link in range(8)),
+    "quorum": """
+        allow_downscale auto_tie_breaker auto_tie_breaker_node expected_votes expected_votes_tracking last_man_standing
+        last_man_standing_window leaving_timeout provider two_node votes wait_for_all""",
+    "quorum.device": "master_wins model sync_timeout timeout votes",
+    "quorum.device.net": """
+        algorithm connect_timeout force_ip_version host keep_active_partition_tie_breaker port tie_breaker tls""",
+    "quorum.device.heuristics": "interval mode sync_timeout timeout",
+    "logging": f"blackbox fileline function_name timestamp {_LOGGER}",
+    "logging.logger_subsys": f"subsys {_LOGGER}",
+    "logging.logging_daemon": f"name subsys {_LOGGER}",
+    "system": "allow_knet_handle_fallback move_to_root_cgroup priority qb_ipc_type sched_rr state_dir",
+}
+_INSTANCE = re.compile(r"(totem\.interface|nodelist\.node|logging\.logger_subsys|logging\.logging_daemon)\..*")
+
 
 class Finding(NamedTuple):
-    """What is wrong, and where. Line 0 means the whole file."""
+    """An error or a warning in corosync.conf. Line 0 means the whole file."""
 
     line: int
     message: str
@@ -51,13 +80,13 @@ class Finding(NamedTuple):
 
 
 def find_errors(config: Config) -> Iterator[Finding]:
-    """Yield why this file cannot give a working cluster."""
+    """Yield the errors of a corosync.conf: settings with which the cluster cannot work."""
     for rule in ERROR_RULES.values():
         yield from rule(config)
 
 
 def find_warnings(config: Config) -> Iterator[Finding]:
-    """Yield what works but is unsafe, and what these rules do not check."""
+    """Yield the warnings for a corosync.conf: unsafe settings, and options that are not checked."""
     for rule in WARNING_RULES.values():
         yield from rule(config)
 
@@ -70,12 +99,12 @@ def _check_link_count(config: Config) -> Iterator[Finding]:
 
 
 def _check_wait_for_all(config: Config) -> Iterator[Finding]:
-    if _is_set(config.keys, "quorum.two_node") and not get_number(config.keys, "quorum.wait_for_all", 1):
+    if _is_option_enabled(config.keys, "quorum.two_node") and not get_number(config.keys, "quorum.wait_for_all", 1):
         message = "without wait_for_all, a fenced node that boots during a split fences the other one. Enable it"
         yield Finding(config.find_line("quorum.wait_for_all"), message, "pacemaker_quorum")
 
 
-def _check_device_host(config: Config) -> Iterator[Finding]:
+def _check_qnetd_host(config: Config) -> Iterator[Finding]:
     host = config.keys.get("quorum.device.net.host")
     for _id, node in list_nodes(config.keys):
         if host in (node.name, *node.addresses.values()):
@@ -83,7 +112,7 @@ def _check_device_host(config: Config) -> Iterator[Finding]:
             yield Finding(config.find_line("quorum.device.net.host"), message, "pacemaker_qdevice")
 
 
-def _check_token(config: Config) -> Iterator[Finding]:
+def _check_token_timeout(config: Config) -> Iterator[Finding]:
     if get_number(config.keys, "totem.token", _SHORTEST_TOKEN_MS) < _SHORTEST_TOKEN_MS:
         message = f"with a token below {_SHORTEST_TOKEN_MS} ms, a node that is only busy can be fenced. Raise it"
         yield Finding(config.find_line("totem.token"), message, "pacemaker_totem")
@@ -91,7 +120,7 @@ def _check_token(config: Config) -> Iterator[Finding]:
 
 def _check_tie_breaker(config: Config) -> Iterator[Finding]:
     keys = config.keys
-    has_tie_breaker = _is_set(keys, "quorum.two_node") or _is_set(keys, "quorum.auto_tie_breaker")
+    has_tie_breaker = _is_option_enabled(keys, "quorum.two_node") or _is_option_enabled(keys, "quorum.auto_tie_breaker")
     votes = [node.votes for _id, node in list_nodes(keys)]
     if len(votes) == 2 and votes[0] == votes[1] and not has_tie_breaker and not qdevice.has_device(keys):
         message = "if one of the two nodes fails, the other has no quorum. Set two_node, or add a quorum device"
@@ -105,8 +134,8 @@ def _check_unknown_options(config: Config) -> Iterator[Finding]:
             f"not checked: the role reloads corosync when '{section}' changes, but cannot tell whether that is enough"
         )
         yield Finding(config.find_line(section), message)
-    for key in (key for key in keys if key.startswith(COMPARED_SECTIONS) and not options.is_known_key(key)):
-        nearest = find_nearest(key.rpartition(".")[2], options.list_options_beside(key))
+    for key in (key for key in keys if key.startswith(COMPARED_SECTIONS) and not is_known_key(key)):
+        nearest = find_nearest(key.rpartition(".")[2], list_section_options(key))
         advice = f"Did you mean {nearest}?" if nearest else "Check its name and its section"
         yield Finding(config.find_line(key), f"not checked: corosync 3.1 has no option {key}, and ignores it. {advice}")
 
@@ -128,11 +157,12 @@ def find_node_line(config: Config, node: Node, option: str = "") -> int:
     return config.find_line(prefix + option) or config.find_line(prefix)
 
 
-def _is_set(keys: Keys, key: str) -> bool:
+def _is_option_enabled(keys: Keys, key: str) -> bool:
     return keys.get(key, "") != "" and parse_number(keys[key]) != 0
 
 
 def _check_totem(config: Config) -> Iterator[Finding]:
+    """Yield the errors in the section totem: cluster name, encryption and consensus timeout."""
     keys = config.keys
     name = keys.get("totem.cluster_name", "")
     if not _NAME.fullmatch(name):
@@ -157,6 +187,7 @@ def _check_totem(config: Config) -> Iterator[Finding]:
 
 
 def _check_nodes(config: Config) -> Iterator[Finding]:
+    """Yield the errors in the nodelist: invalid names, ids, votes and addresses."""
     nodes = list_nodes(config.keys)
     if not nodes:
         yield Finding(0, "there is no nodelist. Add a section 'node' for each member")
@@ -204,6 +235,7 @@ def _check_node_uniqueness(config: Config) -> Iterator[Finding]:
 
 
 def _check_links(config: Config) -> Iterator[Finding]:
+    """Yield the errors in the links: too many, or an interface section that fits no link."""
     transport = get_transport(config.keys)
     links = {link for _id, node in list_nodes(config.keys) for link in node.addresses}
     limit = MAX_LINKS if transport == "knet" else 1
@@ -212,7 +244,7 @@ def _check_links(config: Config) -> Iterator[Finding]:
             f"{transport} has at most {limit} link{'s' if limit > 1 else ''}, so ring{max(links)}_addr cannot work"
         )
         yield Finding(config.find_line(f"nodelist.node.0.ring{max(links)}_addr"), message, "pacemaker_addresses")
-    described = set()
+    links_with_section = set()
     for section in config.root.find_sections("totem", "interface"):
         link = get_declared_link(section)
         if link != get_effective_link(section):
@@ -220,37 +252,40 @@ def _check_links(config: Config) -> Iterator[Finding]:
             yield Finding(section.options["ringnumber"].line, message)
         if link not in links:
             yield Finding(section.line, f"there is no link {link}: no node has ring{link}_addr", "pacemaker_links")
-        if link in described:
+        if link in links_with_section:
             yield Finding(section.line, f"link {link} has two interface sections. Merge them", "pacemaker_links")
-        described.add(link)
+        links_with_section.add(link)
         for name, option in section.options.items():
             if transport != "knet" and name.startswith("knet_"):
                 yield Finding(option.line, f"{name} has no effect with {transport}. Remove it", "pacemaker_links")
 
 
 def _check_quorum(config: Config) -> Iterator[Finding]:
+    """Yield the errors in the section quorum: a wrong provider, or options that contradict each other."""
     keys, nodes = config.keys, [node for _id, node in list_nodes(config.keys)]
 
-    def report(option: str, message: str) -> Finding:
+    def make_quorum_finding(option: str, message: str) -> Finding:
         return Finding(config.find_line(f"quorum.{option}"), f"{option} {message}", "pacemaker_quorum")
 
     if keys.get("quorum.provider") != "corosync_votequorum":
         message = "Pacemaker needs 'provider: corosync_votequorum' in the section quorum"
         yield Finding(config.find_line("quorum."), message)
-    if _is_set(keys, "quorum.two_node"):
+    if _is_option_enabled(keys, "quorum.two_node"):
         if len(nodes) != 2:
-            yield report("two_node", f"is for two nodes, and there are {len(nodes)}. Remove it")
-        if _is_set(keys, "quorum.auto_tie_breaker"):
-            yield report("auto_tie_breaker", "cannot be used together with two_node. Remove one of them")
+            yield make_quorum_finding("two_node", f"is for two nodes, and there are {len(nodes)}. Remove it")
+        if _is_option_enabled(keys, "quorum.auto_tie_breaker"):
+            yield make_quorum_finding("auto_tie_breaker", "cannot be used together with two_node. Remove one of them")
     for option, switch in _DEPENDENT_OPTIONS.items():
-        if f"quorum.{option}" in keys and not _is_set(keys, f"quorum.{switch}"):
-            yield report(option, f"has no effect without {switch}")
+        if f"quorum.{option}" in keys and not _is_option_enabled(keys, f"quorum.{switch}"):
+            yield make_quorum_finding(option, f"has no effect without {switch}. Enable that, or remove it")
     for option in _CONFLICTS_WITH_DEVICE if qdevice.has_device(keys) else ():
-        if _is_set(keys, f"quorum.{option}"):
-            yield report(option, "cannot be used together with a quorum device. Remove it")
+        if _is_option_enabled(keys, f"quorum.{option}"):
+            yield make_quorum_finding(option, "cannot be used together with a quorum device. Remove it")
     total = sum(node.votes for node in nodes) + count_device_votes(keys)
     if get_number(keys, "quorum.expected_votes", total) != total:
-        yield report("expected_votes", f"differs from the {total} votes of the cluster, so quorum is wrong. Remove it")
+        yield make_quorum_finding(
+            "expected_votes", f"differs from the {total} votes of the cluster, so quorum is wrong. Remove it"
+        )
 
 
 def count_device_votes(keys: Keys) -> int:
@@ -258,7 +293,7 @@ def count_device_votes(keys: Keys) -> int:
     return get_number(keys, "quorum.device.votes", len(list_nodes(keys)) - 1) if qdevice.has_device(keys) else 0
 
 
-def _check_device(config: Config) -> Iterator[Finding]:
+def _check_quorum_device(config: Config) -> Iterator[Finding]:
     keys, line = config.keys, config.find_line("quorum.device.")
     if not qdevice.has_device(keys):
         return
@@ -276,13 +311,24 @@ ERROR_RULES: _Rules = {
     "node-listed-twice": _check_node_uniqueness,
     "invalid-link": _check_links,
     "contradictory-quorum": _check_quorum,
-    "invalid-quorum-device": _check_device,
+    "invalid-quorum-device": _check_quorum_device,
 }
 WARNING_RULES: _Rules = {
     "two-nodes-without-tie-breaker": _check_tie_breaker,
     "two-nodes-without-wait-for-all": _check_wait_for_all,
     "single-link": _check_link_count,
-    "quorum-device-on-member": _check_device_host,
-    "short-token": _check_token,
+    "quorum-device-on-member": _check_qnetd_host,
+    "short-token": _check_token_timeout,
     "unknown-option": _check_unknown_options,
 }
+
+
+def list_section_options(key: str) -> list[str]:
+    """Return the options of the section in which a key stands; none if corosync has no such section."""
+    section = key.rpartition(".")[0]
+    return _OPTIONS.get(_INSTANCE.sub(r"\1", section), "").split()
+
+
+def is_known_key(key: str) -> bool:
+    """Return whether corosync or corosync-qdevice reads a key, such as ``totem.interface.0.mcastport``."""
+    return key.rpartition(".")[2] in list_section_options(key) or key.startswith("quorum.device.heuristics.exec_")

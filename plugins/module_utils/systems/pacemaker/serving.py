@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether clients are served now, and would be after the loss of a node. Each node answers for itself."""
+"""Checks on one node that clients are served now, and would be after the loss of that node."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def get_own_name(state: State) -> str:
 
 
 def _is_banned(state: State, local: LocalResource) -> bool:
-    """A ban because of a lost carrier is a fault, not a choice."""
+    """Return whether a constraint keeps a resource off this node. A ban for a lost carrier does not count."""
     return any(
         ban["node"] == get_own_name(state)
         and ban["resource"] in local["containers"]
@@ -32,6 +32,7 @@ def _is_banned(state: State, local: LocalResource) -> bool:
 
 
 def _is_managed(state: State, resource: ResourceStatus) -> bool:
+    """Return whether Pacemaker manages a resource on this node, so that no maintenance applies to it."""
     node = state["nodes"].get(get_own_name(state))
     return resource["managed"] and not state["maintenance_mode"] and not (node and node["maintenance"])
 
@@ -65,7 +66,7 @@ def check_local_resources(state: State) -> Iterator[Finding]:
             yield Finding("takeover", f"this node cannot start {name}: {local['missing']}")
 
 
-def list_leftovers(state: State) -> Iterator[str]:
+def list_leftover_addresses(state: State) -> Iterator[str]:
     """Yield the addresses that a node still has while Pacemaker is stopped on it, for example after a crash."""
     for name, local in state["local"].items():
         if local["address"] and local["is_active"]:
@@ -77,7 +78,7 @@ def list_leftovers(state: State) -> Iterator[str]:
 
 
 def describe_boot_mount(name: str, local: LocalResource) -> str:
-    """Return what to do about a filesystem that the node also mounts by itself."""
+    """Return the error for a filesystem resource that /etc/fstab also mounts at boot."""
     return (
         f"/etc/fstab mounts {local['boot_mount']} at boot, so after a reboot {name} is mounted on two nodes, "
         "which destroys its data. Remove that line, or add the option noauto"
@@ -85,7 +86,8 @@ def describe_boot_mount(name: str, local: LocalResource) -> str:
 
 
 def describe_boot_triggers(name: str, local: LocalResource) -> str:
-    """Return what to do about a socket, path or timer unit. The role does not disable it: the service may need it."""
+    """Return the error for a socket, path or timer unit that can start a resource outside of the cluster."""
+    # The role does not disable such a unit: the service may need it.
     units = " ".join(local["boot_triggers"])
     return (
         f"{units} is enabled, and can start {name} while another node runs it. Run 'systemctl disable --now {units}' "
@@ -94,6 +96,7 @@ def describe_boot_triggers(name: str, local: LocalResource) -> str:
 
 
 def _describe_difference(name: str, local: LocalResource, resource: ResourceStatus) -> Iterator[Finding]:
+    """Yield a finding for a unit or address whose real state on this node differs from Pacemaker's status."""
     subject = local["unit"] or local["address"]
     if not local["is_active"]:
         message = f"Pacemaker shows {name} as started on this node, but {subject} is not active. Check its monitor"
@@ -125,48 +128,48 @@ def check_declared_resources(state: State, expected: Mapping[str, str]) -> Itera
 
 
 def check_failover(cli: Cli, state: State) -> Findings:
-    """Find the resources that the loss of this node would stop for good. Raises HostError.
+    """Report the resources that no other node would take over if this node failed. Raises HostError.
 
     That is an error, unless an operator has ruled out every other node. A node that is offline is reported elsewhere.
     """
     own_name = get_own_name(state)
-    own = {
+    own_resources = {
         name
         for name, resource in state["resources"].items()
         if own_name in resource["nodes"] and not resource["cloned"] and name not in state["fencing"]["devices"]
     }
-    if not own or not state["quorate"]:
+    if not own_resources or not state["quorate"]:
         return Findings()
     cib = cli.query_cib()
     moves = cli.simulate(cib, f"--node-fail={own_name}")
-    stopping = {move["resource"] for move in moves if move["action"] == "stop"} & own
-    stranded = sorted(name for name in stopping if _is_managed(state, state["resources"][name]))
-    if not stranded:
+    stopped_resources = {move["resource"] for move in moves if move["action"] == "stop"} & own_resources
+    without_standby = sorted(name for name in stopped_resources if _is_managed(state, state["resources"][name]))
+    if not without_standby:
         return Findings()
     message = (
-        f"if {own_name} fails, no other node may run {', '.join(stranded)}. "
+        f"if {own_name} fails, no other node may run {', '.join(without_standby)}. "
         "See standby, constraints, capacities and fail counts in 'crm_mon --one-shot --include=bans,failcounts'"
     )
     # One ban is enough for all that is grouped or colocated.
     names = {
-        *stranded,
-        *(name for key in stranded if key in state["local"] for name in state["local"][key]["containers"]),
+        *without_standby,
+        *(name for key in without_standby if key in state["local"] for name in state["local"][key]["containers"]),
     }
     # A ban that a move has left is easily forgotten. It is no decision to do without a standby.
-    moves_left = {ban["id"]: ban["resource"] for ban in state["bans"] if ban["id"].startswith("cli-ban-")}
+    move_bans = {ban["id"]: ban["resource"] for ban in state["bans"] if ban["id"].startswith("cli-ban-")}
     message += "".join(
         f". A move has left the ban {ban}: run steadfast.ha.pacemaker_clear -e resource={resource}"
-        for ban, resource in moves_left.items()
+        for ban, resource in move_bans.items()
         if resource in names
     )
-    chosen_bans = _list_chosen_bans(cib) - set(moves_left)
-    banned = {ban["node"] for ban in state["bans"] if ban["resource"] in names and ban["id"] in chosen_bans}
+    intended_bans = _list_static_locations(cib) - set(move_bans)
+    banned = {ban["node"] for ban in state["bans"] if ban["resource"] in names and ban["id"] in intended_bans}
     has_standby = state["symmetric"] and set(list_available_nodes(state)) - banned - {own_name}
     return Findings(errors=[message]) if has_standby else Findings(warnings=[message])
 
 
 def list_available_nodes(status: Status) -> list[str]:
-    """Return the nodes that take resources."""
+    """Return the nodes that can run resources: online, and neither in standby nor in maintenance."""
     return [
         name
         for name, node in status["nodes"].items()
@@ -174,7 +177,7 @@ def list_available_nodes(status: Status) -> list[str]:
     ]
 
 
-def _list_chosen_bans(cib: Element) -> set[str]:
+def _list_static_locations(cib: Element) -> set[str]:
     """Return the location constraints that do not depend on what an agent measures, such as ping."""
     permanent = {pair.get("name") for pair in cib.findall("configuration/nodes/node/instance_attributes/nvpair")}
     return {

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import os
 import re
 from collections.abc import Mapping
@@ -17,17 +16,10 @@ from ...host.listeners import read_listeners
 from ...host.process import HostError
 from ...pipeline.templates import format_mark
 from . import daemons
-from .cib.describe import format_configuration
-from .cib.elements import get_id, is_move_constraint, make_empty_cib
 from .cib.existing import (
     find_unfenced_members,
-    is_in_run_maintenance,
-    list_fencing_ids,
-    read_member_names,
-    read_properties,
 )
-from .cib.schema import parse_boolean
-from .cib.timers import may_fail_back, read_fence_delays, read_timers
+from .cib.summary import summarize_cib
 from .cli import Cli, read_cib_from_disk
 from .corosync import qdevice
 from .corosync.changes import COMPARED_SECTIONS, find_secret_keys
@@ -35,7 +27,7 @@ from .corosync.parser import Keys, ParseError, index_nodes, parse_cmap, parse_co
 from .layout import Layout, get_config_path, get_key_path
 from .local import list_offers, read_local_resources
 from .status import make_stopped_status
-from .types import CibSummary, ConfigFile, CorosyncState, State
+from .types import ConfigFile, CorosyncState, State
 
 
 def read_state(cli: Cli, layout: Layout) -> State:
@@ -59,7 +51,7 @@ def read_state(cli: Cli, layout: Layout) -> State:
     links = network.read_links(cli.run)
     resources = [] if cib is None else cib.findall("configuration/resources/*")
     local = read_local_resources(cli.run, resources, links)
-    held = [name for name, resource in local.items() if resource["address"] and resource["is_active"]]
+    active_vips = [name for name, resource in local.items() if resource["address"] and resource["is_active"]]
     summary = summarize_cib(cib)
     corosync = _read_corosync(cli, layout, systemd.parse_timestamp(units["corosync"], "ActiveEnterTimestamp"))
     # A run stops the daemons only in its own maintenance mode, which the CIB on the disk shows.
@@ -82,7 +74,7 @@ def read_state(cli: Cli, layout: Layout) -> State:
         },
         "interfaces": network.parse_interfaces(links),
         "local": local,
-        "offers": list_offers(cib, held, read_listeners(cli.run)) if cib is not None and held else [],
+        "offers": list_offers(cib, active_vips, read_listeners(cli.run)) if cib is not None and active_vips else [],
         "host_name": os.uname().nodename,
         "problems": [],
         "notes": [],
@@ -101,7 +93,10 @@ def _list_stopped_helpers(units: Mapping[str, systemd.Unit], corosync: CorosyncS
 
 
 def _describe_manual_stop(cli: Cli, layout: Layout, corosync: CorosyncState) -> str:
-    """If corosync has crashed, systemd may have stopped Pacemaker in order. So corosync decides, unless it runs."""
+    """Return a warning if an operator has stopped Pacemaker or corosync on this node, or ''.
+
+    If corosync has crashed, systemd may have stopped Pacemaker in order. So corosync decides, unless it runs.
+    """
     units = layout["services"]
     if corosync["loaded"]:
         return systemd.describe_manual_stop(cli.run, units["pacemaker"])
@@ -123,57 +118,27 @@ def list_own_addresses(state: State) -> list[str]:
     return [entry["address"] for entries in state["interfaces"].values() for entry in entries]
 
 
-def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
-    """Return what distinguishes a CIB from others, and what the health check needs of it."""
-    cib = make_empty_cib() if cib_or_none is None else cib_or_none
-    properties = read_properties(cib)
-    # the order of elements and attributes differs between the live CIB and its file
-    values = sorted(re.findall(r'"[^"]*"', format_configuration(cib)))
-    return CibSummary(
-        exists=cib_or_none is not None,
-        cluster_name=properties.get("cluster-name", ""),
-        version=[] if cib_or_none is None else [int(cib.get("admin_epoch", "0")), int(cib.get("epoch", "0"))],
-        checksum=hashlib.sha256("".join(values).encode()).hexdigest(),
-        nodes=read_member_names(cib),
-        resources=list(map(get_id, cib.findall("configuration/resources/*"))),
-        addresses=[pair.get("value", "") for pair in cib.findall(".//primitive[@class='ocf']/*/nvpair[@name='ip']")],
-        moves={get_id(entry): entry.get("rsc", "") for entry in cib.iter("rsc_location") if is_move_constraint(entry)},
-        timers_ms=read_timers(cib),
-        fence_delays_ms=read_fence_delays(cib),
-        fencing_ids=list_fencing_ids(cib),
-        may_fail_back=may_fail_back(cib),
-        has_watchdog=bool(parse_boolean(properties.get("have-watchdog"))),
-        has_probes=parse_boolean(properties.get("enable-startup-probes")) is not False,
-        stops_all=bool(parse_boolean(properties.get("stop-all-resources"))),
-        paused_monitors=[
-            get_id(primitive)
-            for primitive in cib.findall("configuration/resources//primitive")
-            if any(parse_boolean(op.get("enabled")) is False for op in primitive.findall("*/op[@name='monitor']"))
-        ],
-        in_run_maintenance=is_in_run_maintenance(cib),
-    )
-
-
 def is_managed(text: str) -> bool:
     """Return whether the role has written a corosync.conf."""
     return f"# {format_mark('pacemaker')}" in text.split("\n")[:2]
 
 
 def summarize_file(text: str, checksum: str) -> ConfigFile:
-    """Return what the state has about a corosync.conf."""
+    """Return the parsed settings of a corosync.conf without its inline key, or its syntax error."""
     try:
-        keys, secret_keys, error = _drop_secret(parse_config(text).keys), find_secret_keys(text), ""
+        keys, secret_keys, error = _drop_inline_authkey(parse_config(text).keys), find_secret_keys(text), ""
     except ParseError as parse_error:
         keys, secret_keys, error = {}, [], f"line {parse_error.line}: {parse_error}"
     return ConfigFile(checksum=checksum, is_managed=is_managed(text), keys=keys, secret_keys=secret_keys, error=error)
 
 
-def _drop_secret(keys: Keys) -> dict[str, str]:
+def _drop_inline_authkey(keys: Keys) -> dict[str, str]:
     return {key: value for key, value in keys.items() if key != "totem.key"}
 
 
 def _read_corosync(cli: Cli, layout: Layout, started_at: float) -> CorosyncState:
-    cmap = _drop_secret(parse_cmap(cli.try_output("corosync-cmapctl")))
+    """Return the state of corosync on this node: file, loaded settings, node id, quorum and links."""
+    cmap = _drop_inline_authkey(parse_cmap(cli.try_output("corosync-cmapctl")))
     link_status = cli.try_output("corosync-cfgtool", "-s")
     own_id = re.search(r"Local node ID (\d+)", link_status)
     config_path, key_path = get_config_path(layout), get_key_path(layout)

@@ -1,15 +1,16 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Parses the output of ``crm_mon --output-as=xml``."""
+"""Parses the XML output of crm_mon (the status) and of crm_simulate (what the cluster would do)."""
 
 from __future__ import annotations
 
 from html import unescape
-from xml.etree.ElementTree import Element
+from typing import TypedDict
+from xml.etree.ElementTree import Element, ParseError, fromstring
 
+from ...pipeline.errors import ValidationError
 from .cib.elements import get_id
 from .cib.schema import normalize_role
-from .cib.simulate import parse_tool_output
 from .types import Ban, CloneStatus, Failure, NodeStatus, ResourceStatus, Status
 
 
@@ -127,6 +128,7 @@ def _parse_clone(element: Element) -> CloneStatus:
 
 
 def _add_resources(resources: dict[str, ResourceStatus], element: Element, *, parent: str, is_cloned: bool) -> None:
+    """Add all primitives below an element of crm_mon's output. The instances of a clone become one entry."""
     if element.tag != "resource":
         for child in element:
             _add_resources(
@@ -160,3 +162,50 @@ def _add_resources(resources: dict[str, ResourceStatus], element: Element, *, pa
     for node in element.findall("node"):
         resource["roles"][node.get("name", "")] = normalize_role(element.get("role", ""))
     resource["nodes"] = list(resource["roles"])
+
+
+class Move(TypedDict):
+    """An action on a resource, or the fencing of a node (action ``fence``). Unknown fields are empty."""
+
+    resource: str
+    action: str
+    source: str
+    target: str
+    reason: str
+    message: str
+
+
+def parse_tool_output(program: str, output: str) -> Element:
+    """Return the XML that a tool has printed after any warnings. Raises ValidationError."""
+    try:
+        return fromstring(output[output.index("<") :])
+    except (ParseError, ValueError) as error:
+        raise ValidationError(f"the output of {program} is not XML: {error}") from None
+
+
+def parse_moves(output: str) -> list[Move]:
+    """Return the actions on resources and nodes that crm_simulate predicts, in order. Raises ValidationError."""
+    moves = []
+    for element in parse_tool_output("crm_simulate", output).findall("actions/*"):
+        if element.tag == "node_action" and element.get("task", "").lower().startswith("fence"):
+            node, reason = element.get("node", ""), element.get("reason", "")
+            message = f"node {node} would be fenced" + (f" ({reason})" if reason else "")
+            moves.append(Move(resource=node, action="fence", source=node, target="", reason=reason, message=message))
+        elif element.tag == "rsc_action" and element.get("action", "").lower() != "leave":
+            moves.append(_parse_resource_action(element))
+    return moves
+
+
+def _parse_resource_action(element: Element) -> Move:
+    resource, action = element.get("resource", ""), element.get("action", "").lower()
+    source, target = element.get("source", ""), element.get("dest", "")
+    if not source and not target:
+        node = element.get("node", "")
+        source, target = ("", node) if action in ("start", "promote") else (node, "")
+    message = f"{resource} would {action}"
+    if source and target and source != target:
+        message += f" from {source} to {target}"
+    elif source or target:
+        message += f" on {source or target}"
+    reason = element.get("reason", "")
+    return Move(resource=resource, action=action, source=source, target=target, reason=reason, message=message)

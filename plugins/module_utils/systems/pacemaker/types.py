@@ -167,7 +167,7 @@ class Status(TypedDict):
 
 
 class CibSummary(TypedDict):
-    """What distinguishes one CIB from another. It has no secrets. While Pacemaker is stopped, it is read from disk."""
+    """The main facts of a CIB, without secrets. While Pacemaker is stopped, they are read from disk."""
 
     exists: bool
     cluster_name: str
@@ -183,7 +183,7 @@ class CibSummary(TypedDict):
     #: constraint that a move has left -> its resource
     moves: dict[str, str]
     has_probes: bool
-    #: see ``cib/timers.py``
+    #: see ``cib/summary.py``
     timers_ms: dict[str, float]
     fence_delays_ms: dict[str, float]
     #: of the fence devices, and of the fence levels that the role has not added by itself
@@ -240,7 +240,7 @@ class UnitState(TypedDict):
 
 
 class LocalResource(TypedDict):
-    """What one node really has of a primitive."""
+    """The real state of a primitive on one node."""
 
     #: its own name, then those of its group and clone
     containers: list[str]
@@ -269,7 +269,7 @@ class Finding(NamedTuple):
 
 
 class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'running: bool'
-    """What the module pacemaker_info returns."""
+    """The result of the module pacemaker_info."""
 
     cib: CibSummary
     corosync: CorosyncState
@@ -323,7 +323,7 @@ class KnownNode(TypedDict):
 
 
 class Values(TypedDict):
-    """What one host needs to know about the others."""
+    """The values of one host that depend on the other hosts."""
 
     nodes: list[NodeValues]
     known_nodes: list[KnownNode]
@@ -347,7 +347,7 @@ class Values(TypedDict):
 
 
 class NodeChange(TypedDict):
-    """What the rendered corosync.conf means for one node."""
+    """The change that the rendered corosync.conf needs on one node."""
 
     node_id: int
     #: ``restart``: on all nodes at once
@@ -400,7 +400,7 @@ class Config(TypedDict):
 
 
 class Platform(TypedDict):
-    """What depends on the distribution of a node."""
+    """The packages and paths for the distribution of a node."""
 
     os_family: OsFamily
     packages: list[str]
@@ -410,7 +410,7 @@ class Platform(TypedDict):
 
 
 class Validation(CommonValidation):
-    """What the module pacemaker_validate returns."""
+    """The result of the step validate of the module pacemaker_step."""
 
     platform: Platform
     missing_packages: list[str]

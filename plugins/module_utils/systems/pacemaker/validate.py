@@ -21,22 +21,21 @@ from ...host.packages import detect_os_family
 from ...host.process import HostError, read_environment
 from ...pipeline.errors import ValidationError
 from ...pipeline.templates import RenderedFile, format_location
-from . import environment, packages
+from . import daemons, packages
 from .cib.elements import LINK_ID_PREFIX, get_id, list_primitives, make_empty_cib
 from .cib.merge import Scope
 from .cib.patch import CibPatcher
 from .cib.rename import rename_nodes
 from .cib.resources import AgentInputs, build_resources
-from .cib.rules import Setup, judge_change
+from .cib.rules import Setup, check_change
 from .cib.schema import parse_boolean
-from .cib.simulate import Move
 from .cli import NOT_INSTALLED, Cli, MissingAgentError, are_tools_installed
 from .corosync import qdevice
 from .corosync.parser import Keys, find_value_line, list_nodes, parse_config
-from .layout import get_pcs_tokens_path
 from .local import read_local_resources
-from .password import read_password_hash, verify_password
+from .pcs import check_pcs_setup
 from .serving import describe_boot_mount, describe_boot_triggers
+from .status import Move
 from .types import Config, Validation
 
 #: the time, level and subsystem of a log line, and the line that follows each error
@@ -44,14 +43,14 @@ _LOG_NOISE = re.compile(r"(?m)^(\w{3} +\d+ [\d:.]+ )?\w+ +\[\w+ *\] |Corosync Cl
 
 
 def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
-    """Return what the new configuration takes on this node. Raises HostError if the package lists cannot be read."""
+    """Test the new configuration on this node, and return errors and pending changes. Raises HostError."""
     params, file = config["params"], config["corosync_conf"]
     keys = parse_config(file["text"]).keys
     release = get_distribution() or "", get_distribution_version() or ""
     platform = packages.choose_platform(params, detect_os_family(), release, has_qdevice=qdevice.has_device(keys))
     missing = packages.find_missing_packages(cli, platform)
     upgradable = [name for name in platform["packages"] if name not in missing and params["upgrade"]]
-    old_block = environment.extract_block(read_text(platform["environment_file"]))
+    old_block = daemons.extract_environment_block(read_text(platform["environment_file"]))
     new_block = config["environment"]["text"]
     diffs = [
         diff_texts(file["path"], read_text(file["path"]), file["content"], secret_keywords=["key"]),
@@ -59,10 +58,10 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
     ]
     test_errors = run_corosync_test(cli, file)
     validation = Validation(
-        errors=[*(error for error in test_errors if not is_about_names(error)), *check_directories(config)],
+        errors=[*(error for error in test_errors if not is_name_resolution_error(error)), *check_directories(config)],
         unmet=[
             {"prerequisites": ["network", "hosts", "hostname"], "message": error}
-            for error in (*filter(is_about_names, test_errors), *check_loopback_addresses(file, keys))
+            for error in (*filter(is_name_resolution_error, test_errors), *check_loopback_addresses(file, keys))
         ],
         warnings=[],
         is_pending=False,
@@ -79,8 +78,8 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         active_resources=[],
         new_addresses=[],
         restart_reasons=_list_restart_reasons(config["units"]["pacemaker"]["pid"], old_block, new_block),
-        certificate_reason=_check_certificate(cli, config, keys),
-        pcs_reason=_check_pcs(cli, config) if params["manage_pcs"] else None,
+        certificate_reason=_find_certificate_reason(cli, config, keys),
+        pcs_reason=check_pcs_setup(cli, config) if params["manage_pcs"] else None,
         cib_changes=[],
         cib_moves=[],
         join_moves=[],
@@ -93,7 +92,7 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
             "Run steadfast.ha.pacemaker with that host up, and in the group pacemaker_qnetd"
         )
     _validate_cib(cli, config, validation)
-    validation["is_pending"] = _is_pending(config, validation)
+    validation["is_pending"] = _has_pending_changes(config, validation)
     return validation
 
 
@@ -101,8 +100,8 @@ def run_corosync_test(cli: Cli, file: RenderedFile) -> list[str]:
     """Return the error of ``corosync -t``. While corosync is not installed there is none; the run tests again."""
     # The real key may not be written yet. The last keyfile wins, and the line numbers stay.
     with (
-        cli.temporary_file("k" * 256) as key,
-        cli.temporary_file(f"{file['text']}totem {{\nkeyfile: {key}\n}}\n") as path,
+        cli.write_temporary_file("k" * 256) as key,
+        cli.write_temporary_file(f"{file['text']}totem {{\nkeyfile: {key}\n}}\n") as path,
     ):
         code, output, error_output = cli.run(["corosync", "-t", "-c", path])
     if code in (0, NOT_INSTALLED):
@@ -115,7 +114,7 @@ def run_corosync_test(cli: Cli, file: RenderedFile) -> list[str]:
     return [f"{location}: corosync does not accept it: {message}"]
 
 
-def is_about_names(error: str) -> bool:
+def is_name_resolution_error(error: str) -> bool:
     """Return whether corosync cannot resolve a name, or cannot find this node in the nodelist."""
     return re.search(r"No valid name found for local host|failed to parse (bindnet|node) address", error) is not None
 
@@ -137,7 +136,10 @@ def check_loopback_addresses(file: RenderedFile, keys: Keys) -> Iterator[str]:
 
 
 def check_directories(config: Config) -> Iterator[str]:
-    """These variables tell the role where the daemons look. They cannot move anything."""
+    """Yield an error if the cluster runs, but ``pacemaker_config_dir`` or ``pacemaker_cib_dir`` does not exist.
+
+    These variables tell the role where the daemons look. They cannot move anything.
+    """
     layout = config["params"]["layout"]
     for name, directory in (("config_dir", layout["config_dir"]), ("cib_dir", layout["cib_dir"])):
         if config["units"]["pacemaker"]["pid"] and not os.path.isdir(directory):
@@ -148,14 +150,16 @@ def check_directories(config: Config) -> Iterator[str]:
 
 
 def _list_restart_reasons(pid: int, old_block: str, new_block: str) -> list[str]:
+    """Return why the running pacemakerd has to restart: its environment or its program has changed."""
     if not os.path.exists(f"/proc/{pid}/exe"):
         return []
     managed = re.findall(r"(?m)^\s*(\w+)\s*=", old_block)
-    desired = environment.parse_environment(new_block)
-    return environment.list_restart_reasons(read_environment(pid), os.readlink(f"/proc/{pid}/exe"), desired, managed)
+    desired = daemons.parse_environment(new_block)
+    return daemons.list_restart_reasons(read_environment(pid), os.readlink(f"/proc/{pid}/exe"), desired, managed)
 
 
-def _check_certificate(cli: Cli, config: Config, keys: Keys) -> Optional[str]:
+def _find_certificate_reason(cli: Cli, config: Config, keys: Keys) -> Optional[str]:
+    """Return why this node needs a new certificate from qnetd. None if it needs none, or does not use TLS."""
     params = config["params"]
     if not (params["qdevice"].get("qnetd") and qdevice.has_device(keys)) or keys.get("quorum.device.net.tls") == "off":
         return None
@@ -173,22 +177,8 @@ def check_certificate(cli: Cli, database: str, qnetd_ca: str, cluster_name: str)
     return "qnetd has a new CA" if current_ca and not (trusted_ca and trusted_ca in current_ca) else None
 
 
-def _check_pcs(cli: Cli, config: Config) -> Optional[str]:
-    params, hosts, pcsd = config["params"], config["pcs_hosts"], config["units"]["pcsd"]
-    if params["node_name"] in config["values"]["present_nodes"] and params["node_name"] not in hosts:
-        return None
-    user, password = params["layout"]["user"], params["hacluster_password"]
-    if params["rotate_hacluster_password"] or (password and not verify_password(password, read_password_hash(user))):
-        return f"the password of {user} changes"
-    tokens = "" if config["values"]["reset_reason"] else read_text(get_pcs_tokens_path(params["layout"]))
-    is_set_up = pcsd["pid"] and pcsd["is_enabled"] and all(f'"{address}"' in tokens for address in hosts.values())
-    if is_set_up and cli.try_output("pcs", "pcsd", "status", *hosts).count(": Online") == len(hosts):
-        return None
-    return "pcs does not reach all nodes"
-
-
 def _validate_cib(cli: Cli, config: Config, validation: Validation) -> None:
-    """Every node needs the agents. Only the coordinator compares the CIB."""
+    """Check that this node has the declared agents. On the coordinator, also compare the CIB with the variables."""
     params, values = config["params"], config["values"]
     scope, members = Scope(params["scope"]), list(config["node_names"].values())
     patcher = CibPatcher(cli, config["configuration"], params["secrets"], scope, members)
@@ -210,17 +200,19 @@ def _validate_cib(cli: Cli, config: Config, validation: Validation) -> None:
 
 
 def compare_cib(patcher: CibPatcher, live: Element, config: Config, validation: Validation) -> None:
-    """Add the changes of the CIB, their effects and the broken rules. Raises ValidationError and HostError."""
+    """Add CIB changes, predicted moves and broken rules to the validation. Raises ValidationError, HostError."""
     report, _patch = patcher.compare(live)
     merged, keys = patcher.merge(live).cib, parse_config(config["corosync_conf"]["text"]).keys
     can_predict = config["joining_nodes"] and not config["values"]["reset_reason"] and are_tools_installed()
     join_moves = patcher.predict_join(merged, config["joining_nodes"]) if can_predict else []
-    errors, warnings = judge_change(Setup(live, config["current_keys"]), Setup(merged, keys))
+    errors, warnings = check_change(Setup(live, config["current_keys"]), Setup(merged, keys))
     validation["errors"] += errors
     validation["warnings"] += warnings
-    noticed = [move for move in report["moves"] if _affects_clients(move, live, merged)]
-    validation["cib_changes"] = report["changes"] + [move["message"] for move in report["moves"] if move not in noticed]
-    validation["cib_moves"] = [move["message"] for move in noticed]
+    visible_moves = [move for move in report["moves"] if _affects_clients(move, live, merged)]
+    validation["cib_changes"] = report["changes"] + [
+        move["message"] for move in report["moves"] if move not in visible_moves
+    ]
+    validation["cib_moves"] = [move["message"] for move in visible_moves]
     validation["cib_moves"] += [
         f"{address} ends" for address in sorted(_list_addresses(live) - _list_addresses(merged))
     ]
@@ -234,7 +226,7 @@ def _list_addresses(cib: Element) -> set[str]:
 
 
 def _affects_clients(move: Move, *cibs: Element) -> bool:
-    """Return false for a move of a fence device or a link monitor."""
+    """Return whether clients notice a move. They do not for a fence device or a link monitor."""
     devices = {get_id(device) for cib in cibs for device in cib.findall(".//primitive[@class='stonith']")}
     return move["resource"].partition(":")[0] not in devices and not move["resource"].startswith(LINK_ID_PREFIX)
 
@@ -262,7 +254,7 @@ def _validate_local_resources(cli: Cli, config: Config, validation: Validation) 
             validation["errors"].append(describe_boot_mount(primitive.name, resource))
 
 
-def _is_pending(config: Config, validation: Validation) -> bool:
+def _has_pending_changes(config: Config, validation: Validation) -> bool:
     change = config["change"]
     return any(
         (

@@ -63,7 +63,7 @@ def _check_shared_variables(cluster: PacemakerCluster, coordinator: str) -> Iter
 
 
 def _list_known_nodes(cluster: PacemakerCluster, identity: Identity) -> list[KnownNode]:
-    """The nodes of corosync, and those that only the CIB still has after an interrupted removal."""
+    """Return the nodes of corosync, and those that only the CIB still has after an interrupted removal."""
     names = {node_id: node.name for node_id, node in identity.nodes.items()}
     if names:
         in_cib = cluster.states[identity.coordinator]["cib"]["nodes"]
@@ -79,7 +79,10 @@ def _list_known_nodes(cluster: PacemakerCluster, identity: Identity) -> list[Kno
 
 
 def _describe_node(cluster: PacemakerCluster, identity: Identity, host: str) -> NodeValues:
-    """The id of a new node is 0, unless it is declared. The rules refuse a declared id that cannot work."""
+    """Return name, id, addresses and votes of a member for the nodelist. Raises ValidationError.
+
+    The id of a new node is 0, unless it is declared. The rules refuse a declared id that cannot work.
+    """
     name, known_id = get_node_name(cluster, host), max(0, identity.node_ids.get(host, 0))
     if host in cluster.params:
         params = cluster.params[host]
@@ -97,7 +100,10 @@ def _describe_node(cluster: PacemakerCluster, identity: Identity, host: str) -> 
 
 
 def _assign_free_ids(nodes: list[NodeValues], known_nodes: list[KnownNode]) -> None:
-    """A new node never gets the id of a node that leaves in this run."""
+    """Give each node without an id the lowest free one.
+
+    A new node never gets the id of a node that leaves in this run.
+    """
     used = {node["id"] for node in nodes} | {node["id"] for node in known_nodes}
     free_ids = (node_id for node_id in itertools.count(1) if node_id not in used)
     for node in nodes:

@@ -30,7 +30,7 @@ class Request:
 
 
 class Outcome(TypedDict, total=False):
-    """What the module returns and documents."""
+    """The result of the module pacemaker_node, which documents the keys."""
 
     changed: bool
     description: str
@@ -70,9 +70,9 @@ _FOR_FORMER_NODES = ("wait_offline", "remove")
 
 
 def plan_request(request: Request, status: Status, cib: Element) -> Operation:
-    """Return the commands that a request takes. Raises ValidationError."""
+    """Return the commands for an action of pacemaker_node, such as standby or move. Raises ValidationError."""
     if not request.node and request.action in ("standby", "unstandby", *_FOR_FORMER_NODES):
-        raise ValidationError(f"node: is required for {request.action}")
+        raise ValidationError(f"node: is required for {request.action}. For a playbook: -e node=NAME")
     if not request.resource and request.action in ("move", "clear"):
         raise ValidationError(f"resource: is required for {request.action}. For a playbook: -e resource=NAME")
     if request.action not in _FOR_FORMER_NODES:
@@ -81,7 +81,7 @@ def plan_request(request: Request, status: Status, cib: Element) -> Operation:
 
 
 def run_request(cli: Cli, request: Request, outcome: Outcome, *, check_mode: bool) -> None:
-    """Carry out a request. ``outcome`` is filled on the way, so it is also valid after ValidationError or HostError."""
+    """Run an action of pacemaker_node. ``outcome`` is filled step by step, so it is also valid after an error."""
     action, resource, timeout_s = request.action, request.resource, request.wait_timeout
     if action in _FOR_FORMER_NODES:
         poll(cli.read_status, lambda status: not operations.may_run_resources(request.node, status), timeout_s, 1)
@@ -106,4 +106,4 @@ def run_request(cli: Cli, request: Request, outcome: Outcome, *, check_mode: boo
     if action == "start_run_maintenance":
         outcome["placement"] = operations.read_placement(cli.read_status(), cli.query_cib())
     if resource and not check_mode:
-        outcome["nodes"] = moves.list_nodes_of(resource, cli.read_status())
+        outcome["nodes"] = moves.list_resource_nodes(resource, cli.read_status())

@@ -108,7 +108,7 @@ EVERYTHING: dict[str, Any] = {
 SECRETS = {"power": {"password": "correct horse"}}
 
 
-def recorded(name: str) -> str:
+def read_recorded(name: str) -> str:
     return (RECORDED / name).read_text(encoding="utf-8")
 
 
@@ -128,7 +128,7 @@ def metadata() -> dict[str, agents.Agent]:
         "systemd:nginx": "systemd-nginx.xml",
         "stonith:fence_ipmilan": "fence_ipmilan.xml",
     }
-    return {name: agents.parse_metadata(name, recorded(f"metadata/{file}")) for name, file in names.items()}
+    return {name: agents.parse_metadata(name, read_recorded(f"metadata/{file}")) for name, file in names.items()}
 
 
 @pytest.fixture
@@ -144,45 +144,45 @@ def new_cib() -> Element:
     return root
 
 
-class Make:
-    """What a test does most: compose a configuration and merge it into a CIB."""
+class CibBuilder:
+    """Composes a configuration, and merges it into a CIB."""
 
     def __init__(self, metadata: dict[str, agents.Agent]) -> None:
         self.metadata = metadata
 
-    def desired(
+    def compose(
         self, configuration: dict[str, Any], live: Element, secrets: Optional[dict[str, Any]] = None
     ) -> DesiredCib:
         return compose_variables(
             configuration, SECRETS if secrets is None else secrets, self.metadata, find_existing_objects(live)
         )
 
-    def merged(
+    def merge(
         self,
         configuration: dict[str, Any],
         live: Element,
         scope: str = "additive",
         secrets: Optional[dict[str, Any]] = None,
     ) -> MergeResult:
-        return merge_cib(live, self.desired(configuration, live, secrets), Scope(scope))
+        return merge_cib(live, self.compose(configuration, live, secrets), Scope(scope))
 
     @staticmethod
     def find(root: Element, path: str) -> Element:
         """Return what a path leads to in a CIB's configuration."""
-        found = root.find(f"configuration/{path}")
-        assert found is not None, path
-        return found
+        element = root.find(f"configuration/{path}")
+        assert element is not None, path
+        return element
 
 
 @pytest.fixture
-def make(metadata: dict[str, agents.Agent]) -> Make:
-    return Make(metadata)
+def builder(metadata: dict[str, agents.Agent]) -> CibBuilder:
+    return CibBuilder(metadata)
 
 
 @pytest.fixture
-def live(everything: dict[str, Any], new_cib: Element, make: Make) -> Element:
+def live(everything: dict[str, Any], new_cib: Element, builder: CibBuilder) -> Element:
     """A cluster that has what is declared."""
-    return make.merged(everything, new_cib).cib
+    return builder.merge(everything, new_cib).cib
 
 
 @pytest.fixture
@@ -190,8 +190,8 @@ def programs(tmp_path: Path) -> Cli:
     """Pacemaker's programs of this machine."""
 
     def run(arguments: Sequence[str], stdin: Optional[str]) -> tuple[int, str, str]:
-        done = subprocess.run(list(arguments), input=stdin, capture_output=True, text=True, check=False, timeout=60)
-        return done.returncode, done.stdout, done.stderr
+        process = subprocess.run(list(arguments), input=stdin, capture_output=True, text=True, check=False, timeout=60)
+        return process.returncode, process.stdout, process.stderr
 
     return Cli(run, str(tmp_path))
 

@@ -32,7 +32,7 @@ def plan_with(cluster: Simulator, **validation: Any) -> Plan:
     return PACEMAKER.plan_change(replace(checked, validations=validations))
 
 
-def test_it_is_a_warning_unless_it_is_unclean() -> None:
+def test_a_stopped_node_is_a_warning_unless_it_is_unclean() -> None:
     cluster = stop_nodes(3)
     plan, states = cluster.plan(), cluster.check().states
     assert (plan.steps, plan.expected["db1"]) == ([], {"expected_nodes": ["db1", "db2"]})
@@ -41,7 +41,7 @@ def test_it_is_a_warning_unless_it_is_unclean() -> None:
     assert "db3 is unclean" in "".join(PACEMAKER.check_health(cluster.check({"nodes/db3": UNCLEAN}).states).problems)
 
 
-def test_it_gets_its_files_and_no_start() -> None:
+def test_a_stopped_node_gets_its_files_and_no_start() -> None:
     cluster = stop_nodes(3, totem={"token": 5000})
     assert [step.action for step in cluster.run().steps if step.node == "db3"] == ["write corosync.conf"]
     assert (cluster.machines[2].conf, cluster.machines[2].loaded) == (cluster.machines[0].conf, {})
@@ -52,7 +52,7 @@ def test_it_gets_its_files_and_no_start() -> None:
 @pytest.mark.parametrize(
     ("count", "changes", "validation"), [(3, {"cluster_name": "other"}, {}), (2, {}, {"restart_reasons": ["why"]})]
 )
-def test_a_cluster_that_would_fence_it_does_not_start(count: int, changes: Any, validation: Any) -> None:
+def test_a_cluster_that_would_fence_a_stopped_node_does_not_start(count: int, changes: Any, validation: Any) -> None:
     with pytest.raises(ValidationError, match=f"would fence db{count} or wait for it"):
         plan_with(stop_nodes(count, **changes), **validation)
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A move that is seen through: what becomes of its constraint when it happens, fails, or takes too long."""
+"""The constraint of a move when the move succeeds, fails, or takes too long."""
 
 from __future__ import annotations
 
@@ -24,14 +24,14 @@ BACK = f'<rsc_action action="Move" resource="vip" source="{HERE}" dest="{THERE}"
 class Cluster:
     """Answers as Pacemaker's programs do, and writes down what it is asked to change."""
 
-    def __init__(self, folder: Path, target: str, wait: int = 0) -> None:
-        self.status = (RECORDED / "status-bookworm-well.xml").read_text(encoding="utf-8")
+    def __init__(self, directory: Path, target: str, wait: int = 0) -> None:
+        self.status = (RECORDED / "status-bookworm-healthy.xml").read_text(encoding="utf-8")
         cib = (RECORDED / "running.xml").read_text(encoding="utf-8")
         self.cib = cib.replace("</constraints>", MOVE.format(target) + "</constraints>")
         self.wait = wait
         self.predicted = ""
         self.deleted: list[str] = []
-        self.tools = Cli(self.run, str(folder))
+        self.tools = Cli(self.run, str(directory))
 
     def run(self, arguments: Sequence[str], _stdin: Optional[str]) -> tuple[int, str, str]:
         if "--wait" in arguments:
@@ -46,14 +46,14 @@ class Cluster:
         return 0, answers[arguments[0]], ""
 
 
-def test_a_move_that_has_happened_leaves_nothing(tmp_path: Path) -> None:
+def test_a_move_that_succeeds_leaves_no_constraint(tmp_path: Path) -> None:
     cluster = Cluster(tmp_path, HERE)
     assert not moves.finish_move(cluster.tools, "web", HERE, 5)
     (deleted,) = cluster.deleted
     assert "steadfast-move-web" in deleted
 
 
-def test_a_resource_that_would_go_back_is_held_where_it_is(tmp_path: Path) -> None:
+def test_a_resource_that_would_move_back_keeps_its_constraint(tmp_path: Path) -> None:
     cluster = Cluster(tmp_path, HERE)
     cluster.predicted = BACK
     assert moves.finish_move(cluster.tools, "web", HERE, 5)
@@ -61,7 +61,7 @@ def test_a_resource_that_would_go_back_is_held_where_it_is(tmp_path: Path) -> No
 
 
 @pytest.mark.parametrize("predicted", ["", BACK])
-def test_a_move_that_failed_leaves_nothing_either_and_is_told(tmp_path: Path, predicted: str) -> None:
+def test_a_move_that_failed_is_reported_and_leaves_no_constraint(tmp_path: Path, predicted: str) -> None:
     cluster = Cluster(tmp_path, THERE)
     cluster.predicted = predicted
     with pytest.raises(
@@ -82,6 +82,6 @@ def test_a_move_that_takes_too_long_names_what_is_left(tmp_path: Path) -> None:
     assert cluster.deleted == []
 
 
-def test_a_wait_says_what_to_know_when_it_is_in_vain(tmp_path: Path) -> None:
+def test_a_wait_that_times_out_has_the_given_message(tmp_path: Path) -> None:
     with pytest.raises(HostError, match=r"^It was taken: 'crm_resource .*' failed with exit code 124"):
         Cluster(tmp_path, THERE, wait=124).tools.wait_until_idle(5, "It was taken")

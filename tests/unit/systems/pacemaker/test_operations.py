@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What operators ask for, as the one command that it takes, or none when it is so already."""
+"""The commands for each action of pacemaker_node. There are none if the cluster is in that state already."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ RECORDED = Path(__file__).parent / "recorded"
 
 @pytest.fixture
 def healthy() -> dict[str, Any]:
-    return parse_status((RECORDED / "status-bookworm-well.xml").read_text(encoding="utf-8"))
+    return parse_status((RECORDED / "status-bookworm-healthy.xml").read_text(encoding="utf-8"))
 
 
 @pytest.fixture
@@ -32,12 +32,12 @@ def cib() -> Element:
     return fromstring((RECORDED / "running.xml").read_text(encoding="utf-8"))
 
 
-def decide(action: str, node: str, resource: str, status: Any, cib: Element) -> Operation:
+def plan_operation(action: str, node: str, resource: str, status: Any, cib: Element) -> Operation:
     return plan_request(Request(action, node, resource), status, cib)
 
 
-def command(action: str, node: str, resource: str, healthy: dict[str, Any], cib: Element) -> str:
-    return "; ".join(map(" ".join, decide(action, node, resource, healthy, cib).commands))
+def plan_command(action: str, node: str, resource: str, healthy: dict[str, Any], cib: Element) -> str:
+    return "; ".join(map(" ".join, plan_operation(action, node, resource, healthy, cib).commands))
 
 
 def with_location(cib: Element, name: str, node: str, score: str = "INFINITY") -> Element:
@@ -48,21 +48,21 @@ def with_location(cib: Element, name: str, node: str, score: str = "INFINITY") -
 
 
 def test_standby_and_back(healthy: dict[str, Any], cib: Element) -> None:
-    assert command("standby", "node1", "", healthy, cib) == "crm_attribute --node node1 --name standby --update on"
-    assert command("unstandby", "node1", "", healthy, cib) == ""
+    assert plan_command("standby", "node1", "", healthy, cib) == "crm_attribute --node node1 --name standby --update on"
+    assert plan_command("unstandby", "node1", "", healthy, cib) == ""
     healthy["nodes"]["node1"]["standby"] = True
-    assert command("standby", "node1", "", healthy, cib) == ""
-    assert command("unstandby", "node1", "", healthy, cib) == "crm_attribute --node node1 --name standby --delete"
+    assert plan_command("standby", "node1", "", healthy, cib) == ""
+    assert plan_command("unstandby", "node1", "", healthy, cib) == "crm_attribute --node node1 --name standby --delete"
 
 
 def test_maintenance_of_all_and_of_one(healthy: dict[str, Any], cib: Element) -> None:
     everywhere = "crm_attribute --type crm_config --name maintenance-mode"
-    assert command("maintenance", "", "", healthy, cib) == f"{everywhere} --update true"
-    assert command("unmaintenance", "", "", healthy, cib) == ""
+    assert plan_command("maintenance", "", "", healthy, cib) == f"{everywhere} --update true"
+    assert plan_command("unmaintenance", "", "", healthy, cib) == ""
     healthy["maintenance_mode"] = True
-    assert command("unmaintenance", "", "", healthy, cib) == f"{everywhere} --delete"
+    assert plan_command("unmaintenance", "", "", healthy, cib) == f"{everywhere} --delete"
     assert (
-        command("maintenance", "node1", "", healthy, cib)
+        plan_command("maintenance", "node1", "", healthy, cib)
         == "crm_attribute --node node1 --name maintenance --update true"
     )
 
@@ -70,34 +70,34 @@ def test_maintenance_of_all_and_of_one(healthy: dict[str, Any], cib: Element) ->
 @pytest.mark.parametrize(
     ("value", "is_on"), [("true", True), ("on", True), ("yes", True), ("1", True), ("false", False)]
 )
-def test_maintenance_of_a_node_is_seen_however_it_is_spelt(
+def test_maintenance_of_a_node_is_seen_in_any_spelling(
     healthy: dict[str, Any], cib: Element, value: str, is_on: bool
 ) -> None:
     node = cib.find("configuration/nodes/node[@uname='node1']")
     assert node is not None
     pairs = SubElement(node, "instance_attributes", {"id": "x"})
     SubElement(pairs, "nvpair", {"id": "y", "name": "maintenance", "value": value})
-    assert (command("maintenance", "node1", "", healthy, cib) == "") == is_on
-    assert (command("unmaintenance", "node1", "", healthy, cib) == "") != is_on
+    assert (plan_command("maintenance", "node1", "", healthy, cib) == "") == is_on
+    assert (plan_command("unmaintenance", "node1", "", healthy, cib) == "") != is_on
 
 
 def test_a_maintenance_of_an_interrupted_run_becomes_the_operators(healthy: dict[str, Any], cib: Element) -> None:
     healthy["maintenance_mode"] = True
-    assert command("maintenance", "", "", healthy, cib) == ""
+    assert plan_command("maintenance", "", "", healthy, cib) == ""
     section = cib.find("configuration/crm_config/cluster_property_set")
     assert section is not None
     SubElement(section, "nvpair", {"id": RUN_MAINTENANCE_ID, "name": "maintenance-mode", "value": "true"})
-    step = decide("maintenance", "", "", healthy, cib)
+    step = plan_operation("maintenance", "", "", healthy, cib)
     everywhere = "crm_attribute --type crm_config --name maintenance-mode"
     # theirs is there before ours goes: it never ends in between
     assert " ".join(step.commands[0]) == f"{everywhere} --id=cib-bootstrap-options-maintenance-mode --update true"
-    assert [" ".join(one) for one in step.commands[1:]] == [f"{everywhere} --id={RUN_MAINTENANCE_ID} --delete"]
+    assert [" ".join(argv) for argv in step.commands[1:]] == [f"{everywhere} --id={RUN_MAINTENANCE_ID} --delete"]
     assert step.format_diff()["before"] != step.format_diff()["after"]
-    assert command("unmaintenance", "", "", healthy, cib) == f"{everywhere} --delete"
+    assert plan_command("unmaintenance", "", "", healthy, cib) == f"{everywhere} --delete"
 
 
 @pytest.mark.parametrize(
-    ("asked", "before", "after"),
+    ("arguments", "before", "after"),
     [
         (("standby", "node1", ""), "standby of node node1: off\n", "standby of node node1: on\n"),
         (("maintenance", "", ""), "maintenance of the cluster: off\n", "maintenance of the cluster: on\n"),
@@ -108,45 +108,46 @@ def test_a_maintenance_of_an_interrupted_run_becomes_the_operators(healthy: dict
         (("clear", "", "web"), "constraint cli-ban-web: web on node1, score -INFINITY\n", ""),
     ],
 )
-def test_a_difference_shows_what_is_and_what_will_be(
-    asked: tuple[str, str, str], before: str, after: str, healthy: dict[str, Any], cib: Element
+def test_the_diff_shows_the_old_and_the_new_state(
+    arguments: tuple[str, str, str], before: str, after: str, healthy: dict[str, Any], cib: Element
 ) -> None:
     healthy["failures"] = [{"resource": "vip", "action": "monitor", "node": "node1", "status": "not running"}]
-    if asked[0] == "clear":
+    if arguments[0] == "clear":
         with_location(cib, "cli-ban-web", "node1", "-INFINITY")
-    step = decide(*asked, healthy, cib)
+    step = plan_operation(*arguments, healthy, cib)
     assert step.format_diff() == {"before": before, "after": after}
 
 
-def test_the_end_of_a_standby_shows_it_too(healthy: dict[str, Any], cib: Element) -> None:
+def test_the_end_of_a_standby_has_a_diff(healthy: dict[str, Any], cib: Element) -> None:
     healthy["nodes"]["node1"]["standby"] = True
-    step = decide("unstandby", "node1", "", healthy, cib)
+    step = plan_operation("unstandby", "node1", "", healthy, cib)
     assert step.format_diff() == {"before": "standby of node node1: on\n", "after": "standby of node node1: off\n"}
-    assert decide("standby", "node1", "", healthy, cib).format_diff() == {"before": "", "after": ""}
+    assert plan_operation("standby", "node1", "", healthy, cib).format_diff() == {"before": "", "after": ""}
 
 
 def test_a_group_moves_as_a_whole(healthy: dict[str, Any], cib: Element) -> None:
     here = healthy["resources"]["web-vip"]["nodes"][0]
     there = {"node1": "node2", "node2": "node1"}[here]
     begin = "cibadmin --scope=constraints --modify --allow-create --xml-text"
-    wanted = f'{begin} <rsc_location id="steadfast-move-web" rsc="web" node="{there}" score="INFINITY" />'
-    assert command("move", there, "web-vip", healthy, cib) == wanted
-    assert command("move", there, "web", healthy, cib) == wanted
-    assert command("move", here, "web", healthy, cib) == ""
+    expected = f'{begin} <rsc_location id="steadfast-move-web" rsc="web" node="{there}" score="INFINITY" />'
+    assert plan_command("move", there, "web-vip", healthy, cib) == expected
+    assert plan_command("move", there, "web", healthy, cib) == expected
+    assert plan_command("move", here, "web", healthy, cib) == ""
     away = f'{begin} <rsc_location id="steadfast-move-web" rsc="web" node="{here}" score="-INFINITY" />'
-    assert command("move", "", "web", healthy, cib) == away
+    assert plan_command("move", "", "web", healthy, cib) == away
 
 
 DELETE = "cibadmin --delete-all --force --xpath /cib/configuration/constraints/rsc_location"
 
 
 def test_a_move_is_cleared_only_where_there_is_one(healthy: dict[str, Any], cib: Element) -> None:
-    assert command("clear", "", "web-vip", healthy, cib) == ""
+    assert plan_command("clear", "", "web-vip", healthy, cib) == ""
     with_location(cib, "cli-prefer-web", "node2")
-    assert command("clear", "", "web-vip", healthy, cib) == f"{DELETE}[@id='cli-prefer-web']"
+    assert plan_command("clear", "", "web-vip", healthy, cib) == f"{DELETE}[@id='cli-prefer-web']"
     with_location(cib, "steadfast-move-web", "node2")
     assert (
-        command("clear", "", "web-vip", healthy, cib) == f"{DELETE}[@id='cli-prefer-web' or @id='steadfast-move-web']"
+        plan_command("clear", "", "web-vip", healthy, cib)
+        == f"{DELETE}[@id='cli-prefer-web' or @id='steadfast-move-web']"
     )
 
 
@@ -181,22 +182,25 @@ def test_a_move_by_hand_that_is_in_the_way_is_named(
     with_location(cib, name, nodes[where], score)
     if is_refused:
         with pytest.raises(ValidationError, match=f"in the way .constraint {name}:.*pacemaker_clear -e resource=web"):
-            command("move", nodes["there"], "web", healthy, cib)
+            plan_command("move", nodes["there"], "web", healthy, cib)
     else:
-        assert command("move", nodes["there"], "web", healthy, cib)
+        assert plan_command("move", nodes["there"], "web", healthy, cib)
 
 
 def test_cleanup_only_where_something_failed(healthy: dict[str, Any], cib: Element) -> None:
-    assert command("cleanup", "", "", healthy, cib) == ""
-    trouble = parse_status((RECORDED / "status-bookworm-trouble.xml").read_text(encoding="utf-8"))
-    assert command("cleanup", "", "", trouble, cib) == "crm_resource --cleanup"
-    assert command("cleanup", "node1", "vip", trouble, cib) == "crm_resource --cleanup --resource vip --node node1"
-    assert command("cleanup", "node2", "", trouble, cib) == ""
-    assert command("cleanup", "", "web", trouble, cib) == ""
+    assert plan_command("cleanup", "", "", healthy, cib) == ""
+    failed_status = parse_status((RECORDED / "status-bookworm-failed.xml").read_text(encoding="utf-8"))
+    assert plan_command("cleanup", "", "", failed_status, cib) == "crm_resource --cleanup"
+    assert (
+        plan_command("cleanup", "node1", "vip", failed_status, cib)
+        == "crm_resource --cleanup --resource vip --node node1"
+    )
+    assert plan_command("cleanup", "node2", "", failed_status, cib) == ""
+    assert plan_command("cleanup", "", "web", failed_status, cib) == ""
 
 
 @pytest.mark.parametrize(
-    ("asked", "complaint"),
+    ("arguments", "message"),
     [
         (("standby", "", ""), "node: is required for standby"),
         (("standby", "nod1", ""), r"node: unknown node 'nod1'; did you mean 'node1'\?"),
@@ -204,16 +208,16 @@ def test_cleanup_only_where_something_failed(healthy: dict[str, Any], cib: Eleme
         (("move", "node1", "vpi"), r"resource: unknown resource 'vpi'; did you mean 'vip'\?"),
     ],
 )
-def test_what_cannot_be_asked(
-    asked: tuple[str, str, str], complaint: str, healthy: dict[str, Any], cib: Element
+def test_an_invalid_request_is_refused(
+    arguments: tuple[str, str, str], message: str, healthy: dict[str, Any], cib: Element
 ) -> None:
-    with pytest.raises(ValidationError, match=complaint):
-        decide(*asked, healthy, cib)
+    with pytest.raises(ValidationError, match=message):
+        plan_operation(*arguments, healthy, cib)
 
 
-def test_nothing_moves_to_a_node_that_takes_nothing(healthy: dict[str, Any], cib: Element) -> None:
+def test_nothing_moves_to_an_unavailable_node(healthy: dict[str, Any], cib: Element) -> None:
     here = healthy["resources"]["vip"]["nodes"][0]
     there = {"node1": "node2", "node2": "node1"}[here]
     healthy["nodes"][there]["standby"] = True
     with pytest.raises(ValidationError, match=f"node: {there} is in standby"):
-        decide("move", there, "vip", healthy, cib)
+        plan_operation("move", there, "vip", healthy, cib)

@@ -92,7 +92,7 @@ def test_a_reload_that_takes_the_quorum_for_a_moment_is_done_in_maintenance_mode
 
 @settings(max_examples=150)
 @given(st.data())
-def test_no_former_life_replaces_the_cluster(data: st.DataObject) -> None:
+def test_no_leftover_of_an_old_cluster_replaces_the_cluster(data: st.DataObject) -> None:
     def one_of(*values: Any) -> Any:
         return data.draw(st.sampled_from(values))
 
@@ -111,10 +111,10 @@ def test_no_former_life_replaces_the_cluster(data: st.DataObject) -> None:
     try:
         cluster.run()
     except ValidationError as error:
-        said = error.args
+        errors = error.args
     else:
-        said = ()
-    assert all(sentence.startswith("db7 has ") and "pacemaker_reset_members" in sentence for sentence in said)
+        errors = ()
+    assert all(message.startswith("db7 has ") and "pacemaker_reset_members" in message for message in errors)
     cluster.variables["reset_members"] = ["db7"]
     cluster.run()
     assert {name for machine in cluster.machines for name in machine.cib["resources"]} == {"web0"}
@@ -146,7 +146,7 @@ def test_stopped_machines_with_new_names_and_addresses_are_known_by_their_old_ad
     ]
 
 
-def test_every_outage_has_a_way_out() -> None:
+def test_a_run_recovers_from_every_outage() -> None:
     """Each machine runs, is stopped, has lost corosync.conf, or has come back with other addresses."""
     for outages in itertools.product(("runs", "stopped", "bare", "moved"), repeat=3):
         cluster = Simulator()
@@ -195,7 +195,7 @@ PRECONDITIONS: dict[str, tuple[dict[str, Any], ...]] = {
     "Start pacemaker": (TWO, {"running": False, "nodes": {}}, TWO, {}),
     "db3 is online": (ABSENT, {}, ABSENT, {"nodes/db3/online": False}),
     "remove fewer": (ONE, {}, TWO, {}),
-    "Bring that back": (
+    "Start these nodes first": (
         {"absent_members": ["db3"], "quorum": {"wait_for_all": True}},
         {},
         {**TWO, "quorum": {"wait_for_all": True}},
@@ -207,7 +207,7 @@ PRECONDITIONS: dict[str, tuple[dict[str, Any], ...]] = {
 
 
 @pytest.mark.parametrize("words", PRECONDITIONS)
-def test_each_precondition_opens_as_its_message_says(words: str) -> None:
+def test_each_precondition_passes_when_its_advice_is_followed(words: str) -> None:
     closing, overrides, opening, later_overrides = PRECONDITIONS[words]
     cluster = Simulator()
     usual = cluster.variables
@@ -321,7 +321,7 @@ def test_packages_of_each_distribution(release: tuple[str, str], variables: dict
     assert " ".join(words) == f"corosync pacemaker {expected}"
 
 
-def test_no_precondition_is_missing_in_that_table() -> None:
+def test_every_precondition_has_a_case() -> None:
     with open(preconditions.__file__, encoding="utf-8") as file:
         assert file.read().count(" yield ") - 1 == len(PRECONDITIONS) + len(REPLACEMENTS)
 
@@ -346,9 +346,9 @@ FAULTS = {
 def test_no_run_is_green_while_something_is_wrong_and_no_fault_blocks_a_change() -> None:
     cluster = Simulator()
     for (fault, overrides), (other, more) in itertools.combinations_with_replacement(FAULTS.items(), 2):
-        said = "\n".join(health.check_health(cluster.check({**overrides, **more}).states).problems)
-        assert fault in said
-        assert other in said or "unclean" in fault
+        errors = "\n".join(health.check_health(cluster.check({**overrides, **more}).states).problems)
+        assert fault in errors
+        assert other in errors or "unclean" in fault
         plan = cluster.plan({**overrides, **more})
         assert (plan.tasks, plan.ends_with_health) == ([], True)
     edit(cluster, "address", 0)
@@ -371,7 +371,7 @@ def test_links_that_are_down_are_read() -> None:
     assert state.parse_links_down(link.format(0, "connected") + link.format(1, "disconnected")) == [[1, 2]]
 
 
-def test_a_move_by_hand_is_in_the_way_only_while_it_says_something_else() -> None:
+def test_a_move_by_hand_blocks_only_a_move_that_contradicts_it() -> None:
     zones = ("", "Z", " +01:00", " -08:00")
     for year, zone, node, score in itertools.product((2001, 2999), zones, ("db1", "db2"), ("INFINITY", "-INFINITY")):
         entry = fromstring(
@@ -400,12 +400,12 @@ def test_a_renamed_node_keeps_its_constraints_and_its_plug(names: tuple[str, str
     ("nodes", "words"), [([], "not found"), (["node2"], "not found"), (["node1", "node2"], "twice")]
 )
 def test_maintenance_stays_unless_a_resource_is_where_it_was(nodes: list[str], words: str, new_cib: Element) -> None:
-    found = Simulator(2, "node").check({"resources/vip": {**VIP, "nodes": ["node1"]}}).states["node1"]
-    before = operations.read_placement(found, new_cib)
-    operations.check_placement(before, found, new_cib)
-    found["resources"]["vip"]["nodes"] = nodes
+    status = Simulator(2, "node").check({"resources/vip": {**VIP, "nodes": ["node1"]}}).states["node1"]
+    before = operations.read_placement(status, new_cib)
+    operations.check_placement(before, status, new_cib)
+    status["resources"]["vip"]["nodes"] = nodes
     with pytest.raises(ValidationError, match=words):
-        operations.check_placement(before, found, new_cib)
+        operations.check_placement(before, status, new_cib)
 
 
 @pytest.mark.parametrize("action", ["start_run_maintenance", "end_run_maintenance"])
@@ -414,7 +414,7 @@ def test_a_maintenance_of_an_operator_is_left_alone(action: str, new_cib: Elemen
 
 
 @pytest.mark.parametrize("flag", ["online", "unclean"])
-def test_a_node_that_may_still_run_is_not_forgotten(flag: str, new_cib: Element) -> None:
+def test_a_node_that_may_still_run_is_not_removed(flag: str, new_cib: Element) -> None:
     with pytest.raises(ValidationError, match="may still run"):
         plan_request(Request("remove", "db3"), {"nodes": {"db3": {"online": False, flag: True}}}, new_cib)
 

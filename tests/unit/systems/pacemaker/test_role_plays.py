@@ -21,8 +21,8 @@ VARIABLES = [str(ROOT / "roles/pacemaker" / name / "main.yml") for name in ("def
 CALLS = (
     "__pacemaker_maintenance",
     "systemd_service pacemaker.service stopped",
-    f"pacemaker_corosync {DEFAULT_LAYOUT} stopped",
-    "pacemaker_corosync KEY",
+    f"pacemaker_step {DEFAULT_LAYOUT} stop",
+    "pacemaker_step KEY",
     "systemd_service True False pacemaker.service started",
     "__cluster_state",
     "pacemaker_node end_run_maintenance",
@@ -43,12 +43,12 @@ def make_results(cluster: Simulator, tasks: Sequence[str]) -> dict[str, Any]:
     }
 
 
-def with_roles(folder: Path) -> PlaySandbox:
-    stage = PlaySandbox(folder)
+def make_sandbox(directory: Path) -> PlaySandbox:
+    sandbox = PlaySandbox(directory)
     for role in ("cluster", "pacemaker"):
         for file in ROOT.glob(f"roles/{role}/[tv]a*/*.yml"):
-            stage.write(re.sub(r"steadfast\.ha\.(cluster)\b", r"\1", file.read_text()), str(file.relative_to(ROOT)))
-    return stage
+            sandbox.write(re.sub(r"steadfast\.ha\.(cluster)\b", r"\1", file.read_text()), str(file.relative_to(ROOT)))
+    return sandbox
 
 
 @pytest.mark.parametrize(
@@ -60,8 +60,8 @@ def with_roles(folder: Path) -> PlaySandbox:
         (6, {}),
     ],
 )
-def test_a_restart_of_all_goes_on_only_while_all_do(last: int, answer: dict[str, Any], tmp_path: Path) -> None:
-    stage, cluster = with_roles(tmp_path), Simulator(2)
+def test_a_restart_of_all_nodes_stops_when_one_node_fails(last: int, answer: dict[str, Any], tmp_path: Path) -> None:
+    sandbox, cluster = make_sandbox(tmp_path), Simulator(2)
     cluster.variables["cluster_name"] = "other"
     play = {
         "hosts": "pacemaker",
@@ -69,26 +69,26 @@ def test_a_restart_of_all_goes_on_only_while_all_do(last: int, answer: dict[str,
         "vars_files": VARIABLES,
         "tasks": [{"include_role": {"name": "cluster"}}],
     }
-    stage.write(yaml.safe_dump([play]), "play.yml")
+    sandbox.write(yaml.safe_dump([play]), "play.yml")
     plan = cluster.plan()
-    code, output, asked = stage.play(
+    code, output, calls = sandbox.play(
         "play.yml",
         {CALLS[0]: {"*": {"placement": {}}}, CALLS[5]: {"*": {"problems": []}}, CALLS[last]: answer},
         "db1 db2",
         cluster_system="pacemaker",
         **make_results(cluster, plan.tasks[: plan.tasks.index("cib")]),
     )
-    done = [place for line in asked for place, call in enumerate(CALLS) if f": {call}" in line]
-    assert done == sorted(done)
-    assert (set(done), bool(code)) == (set(range(last + 1)), bool(answer)), output
+    positions = [place for line in calls for place, call in enumerate(CALLS) if f": {call}" in line]
+    assert positions == sorted(positions)
+    assert (set(positions), bool(code)) == (set(range(last + 1)), bool(answer)), output
 
 
 def test_a_rescue_keeps_all_hosts_when_a_resource_does_not_start(tmp_path: Path) -> None:
-    stage, play = with_roles(tmp_path), {"hosts": "all", "gather_facts": False, "vars_files": VARIABLES}
+    sandbox, play = make_sandbox(tmp_path), {"hosts": "all", "gather_facts": False, "vars_files": VARIABLES}
     rescued = {"block": [{"include_role": {"name": "cluster"}}], "rescue": [{"debug": {}}]}
     later = {"debug": {"msg": "{{ ansible_play_hosts | join('+') }}"}}
-    stage.write(json.dumps([{**play, "tasks": [task]} for task in (rescued, later)]), "play.yml")
-    _code, output, _asked = stage.play(
+    sandbox.write(json.dumps([{**play, "tasks": [task]} for task in (rescued, later)]), "play.yml")
+    _code, output, _calls = sandbox.play(
         "play.yml",
         {"__pacemaker_cib": {"*": {"not_started": ["web does not run"]}}},
         "db1 db2",
@@ -100,13 +100,13 @@ def test_a_rescue_keeps_all_hosts_when_a_resource_does_not_start(tmp_path: Path)
 
 
 def test_a_removed_quorum_device_leaves_no_failed_unit(tmp_path: Path) -> None:
-    stage = PlaySandbox(tmp_path)
-    stage.write((ROOT / "roles/pacemaker/tasks/services.yml").read_text(), "services.yml")
+    sandbox = PlaySandbox(tmp_path)
+    sandbox.write((ROOT / "roles/pacemaker/tasks/services.yml").read_text(), "services.yml")
     play = {"hosts": "all", "gather_facts": False, "vars_files": VARIABLES, "tasks": [{"import_tasks": "services.yml"}]}
-    stage.write(yaml.safe_dump([play]), "play.yml")
+    sandbox.write(yaml.safe_dump([play]), "play.yml")
     results = {**make_results(Simulator(1), []), "__pacemaker_change": {"removes_qdevice": True, "services": []}}
-    _code, output, asked = stage.play("play.yml", {}, "db1", **results)
-    assert "reset-failed corosync-qdevice" in asked[-1], output
+    _code, output, calls = sandbox.play("play.yml", {}, "db1", **results)
+    assert "reset-failed corosync-qdevice" in calls[-1], output
 
 
 def test_ports_of_the_links(tmp_path: Path) -> None:
@@ -116,10 +116,10 @@ def test_ports_of_the_links(tmp_path: Path) -> None:
         {"debug": {"msg": message}, "vars": {"pacemaker_links": links}}
         for links in ([], [{"number": 0, "mcastport": 5450, "transport": "sctp"}])
     ]
-    stage = PlaySandbox(tmp_path)
-    stage.write(
+    sandbox = PlaySandbox(tmp_path)
+    sandbox.write(
         json.dumps([{"hosts": "all", "gather_facts": False, "vars_files": VARIABLES, "tasks": tasks}]), "play.yml"
     )
-    _code, output, _asked = stage.play("play.yml", {}, "db1")
+    _code, output, _calls = sandbox.play("play.yml", {}, "db1")
     assert "udp tcp 5404-5412." in output
     assert "udp tcp sctp 5404-5412 5450." in output

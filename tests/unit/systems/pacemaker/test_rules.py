@@ -12,10 +12,10 @@ from xml.etree.ElementTree import Element
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.pacemaker import rules as corosync_rules
-from module_utils.systems.pacemaker.cib import elements, fence_delay
+from module_utils.systems.pacemaker.cib import elements, fencing
 from module_utils.systems.pacemaker.cib.existing import find_existing_objects
 from module_utils.systems.pacemaker.cib.merge import Scope, merge_cib
-from module_utils.systems.pacemaker.cib.rules import RULES, Setup, find_violations, judge_change
+from module_utils.systems.pacemaker.cib.rules import RULES, Setup, check_change, find_violations
 from module_utils.systems.pacemaker.corosync.parser import parse_config
 from module_utils.systems.pacemaker.validate import check_loopback_addresses
 from pacemaker_simulator import Simulator
@@ -47,7 +47,7 @@ def make_setup(count: int = 2, live: Element | None = None, scope: str = "additi
 
 def list_delays(setup: Setup) -> dict[tuple[str, str], float]:
     delays = {
-        (elements.get_id(device), node): fence_delay.read_delay_ms(device, node)
+        (elements.get_id(device), node): fencing.read_delay_ms(device, node)
         for device, node in itertools.product(setup.devices, setup.members)
     }
     return {key: delay for key, delay in delays.items() if delay}
@@ -124,21 +124,21 @@ BROKEN: list[tuple[str, int, dict[str, Any]]] = [
 def test_a_new_danger_is_refused_and_the_rest_is_a_warning(rule: str, count: int, variables: dict[str, Any]) -> None:
     setup = make_setup(count, **variables)
     assert [violation.rule for violation in find_violations(setup)] == [rule]
-    errors, warnings = judge_change(Setup(elements.make_empty_cib(), {}), setup)
+    errors, warnings = check_change(Setup(elements.make_empty_cib(), {}), setup)
     assert (len(errors), len(warnings)) == ((1, 0) if RULES[rule][1] else (0, 1))
     # a cluster that has it already can still be changed
-    assert judge_change(setup, setup) == ([], errors + warnings)
+    assert check_change(setup, setup) == ([], errors + warnings)
 
 
 def test_a_third_node_makes_an_ignored_quorum_a_new_danger() -> None:
     before, after = (make_setup(count, properties={"no-quorum-policy": "ignore"}) for count in (2, 3))
-    assert "quorum-ignored" in judge_change(before, after)[0][0]
+    assert "quorum-ignored" in check_change(before, after)[0][0]
 
 
 def test_consent_to_lose_data_leaves_warnings() -> None:
     setup = make_setup(3, without_fencing="I accept that data may be lost", properties={"no-quorum-policy": "ignore"})
     assert [violation.rule for violation in find_violations(setup)] == ["fencing-disabled", "quorum-ignored"]
-    assert judge_change(Setup(elements.make_empty_cib(), {}), setup)[0] == []
+    assert check_change(Setup(elements.make_empty_cib(), {}), setup)[0] == []
 
 
 def test_a_device_that_an_operator_has_disabled_covers_no_node() -> None:
@@ -166,7 +166,7 @@ def test_warnings_about_corosync(rule: str | None) -> None:
 def test_every_rule_is_tested_and_documented(project: Path) -> None:
     assert set(RULES) == {rule for rule, *_rest in BROKEN} | {"fencing-disabled", "node-without-fence-device"}
     assert set(corosync_rules.WARNING_RULES) == {*COROSYNC_WARNINGS, "unknown-option"}
-    page = (project / "docs/pacemaker-safety.md").read_text(encoding="utf-8")
+    page = (project / "docs/systems/pacemaker-safety.md").read_text(encoding="utf-8")
     assert [rule for rule in (*RULES, *corosync_rules.WARNING_RULES) if f"`{rule}`" not in page] == []
 
 

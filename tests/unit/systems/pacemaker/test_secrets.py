@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Secrets deep inside of things: of operations, of alerts and their recipients, and attributes of nodes."""
+"""Secrets of operations, alerts, recipients and nodes, and the password of pcs."""
 
 from __future__ import annotations
 
@@ -15,12 +15,13 @@ from module_utils.pipeline.templates import add_secret_mark
 from module_utils.systems.pacemaker.cib import describe, elements
 from module_utils.systems.pacemaker.cib.export import Export
 from module_utils.systems.pacemaker.corosync.parser import parse_config
+from module_utils.systems.pacemaker.pcs import verify_password
 from module_utils.systems.pacemaker.state import summarize_file
 from pacemaker_variables import make_run, render_text
 from pipeline_run import Renderer
 
 SCOPES = ("additive", "full", "refuse_on_drift")
-#: where somebody has put a secret by hand, and under which name
+#: where an operator has put a secret by hand, and under which name
 PLACES = (
     ("resources//op[@id='app-monitor-interval-10s']", "passwd"),
     ("alerts/alert[@id='mail']", "trap_community"),
@@ -28,22 +29,25 @@ PLACES = (
     ("nodes/node[@uname='node1']", "password"),
 )
 
+#: of "right horse", made by `openssl passwd -6`
+HASHED = "$6$abcdefgh$d3JU7opb2UkJZux2SwBmGX8Hkza1nQ9YCB6fmlRP0qoYXSC7r5OhNEIDazC8SzaMoIByP9GLcjGV8VBWXaMRW0"
+
 
 @pytest.fixture
-def secretive(live: Element, make: Any) -> Element:
+def cib_with_secrets(live: Element, builder: Any) -> Element:
     for number, (place, name) in enumerate(PLACES):
-        owner = make.find(live, place)
-        found = owner.find("instance_attributes")
-        if found is None:
-            found = fromstring(f'<instance_attributes id="s{number}"/>')
-            owner.append(found)
-        found.append(fromstring(f'<nvpair id="p{number}" name="{name}" value="HORSE{number}"/>'))
+        owner = builder.find(live, place)
+        attribute_set = owner.find("instance_attributes")
+        if attribute_set is None:
+            attribute_set = fromstring(f'<instance_attributes id="s{number}"/>')
+            owner.append(attribute_set)
+        attribute_set.append(fromstring(f'<nvpair id="p{number}" name="{name}" value="HORSE{number}"/>'))
     return live
 
 
 @pytest.mark.parametrize("scope", SCOPES)
-def test_they_stay_and_an_export_names_them(scope: str, secretive: Element, make: Any) -> None:
-    exported = Export(secretive)
+def test_nested_secrets_stay_and_an_export_names_them(scope: str, cib_with_secrets: Element, builder: Any) -> None:
+    exported = Export(cib_with_secrets)
     assert exported.secrets == {"power": ["password"], "mail": ["trap_community"]}
     assert exported.not_expressible == [
         "the secret passwd of operation monitor of resource app, which stays in the cluster",
@@ -52,29 +56,29 @@ def test_they_stay_and_an_export_names_them(scope: str, secretive: Element, make
     ]
     assert "HORSE" not in str([exported.to_variables(), exported.secrets, exported.not_expressible])
     variables = {name[len("pacemaker_") :]: value for name, value in exported.to_variables().items()}
-    again = make.merged(variables, secretive, scope, secrets={})
+    again = builder.merge(variables, cib_with_secrets, scope, secrets={})
     assert again.changes == ()
     assert again.kept_secrets == {"power": ("password",), "mail": ("trap_community",)}
-    assert elements.to_text(again.cib) == elements.to_text(secretive)
+    assert elements.to_text(again.cib) == elements.to_text(cib_with_secrets)
 
 
-def test_they_are_not_shown(secretive: Element, everything: dict[str, Any], make: Any) -> None:
+def test_nested_secrets_are_not_shown(cib_with_secrets: Element, everything: dict[str, Any], builder: Any) -> None:
     everything["node_attributes"] = {"node1": {"site": "a", "password": "CORRECT"}}
     everything["alerts"][0]["recipients"][0]["options"] = {"colour": "red"}
     everything["resources"][1]["operations"] = [
         {"action": "monitor", "interval": "10s", "parameters": {"OCF_CHECK_LEVEL": 10}}
     ]
     secrets = {"power": {"password": "correct horse"}, "mail": {"url": "https://CORRECT"}}
-    changed = make.merged(everything, secretive, secrets=secrets)
-    told = "\n".join(changed.changes)
-    assert "changes attribute of node node1: password: is changed" in told
-    assert "changes alert mail: parameters.url is set; " in told
-    assert "operations.monitor.10000ms from" in told
-    assert "name='OCF_CHECK_LEVEL' value='10'" in told
-    assert f"name='passwd' value='{describe.HIDDEN}'" in told
-    with pytest.raises(ValidationError) as refused:
-        make.merged(everything, secretive, "refuse_on_drift", secrets=secrets)
-    for text in (told, str(refused.value)):
+    changed = builder.merge(everything, cib_with_secrets, secrets=secrets)
+    messages = "\n".join(changed.changes)
+    assert "changes attribute of node node1: password: is changed" in messages
+    assert "changes alert mail: parameters.url is set; " in messages
+    assert "operations.monitor.10000ms from" in messages
+    assert "name='OCF_CHECK_LEVEL' value='10'" in messages
+    assert f"name='passwd' value='{describe.HIDDEN}'" in messages
+    with pytest.raises(ValidationError) as error_info:
+        builder.merge(everything, cib_with_secrets, "refuse_on_drift", secrets=secrets)
+    for text in (messages, str(error_info.value)):
         assert not [word for word in ("HORSE", "CORRECT") if word in text], text
     # while what is really there has all of them
     written = elements.to_text(changed.cib)
@@ -82,22 +86,22 @@ def test_they_are_not_shown(secretive: Element, everything: dict[str, Any], make
     assert describe.read_parameter_values(changed.cib, {("mail", "url")}) == {"https://CORRECT"}
 
 
-def test_one_of_an_alert_is_declared_and_taken_away(everything: dict[str, Any], new_cib: Element, make: Any) -> None:
-    told = {"power": {"password": "x"}, "mail": {"trap_community": "public"}}
-    root = make.merged(everything, new_cib, secrets=told).cib
-    assert elements.read_pairs(make.find(root, "alerts/alert"), "instance_attributes") == {
+def test_a_secret_of_an_alert_is_set_and_removed(everything: dict[str, Any], new_cib: Element, builder: Any) -> None:
+    secrets = {"power": {"password": "x"}, "mail": {"trap_community": "public"}}
+    root = builder.merge(everything, new_cib, secrets=secrets).cib
+    assert elements.read_pairs(builder.find(root, "alerts/alert"), "instance_attributes") == {
         "from": "cluster@example.org",
         "trap_community": "public",
     }
-    gone = make.merged(everything, root, secrets={"mail": {"trap_community": None}})
+    gone = builder.merge(everything, root, secrets={"mail": {"trap_community": None}})
     assert gone.changes == ("changes alert mail: parameters.trap_community is removed",)
     with pytest.raises(
         ValidationError, match=r"pacemaker_secrets: unknown resource or alert 'mial'; did you mean 'mail'\?"
     ):
-        make.merged(everything, new_cib, secrets={"mial": {"trap_community": "public"}})
+        builder.merge(everything, new_cib, secrets={"mial": {"trap_community": "public"}})
 
 
-def test_an_export_of_a_cluster_without_fencing_says_what_it_says() -> None:
+def test_an_export_of_a_cluster_without_fencing_has_a_warning() -> None:
     root = elements.make_empty_cib()
     assert Export(root).warnings == []
     own = elements.make_set("cluster_property_set", "cib-bootstrap-options", {"stonith-enabled": "false"})
@@ -106,12 +110,12 @@ def test_an_export_of_a_cluster_without_fencing_says_what_it_says() -> None:
     assert warning.startswith("Fencing is disabled in this cluster, so the export sets pacemaker_without_fencing:")
 
 
-def test_a_node_that_has_gone_stays_in_a_list_that_is_exported(live: Element, make: Any) -> None:
-    spare = make.find(live, "resources/primitive[@id='spare']/instance_attributes/nvpair[@name='pcmk_host_list']")
+def test_a_node_that_has_gone_stays_in_a_list_that_is_exported(live: Element, builder: Any) -> None:
+    spare = builder.find(live, "resources/primitive[@id='spare']/instance_attributes/nvpair[@name='pcmk_host_list']")
     spare.set("value", "node1 gone")
     exported = Export(live)
     assert exported.not_expressible == []
-    (device,) = [one for one in exported.to_variables()["pacemaker_fence_devices"] if one["name"] == "spare"]
+    (device,) = [entry for entry in exported.to_variables()["pacemaker_fence_devices"] if entry["name"] == "spare"]
     assert device["parameters"]["pcmk_host_list"] == "node1 gone"
     assert "nodes" not in device
 
@@ -119,12 +123,14 @@ def test_a_node_that_has_gone_stays_in_a_list_that_is_exported(live: Element, ma
 @pytest.mark.parametrize("place", [place for place, _name in PLACES])
 @pytest.mark.parametrize("new_value", ["other", None])
 def test_a_former_value_is_not_shown_whatever_its_name(
-    secretive: Element, make: Any, place: str, new_value: Any
+    cib_with_secrets: Element, builder: Any, place: str, new_value: Any
 ) -> None:
-    cibs = [secretive, copy.deepcopy(secretive)]
+    cibs = [cib_with_secrets, copy.deepcopy(cib_with_secrets)]
     for cib, value in zip(cibs, ("pw42-former", new_value)):
         if value:
-            make.find(cib, f"{place}/instance_attributes").append(Element("nvpair", id="dsn", name="dsn", value=value))
+            builder.find(cib, f"{place}/instance_attributes").append(
+                Element("nvpair", id="dsn", name="dsn", value=value)
+            )
     changes = describe.describe_changes(*map(describe.describe_objects, cibs))
     assert changes
     assert "pw42" not in "".join(changes) + describe.format_configuration(cibs[0], describe.find_former_values(*cibs))
@@ -141,3 +147,17 @@ def test_no_reason_has_a_secret_of_corosync(is_former_secret: bool, monkeypatch:
     run.states["node1"]["corosync"].update(loaded=parse_config(text).keys, file=summarize_file(text, ""))
     reasons = run.render().configs["node1"]["change"]["reasons"]
     assert {"totem.cluster_name changes", "totem.token changes"} <= set(reasons), reasons
+
+
+@pytest.mark.parametrize(
+    ("password", "password_hash", "is_correct"),
+    [
+        ("right horse", HASHED, True),
+        ("wrong horse", HASHED, False),
+        ("", "!", False),
+        ("!", "!", False),
+        ("", "", False),
+    ],
+)
+def test_a_password_is_compared_by_its_hash(password: str, password_hash: str, is_correct: bool) -> None:
+    assert verify_password(password, password_hash) is is_correct

@@ -26,10 +26,10 @@ EXPECTED = {"web-vip": "192.0.2.100", "web-server": ""}
 
 
 @pytest.fixture
-def judge(new_cib: Element, make: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
+def check_host(new_cib: Element, builder: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
     """Return a function that judges a node of a pair in which db1 runs everything."""
     monkeypatch.setattr(local.os.path, "exists", lambda _path: True)
-    primitives = list_primitives(make.merged(VARIABLES, new_cib, secrets={}).cib.findall("configuration/resources/*"))
+    primitives = list_primitives(builder.merge(VARIABLES, new_cib, secrets={}).cib.findall("configuration/resources/*"))
 
     def run(host: str, facts: dict[str, Any], **options: Any) -> dict[str, Any]:
         cluster = Simulator(2)
@@ -52,13 +52,13 @@ def judge(new_cib: Element, make: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
         state["nodes"]["db2"].update(facts.get("db2", {}))
         state["corosync"].update(facts.get("corosync", {}))
         state["cib"].update(facts.get("cib", {}))
-        return health.judge_node({**state, **facts.get("state", {})}, **{"expected_resources": EXPECTED, **options})
+        return health.check_node({**state, **facts.get("state", {})}, **{"expected_resources": EXPECTED, **options})
 
     return run
 
 
 @pytest.mark.parametrize(
-    ("host", "facts", "words"),
+    ("host", "facts", "message"),
     [
         ("db1", {"flags": []}, "eth0 has no carrier, so clients cannot reach web-vip"),
         ("db2", {"flags": []}, "eth0 has no carrier, so this node cannot take over web-vip"),
@@ -75,10 +75,10 @@ def judge(new_cib: Element, make: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
         ("db2", {"cib": {"stops_all": True}}, "stop-all-resources is on"),
     ],
 )
-def test_a_difference_is_the_only_problem(host: str, facts: dict[str, Any], words: str, judge: Any) -> None:
-    assert judge(host, {})["problems"] == []
-    (problem,) = judge(host, facts)["problems"]
-    assert words in problem
+def test_a_difference_is_the_only_problem(host: str, facts: dict[str, Any], message: str, check_host: Any) -> None:
+    assert check_host(host, {})["problems"] == []
+    (problem,) = check_host(host, facts)["problems"]
+    assert message in problem
 
 
 @pytest.mark.parametrize(
@@ -89,26 +89,28 @@ def test_a_difference_is_the_only_problem(host: str, facts: dict[str, Any], word
         {"flags": [], "state": {"bans": [{"id": "no", "resource": "web", "node": "db2", "promoted_only": False}]}},
     ],
 )
-def test_what_an_operator_has_arranged_is_no_problem(facts: dict[str, Any], judge: Any) -> None:
-    assert judge("db2", facts)["problems"] == []
+def test_what_an_operator_has_arranged_is_no_problem(facts: dict[str, Any], check_host: Any) -> None:
+    assert check_host("db2", facts)["problems"] == []
 
 
-def test_what_is_declared_has_to_run(judge: Any) -> None:
-    assert "does not have it" in judge("db2", {}, expected_resources={"shop-vip": ""})["problems"][0]
-    assert "but 192.0.2.7 is declared" in judge("db2", {}, expected_resources={"web-vip": "192.0.2.7"})["problems"][0]
+def test_what_is_declared_has_to_run(check_host: Any) -> None:
+    assert "does not have it" in check_host("db2", {}, expected_resources={"shop-vip": ""})["problems"][0]
+    assert (
+        "but 192.0.2.7 is declared" in check_host("db2", {}, expected_resources={"web-vip": "192.0.2.7"})["problems"][0]
+    )
     stopped = {"status": {"active": False, "nodes": [], "target_role": "Stopped"}}
-    assert "an operator has stopped it" in judge("db2", stopped)["problems"][0]
-    assert "web-vip is stopped" in str(health.check_health({"db2": judge("db2", stopped)}).warnings)
+    assert "an operator has stopped it" in check_host("db2", stopped)["problems"][0]
+    assert "web-vip is stopped" in str(health.check_health({"db2": check_host("db2", stopped)}).warnings)
     declared = Simulator(1, web_servers=[{**VARIABLES["web_servers"][0], "meta": {"target-role": "Stopped"}}])
     assert declared.check().params["db1"]["expected_resources"] == {}
 
 
-def test_an_address_that_a_crash_has_left_is_named(judge: Any) -> None:
-    assert "still has 192.0.2.100" in judge("db1", {"state": {"running": False}})["problems"][1]
+def test_an_address_that_a_crash_has_left_is_named(check_host: Any) -> None:
+    assert "still has 192.0.2.100" in check_host("db1", {"state": {"running": False}})["problems"][1]
 
 
 @pytest.mark.parametrize(
-    ("facts", "words"),
+    ("facts", "message"),
     [
         ({"db2": {"standby": True}}, "db2 is in standby"),
         ({"db2": {"maintenance": True}}, "db2 is in maintenance"),
@@ -116,26 +118,26 @@ def test_an_address_that_a_crash_has_left_is_named(judge: Any) -> None:
         ({"cib": {"paused_monitors": ["web-vip"]}}, "a monitor of web-vip is disabled"),
     ],
 )
-def test_redundancy_that_was_given_up_is_a_warning(facts: dict[str, Any], words: str, judge: Any) -> None:
-    verdict = health.check_health({"db1": judge("db1", facts)})
+def test_redundancy_that_was_given_up_is_a_warning(facts: dict[str, Any], message: str, check_host: Any) -> None:
+    verdict = health.check_health({"db1": check_host("db1", facts)})
     assert verdict.problems == []
-    assert words in verdict.warnings[0]
+    assert message in verdict.warnings[0]
 
 
 def test_one_node_is_a_warning() -> None:
     assert "one node" in health.check_health(Simulator(1).check().states).warnings[0]
 
 
-def test_wait_for_all_is_named_in_place_of_its_symptoms(judge: Any) -> None:
+def test_wait_for_all_is_named_in_place_of_its_symptoms(check_host: Any) -> None:
     alone = {
         "state": {"quorate": False},
         "db2": {"online": False, "unclean": True},
         "status": {"active": False, "nodes": []},
     }
-    (problem,) = judge("db1", {**alone, "corosync": {"waits_for_all": True}}, absent=["db2"])["problems"]
+    (problem,) = check_host("db1", {**alone, "corosync": {"waits_for_all": True}}, absent=["db2"])["problems"]
     assert "wait_for_all" in problem
     assert "'stonith_admin --confirm db2; corosync-cmapctl -s quorum.cancel_wait_for_all u8 1'" in problem
-    assert "no quorum without db2" in judge("db1", alone, absent=["db2"])["problems"][0]
+    assert "no quorum without db2" in check_host("db1", alone, absent=["db2"])["problems"][0]
 
 
 def test_wait_for_all_is_not_the_cause_in_a_minority() -> None:
@@ -144,14 +146,14 @@ def test_wait_for_all_is_not_the_cause_in_a_minority() -> None:
     assert health.list_awaited_nodes(Simulator().check({**overrides, "nodes/db2/online": False}).states["db1"]) == []
 
 
-def test_an_address_offers_the_services_of_its_group_and_of_its_colocations(new_cib: Element, make: Any) -> None:
+def test_an_address_offers_the_services_of_its_group_and_of_its_colocations(new_cib: Element, builder: Any) -> None:
     others = [{"name": name, "service": {"unit": name}} for name in ("near", "far", "free")]
     variables = {
         **VARIABLES,
         "resources": [*VARIABLES["resources"], *others],
         "colocations": [{"resource": "near", "with": "web-vip"}, {"resource": "far", "with": "web", "score": -5}],
     }
-    cib = make.merged(variables, new_cib, secrets={}).cib
+    cib = builder.merge(variables, new_cib, secrets={}).cib
     sockets = [
         {"protocol": "tcp", "address": "*", "port": port, "owners": [name], "pids": [1], "uid": 0}
         for port, name in enumerate(("nginx", "near", "far", "free"))
@@ -160,17 +162,17 @@ def test_an_address_offers_the_services_of_its_group_and_of_its_colocations(new_
     assert (offer["addresses"], sorted(offer["listeners"])) == (["192.0.2.100"], ["near", "nginx"])
 
 
-def test_a_banned_node_is_not_ready_to_take_over(judge: Any) -> None:
+def test_a_banned_node_is_not_ready_to_take_over(check_host: Any) -> None:
     ban = {"id": "ban", "resource": "web", "node": "db2", "promoted_only": False}
-    state = judge("db1", {"status": {"parent": "web"}, "state": {"bans": [ban]}})
+    state = check_host("db1", {"status": {"parent": "web"}, "state": {"bans": [ban]}})
     assert health.check_health({"db1": state}).summary.endswith("web-server. Constraints keep these resources off db2.")
 
 
 @pytest.mark.parametrize("has_watchdog", [False, True])
-def test_a_node_without_its_daemons_serves_until_it_is_fenced(has_watchdog: bool, judge: Any) -> None:
+def test_a_node_without_its_daemons_serves_until_it_is_fenced(has_watchdog: bool, check_host: Any) -> None:
     offer = {"name": "web-vip", "addresses": ["192.0.2.100"], "has_services": True, "listeners": {}}
     fencing = {"enabled": True, "devices": []}
-    state = judge("db1", {"cib": {"has_watchdog": has_watchdog}, "state": {"offers": [offer], "fencing": fencing}})
+    state = check_host("db1", {"cib": {"has_watchdog": has_watchdog}, "state": {"offers": [offer], "fencing": fencing}})
     profile = describe_drill(DrillQuery({"db1": state}, {"db1": []}, "", None, lambda _host, _name: None))
     crash, silence = (profile.bounds["db1"][effect] for effect in (Effect.CRASH, Effect.SILENCE))
     assert (crash.delay_ms + crash.outage_ms, crash.delay_ms == 0) == (silence.outage_ms, has_watchdog)

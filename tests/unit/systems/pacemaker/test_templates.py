@@ -13,6 +13,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.types import Host
 from module_utils.systems.pacemaker.corosync.parser import index_nodes, parse_config
 from module_utils.systems.pacemaker.system import PACEMAKER
+from pacemaker_simulator import Simulator
 from pacemaker_variables import make_bare_state, make_run, render_text
 from pipeline_run import ROOT, PipelineRun
 
@@ -238,3 +239,10 @@ def test_all_secrets_are_masked() -> None:
     values = cluster.values["node1"]
     secrets = PACEMAKER.list_secrets(Host(cluster.params["node1"], cluster.states["node1"], values))
     assert secrets == [values["authkey"], "horse", "staple"]
+
+
+def test_the_delay_at_boot_covers_token_and_consensus() -> None:
+    # 20 s, and 1.2 times that
+    drop_in = Simulator(2, totem={"token": 20000}).check().configs["db1"]["boot_delay"]["content"]
+    assert "|| sleep 44'" in drop_in
+    assert "TimeoutStartSec=104" in drop_in

@@ -9,3 +9,4 @@ drill_steady_ms: 1500
 # Where records of runs and drills are kept.
 scenario_proof: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/{{ lab_name }}"
 scenario_system: pacemaker
+scenario_fingerprint: cibadmin --query --scope=configuration

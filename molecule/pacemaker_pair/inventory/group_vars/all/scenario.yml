@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # hooks.yml links to the drill set of the demo. Ansible reads the files in the order of their names.
-drill_title: "Pacemaker pair with a third party: what a failover costs, fencing included"
+drill_title: "Pacemaker pair with a quorum device: what a failover costs, fencing included"
 drill_baseline_ms: 1000
 drill_steady_ms: 1500
 

@@ -3,7 +3,7 @@
 """The CIB, Pacemaker's configuration. It is changed by a patch, so it has no template.
 
 * ``compose`` turns the variables (``types``) into XML, with ``resources``, ``constraints`` and ``sections``
-* ``merge`` merges that into the live CIB, with ``merge_sections``, ``defaults`` and ``reuse_ids``
+* ``merge`` merges that into the live CIB, with ``merge_sections`` and ``reuse_ids``
 * ``patch`` tests the result with Pacemaker's tools, and pushes the difference
 * ``export`` goes the other way, from a live CIB to variables
 """

@@ -48,7 +48,7 @@ class Agent:
 
     @property
     def is_fence_agent(self) -> bool:
-        """Whether it is of the class stonith."""
+        """Whether this is a fence agent, that is of the class stonith."""
         return self.name.startswith("stonith:")
 
 
@@ -99,21 +99,22 @@ def check_parameters(path: str, agent: Agent, parameters: Mapping[str, str], imp
     ``implied`` are parameters that the agent gets anyway: from Pacemaker, or as secrets that stay in the CIB.
     """
     if parameters and not agent.name.startswith(("ocf:", "stonith:")):
-        raise ValidationError(f"{path}.{min(parameters)}: {agent.name} takes no parameters")
+        raise ValidationError(f"{path}.{min(parameters)}: {agent.name} takes no parameters. Remove them")
     for name, value in parameters.items():
         if agent.is_fence_agent and name in FENCE_PARAMETERS:
             continue
         if name not in agent.parameters:
             raise ValidationError(f"{path}: {agent.name} has no parameter {suggest(name, sorted(agent.parameters))}")
-        _check_value(f"{path}.{name}", agent.parameters[name], value)
+        _check_parameter_type(f"{path}.{name}", agent.parameters[name], value)
     present = {*parameters, *implied}
     present.update(*(aliases for aliases in _ALIASES if aliases & present))
     for name, parameter in agent.parameters.items():
         if parameter.required and name not in present:
-            raise ValidationError(f"{path}.{name}: is required by {agent.name}")
+            raise ValidationError(f"{path}.{name}: is required by {agent.name}. Add this parameter")
 
 
-def _check_value(path: str, parameter: Parameter, value: str) -> None:
+def _check_parameter_type(path: str, parameter: Parameter, value: str) -> None:
+    """Raise ValidationError unless a value has the type that the agent's metadata gives its parameter."""
     if parameter.type == "integer" and not re.fullmatch(r"[+-]?\d+", value.strip()):
         raise ValidationError(f"{path}: must be a whole number, not {value!r}")
     if parameter.type in ("second", "time"):

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The checks that an argument spec cannot express: references, ids, scores, durations and free name-value pairs.
 
-``path`` says where the user wrote a value, such as ``pacemaker_resources[web].meta``. All raise ValidationError.
+``path`` is where the user wrote a value, such as ``pacemaker_resources[web].meta``. All raise ValidationError.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from .types import Pairs
 Entry = TypeVar("Entry")
 
 
-def with_paths(path: str, entries: Optional[Iterable[Entry]]) -> Iterator[tuple[str, Entry]]:
+def enumerate_paths(path: str, entries: Optional[Iterable[Entry]]) -> Iterator[tuple[str, Entry]]:
     """Yield each entry of a list with its path, which has the entry's name, or else its index."""
     for index, entry in enumerate(entries or ()):
         name = entry.get("name") if isinstance(entry, Mapping) else None
@@ -27,14 +27,14 @@ def with_paths(path: str, entries: Optional[Iterable[Entry]]) -> Iterator[tuple[
 
 
 def require_known(path: str, kind: str, name: str, known: Collection[str]) -> str:
-    """Return the name if it is known. ``kind`` is for the message, such as 'resource'."""
+    """Return the name, or raise ValidationError if it is unknown. ``kind`` is for the message, such as 'node'."""
     if name not in known:
         raise ValidationError(f"{path}: unknown {kind} {suggest(name, sorted(known))}")
     return name
 
 
 def require_node(path: str, name: str, nodes: Collection[str]) -> str:
-    """Return the name if it is a node. While no nodes are known, any name passes."""
+    """Return the name, or raise ValidationError if no node has it. While no nodes are known, any name passes."""
     return require_known(path, "node", name, nodes) if nodes else name
 
 
@@ -48,14 +48,14 @@ def require_one_of(path: str, **options: object) -> None:
 
 
 def require_id(path: str, name: str) -> str:
-    """Return the name if it can be an id in the CIB."""
+    """Return the name, or raise ValidationError if it cannot be an id in the CIB."""
     if not ID_PATTERN.fullmatch(name):
         raise ValidationError(f"{path}: invalid name {name!r}. Use a letter, then letters, digits, '-', '_' and '.'")
     return name
 
 
 def require_duration(path: str, text: Optional[str]) -> Optional[str]:
-    """Return the text if it is a duration, or not set."""
+    """Return the text, or raise ValidationError if it is set and not a duration."""
     if text is not None and parse_duration_ms(text) is None:
         raise ValidationError(f"{path}: must be a time such as 10s, not {text!r}")
     return text
@@ -88,7 +88,7 @@ def convert_pairs(path: str, pairs: object) -> dict[str, str]:
 
 
 def convert_options(path: str, pairs: Optional[Pairs], known: Collection[str]) -> dict[str, str]:
-    """Like ``convert_pairs``, for pairs whose names Pacemaker defines."""
+    """Return options with their values as XML text. Raises ValidationError for a name that is not ``known``."""
     options = convert_pairs(path, pairs)
     for name in options:
         require_known(path, "option", name, known)
@@ -96,7 +96,7 @@ def convert_options(path: str, pairs: Optional[Pairs], known: Collection[str]) -
 
 
 def convert_parameters(path: str, pairs: Optional[Pairs], owner: str) -> dict[str, str]:
-    """Like ``convert_pairs``, but refuses secrets. ``owner`` is the name of the resource or alert."""
+    """Return the parameters of a resource or alert (``owner``) as XML text. Raises ValidationError for a secret."""
     parameters = convert_pairs(path, pairs)
     for name in filter(is_secret, parameters):
         raise ValidationError(

@@ -4,31 +4,64 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Optional
 from xml.etree.ElementTree import Element
 
 from ....pipeline.errors import ValidationError
-from . import fence_delay, fencing, sections
+from . import fencing, sections
 from .agents import Agent
 from .checks import convert_options, convert_pairs, require_id, require_known, require_node
 from .constraints import build_constraints
-from .defaults import DesiredPairs
-from .elements import get_id
+from .elements import get_id, make_id
 from .existing import ExistingObjects
 from .link_monitors import add_link_monitors, find_unused_monitors
 from .resources import AgentInputs, build_resources
 from .schema import META, OPERATION_DEFAULTS, PROPERTIES, READ_ONLY_PROPERTIES
 from .types import Configuration, Pairs, Secrets
 
+#: stored in the CIBs of running clusters, so it must not change
+_DEFAULT_ID_PREFIX = "steadfast-usual"
+
 #: the value of ``pacemaker_without_fencing`` that disables fencing
 WITHOUT_FENCING = "I accept that data may be lost"
 
 
+def make_default_id(name: str, value: str) -> str:
+    """Return the id of a pair that holds a default of the role.
+
+    The id contains the value. Any tool that changes the value either keeps the id or makes a new one.
+    In both cases id and value no longer agree, and the role leaves the pair alone.
+    """
+    return make_id(_DEFAULT_ID_PREFIX, name, value)
+
+
+def is_role_default(pair: Element) -> bool:
+    """Return whether a pair still holds the default that the role has set."""
+    return pair.get("id") == make_default_id(pair.get("name", ""), pair.get("value", ""))
+
+
+@dataclass(frozen=True)
+class DesiredPairs:
+    """The pairs that a section should have. Declared values win over defaults."""
+
+    defaults: Mapping[str, str]
+    declared: Mapping[str, str]
+
+    def resolve(self, live_pairs: Iterable[Element]) -> dict[str, str]:
+        """Return the pairs to set: the declared ones, and the defaults that no operator has overridden."""
+        overridden = {pair.get("name") for pair in live_pairs if not is_role_default(pair)}
+        return {**{name: value for name, value in self.defaults.items() if name not in overridden}, **self.declared}
+
+    def make_pair_id(self, set_id: str, name: str) -> str:
+        """Return the id of an ``nvpair`` in the set ``set_id``."""
+        return make_id(set_id, name) if name in self.declared else make_default_id(name, self.defaults[name])
+
+
 @dataclass(frozen=True)
 class DesiredCib:
-    """What the CIB should have. The elements are new, with our own ids."""
+    """The declared content of the CIB. The elements are new, with our own ids."""
 
     properties: DesiredPairs
     resource_defaults: DesiredPairs
@@ -51,7 +84,7 @@ class DesiredCib:
 def compose_cib(
     configuration: Configuration, secrets: Secrets, agents: Mapping[str, Agent], existing: ExistingObjects
 ) -> DesiredCib:
-    """Return what the CIB should have. Raises ValidationError for the first error.
+    """Build the declared content of the CIB from the variables. Raises ValidationError for the first error.
 
     ``agents`` has the metadata of the agents that are installed. The parameters of other agents are not checked.
     """
@@ -90,17 +123,15 @@ def compose_cib(
     fence_levels = sections.build_fence_levels(configuration, devices, index.nodes)
     if properties.declared["stonith-enabled"] == "true":
         watchdog = existing.watchdog or fencing.has_watchdog({**properties.defaults, **properties.declared})
-        _check_fencing(existing.members, devices, fence_levels, watchdog)
+        _require_fencing(existing.members, devices, fence_levels, watchdog)
         declared_devices = [resource for resource in index.by_name.values() if resource.get("class") == "stonith"]
         has_own_delay = (
-            any(map(fence_delay.has_own_delay, declared_devices))
+            any(map(fencing.has_own_delay, declared_devices))
             or set(existing.delayed_devices) - index.by_name.keys() - absent
-            or fence_delay.has_priority_delay({**properties.defaults, **existing.properties, **properties.declared})
+            or fencing.has_priority_delay({**properties.defaults, **existing.properties, **properties.declared})
         )
         if configuration.get("fence_delay") and len(existing.members) == 2 and not has_own_delay:
-            fence_delay.add_default_delay(
-                declared_devices, fence_levels, existing.members, configuration["fence_delay"]
-            )
+            fencing.add_default_delay(declared_devices, fence_levels, existing.members, configuration["fence_delay"])
 
     return DesiredCib(
         properties=properties,
@@ -135,6 +166,7 @@ def compose_cib(
 
 
 def _compose_properties(configuration: Configuration) -> DesiredPairs:
+    """Return the declared and the default cluster properties, with stonith-enabled. Raises ValidationError."""
     consent = configuration.get("without_fencing") or ""
     if consent not in ("", WITHOUT_FENCING):
         raise ValidationError(f"pacemaker_without_fencing: must be exactly {WITHOUT_FENCING!r}, not {consent!r}")
@@ -152,9 +184,10 @@ def _convert_properties(variable: str, properties: Optional[Pairs]) -> dict[str,
     return convert_options(variable, properties, PROPERTIES - READ_ONLY_PROPERTIES)
 
 
-def _check_fencing(
+def _require_fencing(
     members: Collection[str], devices: fencing.DeviceTargets, levels: list[Element], watchdog: bool
 ) -> None:
+    """Raise ValidationError unless a fence device covers each member."""
     if not devices:
         raise ValidationError(
             "pacemaker_fence_devices: is empty. Without fencing, a failed node blocks the cluster or damages data. "
@@ -172,6 +205,7 @@ def _check_fencing(
 def _convert_by_node(
     variable: str, by_node: Optional[dict[str, Pairs]], nodes: Collection[str]
 ) -> dict[str, dict[str, str]]:
+    """Return node -> its attributes as XML text. Raises ValidationError for an unknown node."""
     return {
         require_node(variable, str(node), nodes): convert_pairs(f"{variable}.{node}", pairs)
         for node, pairs in (by_node or {}).items()

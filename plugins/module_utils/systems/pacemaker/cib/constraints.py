@@ -13,13 +13,13 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ....pipeline.errors import ValidationError, raise_errors
 from .checks import (
     convert_pairs,
+    enumerate_paths,
     normalize_score,
     require_id,
     require_known,
     require_node,
     require_one_of,
     require_scalar,
-    with_paths,
 )
 from .elements import get_id, make_element, make_id
 from .schema import NESTED_RULE_SCORE
@@ -60,11 +60,11 @@ def build_constraints(
 ) -> list[Element]:
     """Return all declared constraints. They may refer to ``resources`` and ``nodes``. Raises ValidationError."""
     constraints = []
-    for path, location in with_paths("pacemaker_locations", configuration.get("locations")):
+    for path, location in enumerate_paths("pacemaker_locations", configuration.get("locations")):
         constraints.append(_build_location(path, location, resources, nodes))
-    for path, colocation in with_paths("pacemaker_colocations", configuration.get("colocations")):
+    for path, colocation in enumerate_paths("pacemaker_colocations", configuration.get("colocations")):
         constraints.append(_build_colocation(path, colocation, resources))
-    for path, order in with_paths("pacemaker_orders", configuration.get("orders")):
+    for path, order in enumerate_paths("pacemaker_orders", configuration.get("orders")):
         constraints.append(_build_order(path, order, resources))
     ids = list(map(get_id, constraints))
     for name in ids:
@@ -73,25 +73,26 @@ def build_constraints(
     return constraints
 
 
-def _choose_id(path: str, name: Optional[str], *parts: Optional[str]) -> str:
+def _choose_constraint_id(path: str, name: Optional[str], *parts: Optional[str]) -> str:
+    """Return the declared name of a constraint, or else an id that is made of ``parts``."""
     return make_id(*parts) if name is None else require_id(f"{path}.name", name)
 
 
 def _require_resource(path: str, name: Optional[str], resources: Collection[str]) -> str:
     if name is None:
-        raise ValidationError(f"{path}: is missing")
+        raise ValidationError(f"{path}: is missing. Set it to the name of a resource")
     return require_known(path, "resource", name, resources)
 
 
 def _build_location(path: str, entry: Location, resources: Collection[str], nodes: Collection[str]) -> Element:
-    resource, several, pattern = entry.get("resource"), entry.get("resources"), entry.get("pattern")
+    resource, resource_names, pattern = entry.get("resource"), entry.get("resources"), entry.get("pattern")
     node, rule = entry.get("node"), entry.get("rule")
-    require_one_of(path, resource=resource, resources=several, pattern=pattern)
+    require_one_of(path, resource=resource, resources=resource_names, pattern=pattern)
     require_one_of(path, node=node, rule=rule)
     if rule is not None and entry.get("score") is not None:
         raise ValidationError(f"{path}.score: has no effect beside a rule. Move it to {path}.rule.score")
-    subject = resource or pattern or "-".join(several or ())
-    name = _choose_id(path, entry.get("name"), "location", subject, node or "rule", entry.get("role"))
+    subject = resource or pattern or "-".join(resource_names or ())
+    name = _choose_constraint_id(path, entry.get("name"), "location", subject, node or "rule", entry.get("role"))
     location = make_element(
         "rsc_location",
         id=name,
@@ -102,8 +103,8 @@ def _build_location(path: str, entry: Location, resources: Collection[str], node
         role=entry.get("role"),
         resource_discovery=entry.get("discovery"),
     )
-    if several is not None:
-        location.append(_build_set(path, {"resources": several}, f"{name}_set", resources))
+    if resource_names is not None:
+        location.append(_build_resource_set(path, {"resources": resource_names}, f"{name}_set", resources))
     if rule is not None:
         require_one_of(f"{path}.rule", score=rule.get("score"), score_attribute=rule.get("score_attribute"))
         location.append(_build_rule(f"{path}.rule", rule, f"{name}-rule"))
@@ -116,13 +117,13 @@ def _build_colocation(path: str, entry: Colocation, resources: Collection[str]) 
     score = normalize_score(f"{path}.score", entry.get("score"), "INFINITY")
     if sets is not None:
         _refuse_beside_sets(path, {key for key, value in entry.items() if value is not None} - {"score"})
-        name = _choose_id(path, entry.get("name"), "colocation_set", *_list_set_members(sets))
+        name = _choose_constraint_id(path, entry.get("name"), "colocation_set", *_list_set_members(sets))
         return _append_sets(path, make_element("rsc_colocation", id=name, score=score), sets, resources)
     resource = _require_resource(f"{path}.resource", entry.get("resource"), resources)
     partner = _require_resource(f"{path}.with", entry.get("with"), resources)
     return make_element(
         "rsc_colocation",
-        id=_choose_id(path, entry.get("name"), "colocation", resource, partner, entry.get("role")),
+        id=_choose_constraint_id(path, entry.get("name"), "colocation", resource, partner, entry.get("role")),
         rsc=resource,
         score=score,
         rsc_role=entry.get("role"),
@@ -138,7 +139,7 @@ def _build_order(path: str, entry: Order, resources: Collection[str]) -> Element
     require_one_of(path, first=entry.get("first"), sets=sets)
     if sets is not None:
         _refuse_beside_sets(path, {key for key, value in entry.items() if value is not None} - {"kind", "symmetrical"})
-        name = _choose_id(path, entry.get("name"), "order_set", *_list_set_members(sets))
+        name = _choose_constraint_id(path, entry.get("name"), "order_set", *_list_set_members(sets))
         order = make_element("rsc_order", id=name, kind=kind, symmetrical=symmetrical)
         return _append_sets(path, order, sets, resources)
     first = _require_resource(f"{path}.first", entry.get("first"), resources)
@@ -146,7 +147,7 @@ def _build_order(path: str, entry: Order, resources: Collection[str]) -> Element
     first_action, then_action = entry.get("first_action"), entry.get("then_action")
     return make_element(
         "rsc_order",
-        id=_choose_id(path, entry.get("name"), "order", first, then, first_action, then_action),
+        id=_choose_constraint_id(path, entry.get("name"), "order", first, then, first_action, then_action),
         first=first,
         then=then,
         first_action=first_action,
@@ -157,27 +158,30 @@ def _build_order(path: str, entry: Order, resources: Collection[str]) -> Element
 
 
 def _refuse_beside_sets(path: str, keys: set[str]) -> None:
+    """Raise ValidationError if a constraint has resource sets, and also options for single resources."""
     for key in sorted(keys - {"name", "sets"}):
-        raise ValidationError(f"{path}.{key}: cannot be used together with sets")
+        raise ValidationError(f"{path}.{key}: cannot be used together with sets. Remove one of them")
 
 
 def _list_set_members(sets: Sequence[ResourceSet]) -> list[str]:
     return [name for resource_set in sets for name in resource_set["resources"]]
 
 
-def _number_id(base: str, index: int) -> str:
+def _append_index(base: str, index: int) -> str:
     return f"{base}-{index}" if index else base
 
 
 def _append_sets(path: str, constraint: Element, sets: Sequence[ResourceSet], resources: Collection[str]) -> Element:
     if not sets:
         raise ValidationError(f"{path}.sets: is empty. Add at least one set")
-    for index, (set_path, entry) in enumerate(with_paths(f"{path}.sets", sets)):
-        constraint.append(_build_set(set_path, entry, _number_id(f"{get_id(constraint)}_set", index), resources))
+    for index, (set_path, entry) in enumerate(enumerate_paths(f"{path}.sets", sets)):
+        constraint.append(
+            _build_resource_set(set_path, entry, _append_index(f"{get_id(constraint)}_set", index), resources)
+        )
     return constraint
 
 
-def _build_set(path: str, entry: ResourceSet, set_id: str, resources: Collection[str]) -> Element:
+def _build_resource_set(path: str, entry: ResourceSet, set_id: str, resources: Collection[str]) -> Element:
     resource_set = make_element(
         "resource_set",
         id=set_id,
@@ -200,19 +204,20 @@ def _build_rule(path: str, entry: Rule, rule_id: str, default_score: Optional[st
         role=entry.get("role"),
         boolean_op=entry.get("operator") or "and",
     )
-    for index, (expression_path, expression) in enumerate(with_paths(f"{path}.expressions", entry["expressions"])):
-        rule.append(_build_expression(expression_path, expression, _number_id(f"{rule_id}-expr", index)))
+    for index, (expression_path, expression) in enumerate(enumerate_paths(f"{path}.expressions", entry["expressions"])):
+        rule.append(_build_expression(expression_path, expression, _append_index(f"{rule_id}-expr", index)))
     return rule
 
 
 def _drop_nulls(value: object) -> object:
-    """The validator refuses None for an option with choices."""
+    """Return nested dictionaries without their None values. The validator refuses None for an option with choices."""
     if not isinstance(value, dict):
         return value
     return {key: _drop_nulls(entry) for key, entry in value.items() if entry is not None}
 
 
 def _build_expression(path: str, unchecked: Expression, expression_id: str) -> Element:
+    """Return the XML for one condition of a rule: on a node attribute, on the date, or a nested rule."""
     result = ArgumentSpecValidator(_EXPRESSION_SPEC).validate(_drop_nulls(unchecked))
     raise_errors(f"{path}: {message}" for message in result.error_messages)
     require_scalar(f"{path}.attribute", unchecked.get("attribute"))

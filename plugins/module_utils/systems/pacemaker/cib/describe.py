@@ -73,6 +73,7 @@ def get_object_id(label: str) -> str:
 
 
 def _add_resource(objects: Objects, resource: Element, parent: str) -> None:
+    """Add the settings of a resource and of all its members to ``objects``."""
     settings = objects[_make_label(resource)] = dict(_list_settings(resource))
     members = find_members(resource)
     if parent:
@@ -84,6 +85,7 @@ def _add_resource(objects: Objects, resource: Element, parent: str) -> None:
 
 
 def _list_settings(element: Element) -> Iterator[tuple[str, str]]:
+    """Yield name and value of each setting of a CIB object: attributes, parameters and operations."""
     if element.tag == "primitive":
         yield "agent", read_agent_name(element)
     for name, value in element.attrib.items():
@@ -130,7 +132,7 @@ def describe_changes(before: Objects, after: Objects, secrets: Collection[tuple[
     messages = []
     for label, settings in after.items():
         if label not in before:
-            messages.append(f"adds {label}{_summarize(label, settings)}")
+            messages.append(f"adds {label}{_summarize_new_object(label, settings)}")
         elif before[label] != settings:
             object_id = get_object_id(label)
             hidden = [f"parameters.{parameter}" for owner, parameter in secrets if owner == object_id]
@@ -141,7 +143,8 @@ def describe_changes(before: Objects, after: Objects, secrets: Collection[tuple[
     return messages + [f"removes {label}" for label in before if label not in after]
 
 
-def _summarize(label: str, settings: Mapping[str, str]) -> str:
+def _summarize_new_object(label: str, settings: Mapping[str, str]) -> str:
+    """Return the end of the message about a new CIB object: its value, its agent or its members."""
     if set(settings) == {""}:
         return "" if is_secret(get_object_id(label)) else f" = {settings['']}"
     summary = settings.get("agent") or settings.get("members")
@@ -151,6 +154,7 @@ def _summarize(label: str, settings: Mapping[str, str]) -> str:
 def _compare_settings(
     before: Mapping[str, str], after: Mapping[str, str], hidden: Collection[str], is_attribute: bool
 ) -> Iterator[str]:
+    """Yield a message for each setting of a CIB object that is added, changed or removed, without secrets."""
     for name in {**after, **before}:
         old, new = before.get(name), after.get(name)
         if old == new:
@@ -168,7 +172,10 @@ def _compare_settings(
 
 
 def _hide_former_values(old: str, new: str, is_parameter: bool) -> str:
-    """No variable says whether the former value of a parameter was a secret. ``old`` may describe an element."""
+    """Return the old value of a setting with possible secrets masked.
+
+    No variable shows whether the former value of a parameter was a secret. ``old`` may describe an element.
+    """
     if is_parameter:
         return old if is_plain_value(old) else HIDDEN
     return _VALUE.sub(

@@ -143,7 +143,7 @@ def is_move_constraint(element: Element) -> bool:
     return element.tag == "rsc_location" and get_id(element).startswith(("cli-", MOVE_ID_PREFIX))
 
 
-def list_bundled(cib: Element) -> set[str]:
+def list_bundled_ids(cib: Element) -> set[str]:
     """Return the ids of all bundles, and of the primitives in them."""
     bundles = cib.findall("configuration/resources/bundle")
     return {get_id(element) for bundle in bundles for element in (bundle, *bundle.findall("primitive"))}
@@ -179,19 +179,19 @@ class Primitive:
 
     @property
     def unit(self) -> str:
-        """The systemd unit that it starts."""
+        """The systemd unit that this resource starts, or ''."""
         kind, _colon, name = self.agent.partition(":")
         return complete_unit_name(name) if kind in ("systemd", "service") else ""
 
     @property
     def address(self) -> str:
-        """The address that it adds to an interface."""
+        """The address that this resource adds to an interface, or ''."""
         is_address = self.agent in ("ocf:heartbeat:IPaddr2", "ocf:heartbeat:IPaddr")
         return normalize_address(self.parameters.get("ip", "")) if is_address else ""
 
     @property
     def mount_point(self) -> str:
-        """The directory on which it mounts a filesystem."""
+        """The directory on which this resource mounts a filesystem, or ''."""
         directory = self.parameters.get("directory") if self.agent == "ocf:heartbeat:Filesystem" else None
         return os.path.normpath(directory) if directory else ""
 

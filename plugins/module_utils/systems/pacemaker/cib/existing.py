@@ -8,14 +8,14 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from xml.etree.ElementTree import Element
 
-from . import fence_delay, fencing
+from . import fencing
 from .elements import (
     LINK_FENCE_DEVICE,
     LINK_ID_PREFIX,
     find_resources,
     find_secret_names,
     get_id,
-    list_bundled,
+    list_bundled_ids,
     read_agent_name,
     read_pairs,
 )
@@ -58,7 +58,7 @@ class ExistingObjects:
 
 
 def find_existing_objects(cib: Element) -> ExistingObjects:
-    """Return the names of what a CIB has."""
+    """Return the names of the nodes, resources, fence devices, tags and ACL roles of a CIB."""
     resources = find_resources(cib)
     nodes = [node.get("uname", "") for node in cib.findall("configuration/nodes/node")]
     if nodes:
@@ -67,7 +67,7 @@ def find_existing_objects(cib: Element) -> ExistingObjects:
     return ExistingObjects(
         nodes=tuple(dict.fromkeys(nodes)),
         resources=tuple(map(get_id, resources)),
-        bundled=list_bundled(cib),
+        bundled=list_bundled_ids(cib),
         fence_devices={get_id(device): fencing.read_targets(device) for device in devices},
         watchdog=fencing.has_watchdog(read_properties(cib)),
         tags=tuple(map(get_id, cib.findall("configuration/tags/tag"))),
@@ -75,7 +75,7 @@ def find_existing_objects(cib: Element) -> ExistingObjects:
         secrets=find_secret_names(cib),
         properties=read_properties(cib),
         has_remote_nodes=bool(find_remote_nodes(resources)),
-        delayed_devices=tuple(map(get_id, filter(fence_delay.has_own_delay, devices))),
+        delayed_devices=tuple(map(get_id, filter(fencing.has_own_delay, devices))),
         link_constraints={
             get_id(location): location.get("rsc", "")
             for location in cib.findall("configuration/constraints/rsc_location")

@@ -81,7 +81,7 @@ class Export:
         return {**variables, "pacemaker_fence_delay": 0}
 
     def _find_remaining_differences(self) -> list[str]:
-        """Declare the export again, and report what would change."""
+        """Return what would change in the CIB if the exported variables were applied to it."""
         try:
             desired = compose_cib(self.configuration, {}, {}, self._existing.for_full_scope())
             changes = merge_cib(self._cib, desired, Scope.FULL).changes
@@ -103,11 +103,16 @@ class Export:
                 f"{WITHOUT_FENCING}. "
                 "If you do not accept that, declare fence devices instead."
             )
-        self.configuration["properties"] = _select(properties, PROPERTIES - READ_ONLY_PROPERTIES - SWITCHED_PROPERTIES)
-        self.configuration["resource_defaults"] = _select(self._read_section("rsc_defaults"), META - SWITCHED_META)
-        self.configuration["operation_defaults"] = _select(self._read_section("op_defaults"), OPERATION_DEFAULTS)
+        self.configuration["properties"] = _select_pairs(
+            properties, PROPERTIES - READ_ONLY_PROPERTIES - SWITCHED_PROPERTIES
+        )
+        self.configuration["resource_defaults"] = _select_pairs(
+            self._read_section("rsc_defaults"), META - SWITCHED_META
+        )
+        self.configuration["operation_defaults"] = _select_pairs(self._read_section("op_defaults"), OPERATION_DEFAULTS)
 
     def _read_section(self, section: str) -> dict[str, str]:
+        """Return the name-value pairs of a CIB section. A set with a rule is reported as not expressible."""
         values: dict[str, str] = {}
         for attribute_set in self._cib.findall(f"configuration/{section}/*"):
             if has_rule(attribute_set):
@@ -189,7 +194,7 @@ class Export:
         )
 
     def _export_constraints(self) -> set[str]:
-        """Return the ids of the exported constraints."""
+        """Add the constraints of the CIB to the variables, and return the ids of the exported ones."""
         exported = set()
         for element in self._cib.findall("configuration/constraints/*"):
             if is_move_constraint(element):
@@ -201,6 +206,7 @@ class Export:
         return exported
 
     def _export_constraint(self, element: Element) -> bool:
+        """Add one constraint to the variables. Return False if they cannot express it."""
         if element.tag == "rsc_location" and (location := export_location(element)):
             self.configuration.setdefault("locations", []).append(location)
         elif element.tag == "rsc_colocation" and (colocation := export_colocation(element)):
@@ -257,6 +263,7 @@ class Export:
 
     def _export_acls(self) -> None:
         def export_subjects(tag: str) -> list[AclSubject]:
+            """Return the ACL users or groups of the CIB, each with its roles."""
             elements = self._cib.findall(f"configuration/acls/{tag}")
             return [{"name": get_id(entry), "roles": list(map(get_id, entry.findall("role")))} for entry in elements]
 
@@ -292,13 +299,13 @@ def _export_acl_role(element: Element) -> AclRole:
     return AclRole(name=get_id(element), description=element.get("description"), permissions=permissions)
 
 
-def _select(values: Mapping[str, str], names: Collection[str]) -> Pairs:
+def _select_pairs(values: Mapping[str, str], names: Collection[str]) -> Pairs:
     return {name: value for name, value in values.items() if name in names}
 
 
 def _read_meta(resource: Element) -> Pairs:
     known = CLONE_META if resource.tag == "clone" else META
-    return _select(read_pairs(resource, "meta_attributes"), known - SWITCHED_META)
+    return _select_pairs(read_pairs(resource, "meta_attributes"), known - SWITCHED_META)
 
 
 def _is_exportable(resource: Element) -> bool:
@@ -307,7 +314,7 @@ def _is_exportable(resource: Element) -> bool:
 
 
 def _find_exportable_names(cib: Element) -> set[str]:
-    """The resources and tags that the variables can express."""
+    """Return the resources and tags that the variables can express."""
     resources = filter(_is_exportable, cib.findall("configuration/resources/*"))
     names = {get_id(element) for resource in resources for element in resource.iter() if element.tag in RESOURCE_TAGS}
     taggable = names | set(map(get_id, cib.findall("configuration/constraints/*")))

@@ -17,17 +17,17 @@ def read_role(element: Element, attribute: str = "role") -> Optional[str]:
     return normalize_role(element.get(attribute, "")) or None
 
 
-def _has_only(element: Element, *attributes: str) -> bool:
+def _has_only_attributes(element: Element, *attributes: str) -> bool:
     return element.attrib.keys() <= {"id", *attributes}
 
 
 def export_location(element: Element) -> Optional[Location]:
-    """Return an entry of ``pacemaker_locations``."""
+    """Convert a location constraint to an entry of ``pacemaker_locations``; None if that is not possible."""
     rules, sets = element.findall("rule"), element.findall("resource_set")
-    if len(rules) > 1 or len(sets) > 1 or (rules and element.get("node")) or not all(map(_has_only, sets)):
+    if len(rules) > 1 or len(sets) > 1 or (rules and element.get("node")) or not all(map(_has_only_attributes, sets)):
         return None
     rule = _export_rule(rules[0]) if rules else None
-    if (rules and rule is None) or not _has_only(
+    if (rules and rule is None) or not _has_only_attributes(
         element, "rsc", "rsc-pattern", "node", "score", "role", "resource-discovery"
     ):
         return None
@@ -45,15 +45,17 @@ def export_location(element: Element) -> Optional[Location]:
 
 
 def export_colocation(element: Element) -> Optional[Colocation]:
-    """Return an entry of ``pacemaker_colocations``."""
+    """Convert a colocation constraint to an entry of ``pacemaker_colocations``; None if that is not possible."""
     if element.find("rule") is not None:
         return None
     if element.find("resource_set") is not None:
         sets = _export_sets(element)
-        if sets is None or not _has_only(element, "score"):
+        if sets is None or not _has_only_attributes(element, "score"):
             return None
         return {"name": get_id(element), "score": element.get("score"), "sets": sets}
-    if not _has_only(element, "score", "rsc", "with-rsc", "rsc-role", "with-rsc-role", "node-attribute", "influence"):
+    if not _has_only_attributes(
+        element, "score", "rsc", "with-rsc", "rsc-role", "with-rsc-role", "node-attribute", "influence"
+    ):
         return None
     return {
         "name": get_id(element),
@@ -68,19 +70,23 @@ def export_colocation(element: Element) -> Optional[Colocation]:
 
 
 def export_order(element: Element) -> Optional[Order]:
-    """Return an entry of ``pacemaker_orders``."""
+    """Convert an order constraint to an entry of ``pacemaker_orders``; None if that is not possible."""
     order = Order(name=get_id(element), kind=element.get("kind"), symmetrical=parse_boolean(element.get("symmetrical")))
     if element.find("resource_set") is not None:
         order["sets"] = _export_sets(element)
-        return order if order["sets"] is not None and _has_only(element, "kind", "symmetrical") else None
+        return order if order["sets"] is not None and _has_only_attributes(element, "kind", "symmetrical") else None
     order["first"], order["first_action"] = element.get("first"), element.get("first-action")
     order["then"], order["then_action"] = element.get("then"), element.get("then-action")
-    return order if _has_only(element, "kind", "symmetrical", "first", "then", "first-action", "then-action") else None
+    return (
+        order
+        if _has_only_attributes(element, "kind", "symmetrical", "first", "then", "first-action", "then-action")
+        else None
+    )
 
 
 def _export_sets(constraint: Element) -> Optional[list[ResourceSet]]:
     elements = constraint.findall("resource_set")
-    if not all(_has_only(element, "sequential", "require-all", "action", "role") for element in elements):
+    if not all(_has_only_attributes(element, "sequential", "require-all", "action", "role") for element in elements):
         return None
     return [
         ResourceSet(
@@ -119,8 +125,8 @@ def _export_expression(element: Element) -> Optional[Expression]:
             operation=element.get("operation", "in_range"),
             start=element.get("start"),
             end=element.get("end"),
-            duration=_read_fields(element, "duration"),
-            date_spec=_read_fields(element, "date_spec"),
+            duration=_read_child_attributes(element, "duration"),
+            date_spec=_read_child_attributes(element, "date_spec"),
         )
         return Expression(date=date)
     if element.tag != "expression":
@@ -134,5 +140,5 @@ def _export_expression(element: Element) -> Optional[Expression]:
     )
 
 
-def _read_fields(parent: Element, tag: str) -> Pairs:
+def _read_child_attributes(parent: Element, tag: str) -> Pairs:
     return {name: value for child in parent.findall(tag) for name, value in child.items() if name != "id"}

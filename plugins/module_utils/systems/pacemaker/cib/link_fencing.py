@@ -24,13 +24,13 @@ _MOST_LEVELS = 9
 
 
 def can_fence_without_link(devices: Sequence[FenceDevice], link_address: str, interfaces: Interfaces) -> bool:
-    """Return false if a node has no other network than that of its link, or if all fence devices are on that one."""
+    """Return whether a node may reach a fence device over another network than that of its corosync link."""
     networks = {
         name: [ipaddress.ip_interface(f"{entry['address']}/{entry['prefix']}") for entry in entries]
         for name, entries in interfaces.items()
         if name != "lo" and any(entry.get("scope") == "global" for entry in entries)
     }
-    of_link = next((own for own in networks.values() if link_address in [str(entry.ip) for entry in own]), [])
+    link_networks = next((own for own in networks.values() if link_address in [str(entry.ip) for entry in own]), [])
 
     def is_on_link(device: FenceDevice) -> bool:
         parameters = device.get("parameters") or {}
@@ -38,7 +38,7 @@ def can_fence_without_link(devices: Sequence[FenceDevice], link_address: str, in
             address = ipaddress.ip_address(str(parameters.get("ip") or parameters.get("ipaddr")))
         except ValueError:
             return False
-        return any(address in entry.network for entry in of_link)
+        return any(address in entry.network for entry in link_networks)
 
     return len(networks) > 1 and not all(map(is_on_link, devices))
 
@@ -46,7 +46,7 @@ def can_fence_without_link(devices: Sequence[FenceDevice], link_address: str, in
 def add_link_fencing(
     configuration: Configuration, members: Collection[str], existing: Collection[str]
 ) -> Configuration:
-    """Return the configuration with the device and its levels, unless the user has chosen an order of devices.
+    """Add the fence device that waits for a carrier, and its levels, unless the user has ordered the devices.
 
     ``existing``: the ids of the fence devices of the cluster, and of the fence levels that lack this device.
     """
@@ -71,7 +71,12 @@ def add_link_fencing(
 
 
 def _build_levels(node: str, devices: Sequence[FenceDevice]) -> Iterator[FenceLevel]:
-    """Without levels, one device that works is enough. So each device gets a level."""
-    covering = [device["name"] for device in devices if node in (device.get("nodes") or device.get("ports") or [node])]
-    for number, name in enumerate(covering[:_MOST_LEVELS], 1):
+    """Yield one fence level for each device of a node, with the waiting device first.
+
+    Without levels, one device that works is enough. So each device gets a level.
+    """
+    device_names = [
+        device["name"] for device in devices if node in (device.get("nodes") or device.get("ports") or [node])
+    ]
+    for number, name in enumerate(device_names[:_MOST_LEVELS], 1):
         yield FenceLevel(node=node, level=number, devices=[LINK_FENCE_DEVICE, name])

@@ -71,7 +71,7 @@ def add_link_monitors(configuration: Configuration, existing: ExistingObjects) -
 
 
 def _identify_link(vip: Vip) -> Optional[tuple[str, Pairs]]:
-    """Return name and parameters of the monitor. None for an invalid address, which the shortcut refuses."""
+    """Return name and parameters of the link monitor for a VIP, or None if its address is invalid."""
     if device := vip.get("device"):
         return make_id(LINK_ID_PREFIX + device), {"nic": device}
     address, _slash, prefix = vip["address"].partition("/")
@@ -88,7 +88,10 @@ def _make_location(name: str, resource: str, score: str, expression: Expression)
 
 
 def _place_monitor(monitor: str, configuration: Configuration, existing: ExistingObjects) -> Iterator[Location]:
-    """It runs on all members, also in an opt-in cluster. Remote nodes do not have the agent."""
+    """Yield the location constraints of a link monitor.
+
+    It runs on all members, also in an opt-in cluster. Remote nodes do not have the agent.
+    """
     clone = f"{monitor}-clone"
     properties = {**existing.properties, **(configuration.get("properties") or {})}
     if parse_boolean(to_xml_value(properties.get("symmetric-cluster"))) is False:

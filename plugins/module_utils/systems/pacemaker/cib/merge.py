@@ -17,8 +17,7 @@ from typing import Optional
 from xml.etree.ElementTree import Element
 
 from ....pipeline.errors import ValidationError
-from .compose import DesiredCib
-from .defaults import DesiredPairs, is_role_default
+from .compose import DesiredCib, DesiredPairs, is_role_default
 from .describe import PAIR_SECTIONS, describe_changes, describe_objects, get_object_id
 from .elements import (
     append_children,
@@ -30,13 +29,13 @@ from .elements import (
     get_id,
     has_rule,
     has_section,
-    list_bundled,
+    list_bundled_ids,
     make_element,
     make_id,
     make_set,
     read_pairs,
 )
-from .fence_delay import DELAY_ID_PREFIX
+from .fencing import DELAY_ID_PREFIX
 from .merge_sections import Keep, merge_sections
 from .reuse_ids import is_equivalent, reuse_ids
 from .schema import READ_ONLY_PROPERTIES, RESOURCE_TAGS, SWITCHED_META, SWITCHED_PROPERTIES
@@ -50,7 +49,7 @@ _PAIR_SETS = {
 
 
 class Scope(enum.Enum):
-    """What happens to objects of the live CIB that are not declared."""
+    """The treatment of objects in the live CIB that are not declared."""
 
     #: they are removed
     FULL = "full"
@@ -77,21 +76,22 @@ class MergeResult:
 
 def merge_cib(live: Element, desired: DesiredCib, scope: Scope) -> MergeResult:
     """Return the CIB as it should be. ``live`` is not changed. Raises ValidationError if the scope forbids it."""
-    merged = _merge(live, desired, Keep.NOTHING)
+    merged = _build_merged_cib(live, desired, Keep.NOTHING)
     live_objects, declared_objects = describe_objects(live), describe_objects(merged)
     undeclared = tuple(
         label for label in live_objects if label not in declared_objects and get_object_id(label) not in desired.absent
     )
-    merged = _merge(live, desired, Keep.ALL if scope is Scope.ADDITIVE else Keep.PROTECTED)
+    merged = _build_merged_cib(live, desired, Keep.ALL if scope is Scope.ADDITIVE else Keep.PROTECTED)
     merged_objects = describe_objects(merged)
     if scope is Scope.REFUSE_ON_DRIFT:
         _refuse_drift(live, merged, [label for label in undeclared if label not in merged_objects], desired)
     left_alone = tuple(label for label in undeclared if label in merged_objects)
     changes = describe_changes(live_objects, merged_objects, desired.secrets)
-    return MergeResult(merged, undeclared, left_alone, tuple(changes), _find_kept_secrets(merged, desired))
+    return MergeResult(merged, undeclared, left_alone, tuple(changes), _find_undeclared_secrets(merged, desired))
 
 
 def _refuse_drift(live: Element, merged: Element, undeclared: Collection[str], desired: DesiredCib) -> None:
+    """Raise ValidationError if the live CIB has undeclared objects, or declared ones with other settings."""
     # a default of the role that has a new value is not drift
     role_defaults = {
         f"{label} {pair.get('name')}"
@@ -113,25 +113,28 @@ def _refuse_drift(live: Element, merged: Element, undeclared: Collection[str], d
 
 
 def _drop_default_delays(cib: Element) -> Element:
+    """Return a copy of a CIB without the fence delays that the role has added."""
     result = copy.deepcopy(cib)
     for parameters in result.iter("instance_attributes"):
         parameters[:] = [pair for pair in parameters if not get_id(pair).startswith(DELAY_ID_PREFIX)]
     return result
 
 
-def _find_kept_secrets(merged: Element, desired: DesiredCib) -> dict[str, tuple[str, ...]]:
+def _find_undeclared_secrets(merged: Element, desired: DesiredCib) -> dict[str, tuple[str, ...]]:
+    """Return declared resource or alert -> its secret parameters that stay in the CIB without being declared."""
     secrets = find_secret_names(merged)
     primitives = [primitive for resource in desired.resources for primitive in resource.iter("primitive")]
-    kept = {}
+    names_by_owner = {}
     for owner in (*primitives, *desired.alerts):
         declared = read_pairs(owner, "instance_attributes")
         names = tuple(name for name in secrets.get(get_id(owner), ()) if name not in declared)
         if names:
-            kept[get_id(owner)] = names
-    return kept
+            names_by_owner[get_id(owner)] = names
+    return names_by_owner
 
 
-def _merge(live: Element, desired: DesiredCib, keep: Keep) -> Element:
+def _build_merged_cib(live: Element, desired: DesiredCib, keep: Keep) -> Element:
+    """Return a copy of the live CIB with the declared content. ``keep`` selects the undeclared objects that stay."""
     cib, keep_undeclared = copy.deepcopy(live), keep is Keep.ALL
     _merge_pairs(cib, "crm_config", desired.properties, keep_undeclared)
     _merge_pairs(cib, "rsc_defaults", desired.resource_defaults, keep_undeclared)
@@ -147,6 +150,7 @@ def _merge(live: Element, desired: DesiredCib, keep: Keep) -> Element:
 
 
 def _merge_pairs(cib: Element, section_name: str, desired: DesiredPairs, keep_undeclared: bool) -> None:
+    """Set the declared cluster properties, resource defaults or operation defaults in a CIB, in place."""
     set_tag, new_set_id, protected = _PAIR_SETS[section_name]
     plain_sets = [entry for entry in cib.findall(f"configuration/{section_name}/*") if not has_rule(entry)]
     values = desired.resolve(pair for entry in plain_sets for pair in entry.findall("nvpair"))
@@ -181,7 +185,10 @@ def _merge_pairs(cib: Element, section_name: str, desired: DesiredPairs, keep_un
 
 
 def _merge_node_pairs(node: Element, tag: str, values: Mapping[str, str]) -> None:
-    """Undeclared pairs always stay, because agents and operators keep their state there."""
+    """Set attributes or capacities of a node, in place.
+
+    Undeclared pairs always stay, because agents and operators keep their state there.
+    """
     attribute_set = node.find(tag)
     if attribute_set is None:
         append_children(node, make_set(tag, f"nodes-{get_id(node)}", values))
@@ -199,7 +206,7 @@ class _ResourceMerger:
     #: all live resources by id
     live: Mapping[str, Element]
     #: ids of the undeclared resources that stay
-    kept: Collection[str]
+    retained_ids: Collection[str]
     #: declared top-level resources that have no place in the merged CIB yet
     pending: dict[str, Element]
 
@@ -208,7 +215,7 @@ class _ResourceMerger:
         name = get_id(resource)
         if name in self.pending:
             return self.merge_declared(self.pending.pop(name))
-        if name not in self.kept:
+        if name not in self.retained_ids:
             return None
         members = find_members(resource)
         result = append_children(_copy_without_members(resource), *map(self.merge_live, members))
@@ -221,7 +228,7 @@ class _ResourceMerger:
         result = reuse_ids(None if live is None else _copy_without_members(live), _copy_without_members(desired))
         result.extend(map(self.merge_declared, find_members(desired)))
         for member in [] if live is None else find_members(live):
-            if get_id(member) not in self.kept:
+            if get_id(member) not in self.retained_ids:
                 continue
             if desired.tag != "group":
                 raise ValidationError(
@@ -233,11 +240,12 @@ class _ResourceMerger:
 
 
 def _merge_resources(cib: Element, desired: DesiredCib, keep: Keep) -> None:
+    """Replace the resources of a CIB by the declared ones, and the undeclared ones that stay."""
     live = {get_id(resource): resource for resource in find_resources(cib)}
     declared = {get_id(element) for top in desired.resources for element in top.iter() if element.tag in RESOURCE_TAGS}
-    candidates = {Keep.ALL: set(live), Keep.PROTECTED: list_bundled(cib), Keep.NOTHING: set[str]()}[keep]
-    kept = candidates - declared - desired.absent
-    merger = _ResourceMerger(live, kept, {get_id(resource): resource for resource in desired.resources})
+    candidates = {Keep.ALL: set(live), Keep.PROTECTED: list_bundled_ids(cib), Keep.NOTHING: set[str]()}[keep]
+    retained_ids = candidates - declared - desired.absent
+    merger = _ResourceMerger(live, retained_ids, {get_id(resource): resource for resource in desired.resources})
     section = ensure_section(cib, "resources")
     in_place = [resource for resource in map(merger.merge_live, section) if resource is not None]
     section[:] = in_place + [merger.merge_declared(resource) for resource in merger.pending.values()]

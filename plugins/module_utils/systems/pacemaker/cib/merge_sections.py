@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Merges the sections of the CIB that are lists: constraints, fence levels, alerts, ACLs and tags.
 
-An undeclared entry is removed if the scope says so, if it is in ``absent``, or if it depends on a removed object.
+An undeclared entry is removed if the scope requires it, if it is in ``absent``, or if it depends on a removed object.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from xml.etree.ElementTree import Element
 
 from .compose import DesiredCib
 from .describe import describe_element
-from .elements import ensure_section, find_resources, get_id, has_section, is_move_constraint, list_bundled, make_id
+from .elements import ensure_section, find_resources, get_id, has_section, is_move_constraint, list_bundled_ids, make_id
 from .reuse_ids import reuse_ids
 
 #: entries that are lists of references -> the tag of a reference
@@ -40,7 +40,10 @@ class Keep(enum.Enum):
 
 
 def _is_manual_ban(entry: Element) -> bool:
-    """A ban with the id that the role chooses was declared once."""
+    """Return whether a constraint is a ban that an operator has made.
+
+    A ban with the id that the role would choose comes from an earlier run of the role.
+    """
     own_id = make_id("location", entry.get("rsc", ""), entry.get("node", ""), entry.get("role"))
     return entry.tag == "rsc_location" and entry.get("score") == "-INFINITY" and get_id(entry) != own_id
 
@@ -54,9 +57,11 @@ class _UndeclaredPolicy:
     removed: frozenset[str]
 
     def with_removed(self, ids: Iterable[str]) -> _UndeclaredPolicy:
+        """Return a copy of this policy that also treats these ids as removed from the CIB."""
         return replace(self, removed=self.removed.union(ids))
 
-    def _is_kept(self, entry: Element) -> bool:
+    def _is_retained(self, entry: Element) -> bool:
+        """Return whether an undeclared constraint, fence level, alert, ACL or tag stays in the CIB."""
         concerns_bundle = entry.tag.startswith("rsc_") and not find_dependencies(entry).isdisjoint(self.bundled)
         if self.keep is Keep.PROTECTED and (concerns_bundle or _is_manual_ban(entry)):
             return True
@@ -64,7 +69,7 @@ class _UndeclaredPolicy:
 
     def apply(self, entry: Element) -> Optional[Element]:
         """Return what stays of an undeclared entry, or None if it is removed."""
-        if get_id(entry) in self.absent or not self._is_kept(entry):
+        if get_id(entry) in self.absent or not self._is_retained(entry):
             return None
         if entry.tag not in _REFERENCE_TAGS:
             return None if self.removed & find_dependencies(entry) else entry
@@ -76,9 +81,9 @@ class _UndeclaredPolicy:
 
 
 def merge_sections(live: Element, merged: Element, desired: DesiredCib, keep: Keep) -> None:
-    """Merge these sections in ``merged``, a copy of ``live`` whose resources are merged already."""
+    """Merge constraints, fence levels, alerts, ACLs and tags into ``merged``, whose resources are merged already."""
     removed_resources = frozenset(map(get_id, find_resources(live))) - set(map(get_id, find_resources(merged)))
-    policy = _UndeclaredPolicy(keep, list_bundled(merged), desired.absent, removed_resources)
+    policy = _UndeclaredPolicy(keep, list_bundled_ids(merged), desired.absent, removed_resources)
     # tags and ACL roles come first, because other entries refer to them
     policy = policy.with_removed(_merge_section(merged, "tags", desired.tags, policy))
     acl_policy = policy.with_removed(_merge_section(merged, "acls", desired.acls, policy, ("acl_role",)))
@@ -116,6 +121,7 @@ def _merge_section(
 
 
 def _is_counterpart(live: Element, desired: Element) -> bool:
+    """Return whether a live and a declared CIB element are the same object, by id or by what they refer to."""
     if live.tag != desired.tag or is_move_constraint(live):
         return False
     if get_id(live) == get_id(desired):

@@ -17,6 +17,7 @@ from ....pipeline.errors import ValidationError
 from ..cli import Cli, are_tools_installed, read_cib_from_disk
 from ..health import list_start_failures
 from ..layout import Layout
+from ..status import Move
 from . import describe
 from .agents import Agent
 from .compose import compose_cib
@@ -27,12 +28,11 @@ from .link_monitors import LINK_AGENT
 from .merge import MergeResult, Scope, merge_cib
 from .resources import list_agent_names
 from .schema import parse_boolean
-from .simulate import Move
 from .types import Configuration, Secrets
 
 
 class Report(TypedDict):
-    """What the module pacemaker_cib returns and documents. It has no secrets."""
+    """The result of the module pacemaker_cib, which documents the keys. It has no secrets."""
 
     changed: bool
     changes: list[str]
@@ -61,11 +61,11 @@ class CibPatcher:
 
     def load_agents(self, *, required: bool) -> None:
         """Read the metadata of the declared agents. If they are required, a missing one is an error."""
-        read = self.cli.require_agent if required and are_tools_installed() else self.cli.find_agent
+        read_agent = self.cli.require_agent if required and are_tools_installed() else self.cli.find_agent
         # the role installs its own agents after this check
-        own = (LINK_AGENT, f"stonith:{LINK_FENCE_AGENT}")
-        names = [name for name in list_agent_names(self.configuration) if name not in own]
-        self.agents = {name: agent for name in names if (agent := read(name))}
+        role_agents = (LINK_AGENT, f"stonith:{LINK_FENCE_AGENT}")
+        names = [name for name in list_agent_names(self.configuration) if name not in role_agents]
+        self.agents = {name: agent for name in names if (agent := read_agent(name))}
 
     def read_current_cib(self, layout: Layout) -> Element:
         """Return the CIB of the running cluster, or else the one on disk, or else an empty one."""
@@ -76,7 +76,7 @@ class CibPatcher:
             return make_empty_cib() if cib is None else cib
 
     def merge(self, live: Element) -> MergeResult:
-        """Return the CIB as it should be. It has secrets."""
+        """Return the live CIB with the declared configuration merged in. It has secrets."""
         existing = find_existing_objects(live).with_members(self.members)
         if self.scope is Scope.FULL:
             existing = existing.for_full_scope()
@@ -121,7 +121,7 @@ class CibPatcher:
         raise HostError(f"another program changed the CIB {attempts} times while the patch was made. Run this again")
 
     def _test_change(self, live: Element, merged: Element) -> list[Move]:
-        """Return what would move because of this change. Errors and moves of the live CIB do not count."""
+        """Check a new CIB with crm_verify, and return the moves that it causes. Old errors and moves do not count."""
         errors = self.cli.verify_cib(merged)
         old_errors = self.cli.verify_cib(live) if errors else []
         if new_errors := [error for error in errors if error not in old_errors]:
@@ -135,6 +135,7 @@ class CibPatcher:
         return moves
 
     def _list_new_moves(self, before: Element, after: Element, *events: str) -> list[Move]:
+        """Return the moves of resources that crm_simulate predicts for ``after``, but not for ``before``."""
         pending = self.cli.simulate(before)
         return [move for move in self.cli.simulate(after, *events) if move not in pending]
 
@@ -149,14 +150,14 @@ class CibPatcher:
         return [move for move in moves if move["action"] != "start"]
 
     def _list_secret_values(self, live: Element) -> set[str]:
-        """The new and the old values of the declared secrets."""
+        """Return the new and the old values of the declared secrets."""
         declared = {(owner, name): pairs[name] for owner, pairs in self.secrets.items() for name in pairs or ()}
         new_values = {to_xml_value(value) for value in declared.values() if value is not None}
         return new_values | describe.read_parameter_values(live, declared)
 
 
 def _end_maintenance(cib: Element) -> Element:
-    """Return a copy in which the cluster manages all resources."""
+    """Return a copy of a CIB in which the cluster manages all resources."""
     result = copy.deepcopy(cib)
     for name, is_on in (("maintenance-mode", False), ("maintenance", False), ("is-managed", True)):
         for pair in result.findall(f"configuration//nvpair[@name='{name}']"):
@@ -166,10 +167,11 @@ def _end_maintenance(cib: Element) -> Element:
 
 
 def _format_diffs(live: Element, merged: MergeResult, moves: Sequence[Move], hidden: set[str]) -> list[str]:
+    """Return the diff of the CIB with secrets hidden, and a summary of the changes and moves."""
     before, after = (describe.format_configuration(cib, hidden) for cib in (live, merged.cib))
-    kept = [
+    secret_notes = [
         f"keeps {', '.join(names)} of {owner}: a secret stays unless pacemaker_secrets sets it"
         for owner, names in merged.kept_secrets.items()
     ]
-    summary = "".join(f"# {line}\n" for line in (*merged.changes, *kept, *(move["message"] for move in moves)))
+    summary = "".join(f"# {line}\n" for line in (*merged.changes, *secret_notes, *(move["message"] for move in moves)))
     return list(filter(None, [diff_texts("CIB", before, after), summary]))

@@ -38,14 +38,17 @@ def rename_nodes(cib: Element, names: Mapping[str, str]) -> bool:
 
 
 def _rename_fence_targets(parameters: Element, new_names: Mapping[str, str]) -> None:
-    """The device still knows the machine by its old name, so the old name becomes its port."""
+    """Rename nodes in pcmk_host_list and pcmk_host_map of a fence device.
+
+    The device still knows the machine by its old name, so the old name becomes its port.
+    """
     host_list = parameters.find("nvpair[@name='pcmk_host_list']")
     host_map = parameters.find("nvpair[@name='pcmk_host_map']")
-    listed = [] if host_list is None else re.split(r"[\s,;]+", host_list.get("value", ""))
+    targets = [] if host_list is None else re.split(r"[\s,;]+", host_list.get("value", ""))
     ports = "" if host_map is None else host_map.get("value", "")
-    new_ports = [f"{name}:{name}" for name in listed if name in new_names and name not in _MAPPED_NODE.findall(ports)]
-    if host_list is not None and not new_names.keys().isdisjoint(listed):
-        host_list.set("value", " ".join(new_names.get(name, name) for name in listed))
+    new_ports = [f"{name}:{name}" for name in targets if name in new_names and name not in _MAPPED_NODE.findall(ports)]
+    if host_list is not None and not new_names.keys().isdisjoint(targets):
+        host_list.set("value", " ".join(new_names.get(name, name) for name in targets))
     if host_map is None and new_ports:
         host_map = SubElement(parameters, "nvpair", id=f"{get_id(parameters)}-pcmk_host_map", name="pcmk_host_map")
     if host_map is not None:

@@ -15,11 +15,11 @@ from .checks import (
     convert_options,
     convert_pairs,
     convert_parameters,
+    enumerate_paths,
     require_duration,
     require_id,
     require_known,
     require_node,
-    with_paths,
 )
 from .elements import append_children, get_id, make_element, make_id, make_set
 from .existing import find_remote_nodes
@@ -35,7 +35,7 @@ _FENCER_PARAMETERS = ("action", "port", "plug", "nodename")
 
 @dataclass(frozen=True)
 class AgentInputs:
-    """What a primitive needs beside its own entry."""
+    """The metadata and the secrets that are needed to build primitives."""
 
     #: metadata of the agents that are installed
     agents: Mapping[str, Agent]
@@ -67,7 +67,7 @@ class ResourceIndex:
         """Remove a resource from the top level, for a group or clone. Raises ValidationError."""
         require_known(path, "resource", name, self.by_name)
         if name not in self.top_level:
-            raise ValidationError(f"{path}: {name!r} is already in another group or clone")
+            raise ValidationError(f"{path}: {name!r} is already in another group or clone. Remove it from one")
         self.top_level.remove(name)
         return self.by_name[name]
 
@@ -78,11 +78,11 @@ def build_resources(configuration: Configuration, inputs: AgentInputs, nodes: Co
     for path, resource in _list_resources(configuration):
         index.add(path, _build_primitive(path, resource, expand_resource(path, resource), inputs))
     index.nodes = (*nodes, *find_remote_nodes(index.by_name.values())) if nodes else ()
-    for path, device in with_paths("pacemaker_fence_devices", configuration.get("fence_devices")):
+    for path, device in enumerate_paths("pacemaker_fence_devices", configuration.get("fence_devices")):
         index.add(path, _build_primitive(path, device, _expand_fence_device(path, device, index.nodes), inputs))
     for path, group in _list_groups(configuration):
         index.add(path, _build_group(path, group, index))
-    for path, clone in with_paths("pacemaker_clones", configuration.get("clones")):
+    for path, clone in enumerate_paths("pacemaker_clones", configuration.get("clones")):
         index.add(path, _build_clone(path, clone, index))
     return index
 
@@ -98,14 +98,14 @@ def list_agent_names(configuration: Configuration) -> list[str]:
 
 
 def _list_resources(configuration: Configuration) -> Iterator[tuple[str, Resource]]:
-    yield from with_paths("pacemaker_resources", configuration.get("resources"))
-    for path, server in with_paths("pacemaker_web_servers", configuration.get("web_servers")):
+    yield from enumerate_paths("pacemaker_resources", configuration.get("resources"))
+    for path, server in enumerate_paths("pacemaker_web_servers", configuration.get("web_servers")):
         yield from ((path, member) for member in expand_web_server(path, server)[0])
 
 
 def _list_groups(configuration: Configuration) -> Iterator[tuple[str, Group]]:
-    yield from with_paths("pacemaker_groups", configuration.get("groups"))
-    for path, server in with_paths("pacemaker_web_servers", configuration.get("web_servers")):
+    yield from enumerate_paths("pacemaker_groups", configuration.get("groups"))
+    for path, server in enumerate_paths("pacemaker_web_servers", configuration.get("web_servers")):
         yield path, expand_web_server(path, server)[1]
 
 
@@ -114,6 +114,7 @@ def _get_fence_agent(device: FenceDevice) -> str:
 
 
 def _expand_fence_device(path: str, device: FenceDevice, nodes: Collection[str]) -> Expansion:
+    """Return the agent of a fence device, with ``nodes`` or ``ports`` as its parameters. Raises ValidationError."""
     targets = device.get("nodes")
     ports = None if device.get("ports") is None else convert_pairs(f"{path}.ports", device["ports"])
     if targets is not None and ports is not None:
@@ -158,11 +159,14 @@ def _build_primitive(path: str, entry: Primitive, expansion: Expansion, inputs: 
 
 
 def _choose_operations(
-    path: str, entry: Primitive, agent: Optional[Agent], of_shortcut: Sequence[Operation]
+    path: str, entry: Primitive, agent: Optional[Agent], shortcut_operations: Sequence[Operation]
 ) -> list[Operation]:
-    """The agent's recommendations, then the shortcut's, then the user's. Each layer replaces the actions it names."""
+    """Return the operations of a primitive, always with a monitor unless recommendations are off.
+
+    The agent's recommendations, then the shortcut's, then the user's. Each layer replaces the actions it names.
+    """
     declared = entry.get("operations") or []
-    for operation_path, operation in with_paths(f"{path}.operations", declared):
+    for operation_path, operation in enumerate_paths(f"{path}.operations", declared):
         # an export of a live CIB has not passed the argument spec
         require_known(f"{operation_path}.action", "action", operation["action"], ACTIONS)
         require_duration(f"{operation_path}.interval", operation.get("interval"))
@@ -170,14 +174,16 @@ def _choose_operations(
         require_duration(f"{operation_path}.start_delay", operation.get("start_delay"))
     if entry.get("recommended_operations") is False:
         return declared
-    chosen = [] if agent is None else list(_list_recommended_operations(agent))
-    for layer in (of_shortcut, declared):
+    operations = [] if agent is None else list(_list_recommended_operations(agent))
+    for layer in (shortcut_operations, declared):
         replaced = set(map(_get_action_and_role, layer))
-        chosen = [operation for operation in chosen if _get_action_and_role(operation) not in replaced] + list(layer)
+        operations = [operation for operation in operations if _get_action_and_role(operation) not in replaced] + list(
+            layer
+        )
     # a resource without a monitor is not highly available
-    if not any(operation["action"] == "monitor" for operation in chosen):
-        chosen.append({"action": "monitor"})
-    return chosen
+    if not any(operation["action"] == "monitor" for operation in operations):
+        operations.append({"action": "monitor"})
+    return operations
 
 
 def _get_action_and_role(operation: Operation) -> tuple[str, str]:

@@ -80,7 +80,10 @@ def reuse_ids(live: Optional[Element], desired: Element, parent_tag: str = "") -
 
 
 def _merge_attributes(live: Element, desired: Element, parent_tag: str) -> dict[str, str]:
-    def keeps_spelling(name: str) -> bool:
+    """Return the XML attributes of ``desired``, with the live id, and the live spelling of equivalent values."""
+
+    def is_live_value_usable(name: str) -> bool:
+        """Return whether an XML attribute keeps its live value, because the declared one means the same."""
         old, new = live.attrib[name], desired.attrib[name]
         if live.tag != "nvpair" or name != "value":
             return name == "id" or is_equivalent(name, old, new)
@@ -91,7 +94,7 @@ def _merge_attributes(live: Element, desired: Element, parent_tag: str) -> dict[
     attributes = {}
     for name, value in live.attrib.items():
         if name in desired.attrib:
-            attributes[name] = value if keeps_spelling(name) else desired.attrib[name]
+            attributes[name] = value if is_live_value_usable(name) else desired.attrib[name]
         elif name in _ATTRIBUTE_DEFAULTS and is_equivalent(name, value, _ATTRIBUTE_DEFAULTS[name]):
             attributes[name] = value
         elif (live.tag, name) == ("op", "enabled"):
@@ -105,7 +108,7 @@ def _merge_attributes(live: Element, desired: Element, parent_tag: str) -> dict[
 
 
 def _make_match_key(element: Element) -> tuple[object, ...]:
-    """What distinguishes an element from its siblings."""
+    """Return the values that identify a CIB element among its siblings, such as tag and name."""
     if element.tag == "op":
         interval_ms = parse_duration_ms(element.get("interval") or "0")
         return element.tag, element.get("name"), interval_ms, normalize_role(element.get("role") or "Started")
@@ -131,7 +134,7 @@ def _match_children(live: Element, desired: Element) -> list[tuple[Optional[Elem
 
 
 def _keep_protected_pairs(undeclared: Element, desired_parent: Element, grandparent_tag: str) -> Optional[Element]:
-    """Return what stays of a live child that is not declared, or None if nothing does."""
+    """Return only the secrets and operators' settings of an undeclared CIB element, or None if it has none."""
     if undeclared.tag == "nvpair":
         return copy.deepcopy(undeclared) if _is_protected(undeclared, desired_parent.tag, grandparent_tag) else None
     if undeclared.tag not in ("meta_attributes", "instance_attributes"):
@@ -145,7 +148,10 @@ def _keep_protected_pairs(undeclared: Element, desired_parent: Element, grandpar
 
 
 def _is_protected(pair: Element, set_tag: str, owner_tag: str) -> bool:
-    """An export has no secrets, so a declaration without a secret does not ask for its removal."""
+    """Return whether an undeclared nvpair stays: a secret, or an operator's setting such as target-role.
+
+    An export has no secrets, so a declaration without a secret does not ask for its removal.
+    """
     name = pair.get("name", "")
     if set_tag == "instance_attributes":
         return owner_tag in _SECRET_OWNERS and is_secret(name)

@@ -11,7 +11,7 @@ from xml.etree.ElementTree import Element
 
 from ..corosync import qdevice
 from ..corosync.parser import Keys, get_number, list_nodes
-from . import fence_delay, fencing
+from . import fencing
 from .elements import Primitive, get_id, list_primitives, read_pairs
 from .existing import is_in_run_maintenance, read_properties
 from .link_monitors import LINK_AGENT
@@ -22,7 +22,7 @@ _LOCAL_FILESYSTEMS = ("ext2", "ext3", "ext4", "xfs", "btrfs")
 
 @dataclass(frozen=True)
 class Setup:
-    """What the rules look at."""
+    """A CIB and the settings of its corosync.conf: the input of the rules."""
 
     cib: Element
     #: the keys of corosync.conf
@@ -30,7 +30,7 @@ class Setup:
 
     @property
     def members(self) -> list[str]:
-        """The names in the nodelist."""
+        """The node names in corosync.conf."""
         return [node.name for _id, node in list_nodes(self.keys)]
 
     @property
@@ -91,22 +91,21 @@ def _check_fence_coverage(setup: Setup) -> Iterator[str]:
 
 
 def _check_fence_race(setup: Setup) -> Iterator[str]:
+    """Yield a message if both nodes of a pair have the same fence delay, and so can switch each other off."""
     properties = read_properties(setup.cib)
     if setup.is_disabled("stonith-enabled") or not do_both_halves_fence(
         setup.keys, properties.get("no-quorum-policy", "")
     ):
         return
     has_priorities = setup.cib.find("configuration//meta_attributes/nvpair[@name='priority']") is not None
-    if fence_delay.has_priority_delay(properties) and has_priorities:
+    if fencing.has_priority_delay(properties) and has_priorities:
         return
     delays = set()
     for node in setup.members:
-        devices = list(
-            filter(fence_delay.powers_off, fence_delay.list_first_devices(node, setup.devices, setup.levels))
-        )
-        if not devices or any(map(fence_delay.has_random_delay, devices)):
+        devices = list(filter(fencing.is_power_device, fencing.list_first_devices(node, setup.devices, setup.levels)))
+        if not devices or any(map(fencing.has_random_delay, devices)):
             return
-        delays.add(max(fence_delay.read_delay_ms(device, node) for device in devices))
+        delays.add(max(fencing.read_delay_ms(device, node) for device in devices))
     if len(delays) == 1:
         first = min(setup.members)
         yield (
@@ -158,7 +157,7 @@ def _check_failed_stop(setup: Setup) -> Iterator[str]:
             )
 
 
-def _check_requires(setup: Setup) -> Iterator[str]:
+def _check_start_before_fencing(setup: Setup) -> Iterator[str]:
     for primitive in filter(_holds_address_or_disk, setup.primitives):
         requires = {**setup.read_defaults("rsc_defaults"), **primitive.meta}.get("requires")
         if requires in ("nothing", "quorum") and not setup.is_disabled("stonith-enabled"):
@@ -178,7 +177,7 @@ def _check_cloned_filesystem(setup: Setup) -> Iterator[str]:
             )
 
 
-def _check_addresses(setup: Setup) -> Iterator[str]:
+def _check_duplicate_addresses(setup: Setup) -> Iterator[str]:
     owners = {
         address: f"the node {node.name}" for _id, node in list_nodes(setup.keys) for address in node.addresses.values()
     }
@@ -192,7 +191,7 @@ def _check_addresses(setup: Setup) -> Iterator[str]:
             owners[primitive.address] = f"the resource {primitive.name}"
 
 
-def _check_units(setup: Setup) -> Iterator[str]:
+def _check_duplicate_units(setup: Setup) -> Iterator[str]:
     owners: dict[str, str] = {}
     for primitive in (primitive for primitive in setup.primitives if primitive.unit):
         if owners.setdefault(primitive.unit, primitive.name) != primitive.name:
@@ -231,7 +230,10 @@ def _check_maintenance(setup: Setup) -> Iterator[str]:
 
 
 def _check_link_monitors(setup: Setup) -> Iterator[str]:
-    """With one link, the node loses its membership together with its cable."""
+    """Yield a message for each VIP that would not leave a node whose cable is out.
+
+    With one link, the node loses its membership together with its cable.
+    """
     if all(len(node.addresses) < 2 for _id, node in list_nodes(setup.keys)):
         return
     attributes = set(map(_get_link_attribute, setup.primitives)) - {""}
@@ -258,10 +260,10 @@ RULES: dict[str, tuple[Callable[[Setup], Iterator[str]], bool]] = {
     "quorum-ignored": (_check_quorum_policy, True),
     "startup-fencing-disabled": (_check_startup_fencing, True),
     "failed-stop-ignored": (_check_failed_stop, True),
-    "start-before-fencing": (_check_requires, True),
+    "start-before-fencing": (_check_start_before_fencing, True),
     "cloned-local-filesystem": (_check_cloned_filesystem, True),
-    "address-used-twice": (_check_addresses, True),
-    "unit-used-twice": (_check_units, True),
+    "address-used-twice": (_check_duplicate_addresses, True),
+    "unit-used-twice": (_check_duplicate_units, True),
     "maintenance-mode-on": (_check_maintenance, False),
     "resource-without-monitor": (_check_monitors, False),
     "address-without-link-monitor": (_check_link_monitors, False),
@@ -277,7 +279,7 @@ def find_violations(setup: Setup) -> list[Violation]:
     ]
 
 
-def judge_change(before: Setup, after: Setup) -> tuple[list[str], list[str]]:
+def check_change(before: Setup, after: Setup) -> tuple[list[str], list[str]]:
     """Return the errors and the warnings for a change.
 
     Only a danger that the change adds is an error, because the run may be the repair of something else.

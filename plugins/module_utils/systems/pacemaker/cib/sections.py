@@ -12,11 +12,11 @@ from ....pipeline.errors import ValidationError
 from .checks import (
     convert_pairs,
     convert_parameters,
+    enumerate_paths,
     require_id,
     require_known,
     require_node,
     require_one_of,
-    with_paths,
 )
 from .elements import append_children, get_id, make_element, make_id, make_set
 from .resources import make_named_element
@@ -26,7 +26,7 @@ from .types import AclRole, Alert, Configuration
 def build_fence_levels(configuration: Configuration, devices: Collection[str], nodes: Collection[str]) -> list[Element]:
     """Return the fence levels. They may refer to ``devices`` and ``nodes``."""
     levels = []
-    for path, entry in with_paths("pacemaker_fence_levels", configuration.get("fence_levels")):
+    for path, entry in enumerate_paths("pacemaker_fence_levels", configuration.get("fence_levels")):
         node, pattern, attribute = entry.get("node"), entry.get("pattern"), entry.get("attribute")
         require_one_of(path, node=node, pattern=pattern, attribute=attribute)
         if not 1 <= entry["level"] <= 9:
@@ -51,7 +51,7 @@ def build_fence_levels(configuration: Configuration, devices: Collection[str], n
 def build_alerts(configuration: Configuration, secrets: Mapping[str, Mapping[str, str]]) -> list[Element]:
     """Return the alerts with their recipients. ``secrets``: alert -> its secret options."""
     alerts = []
-    for path, entry in with_paths("pacemaker_alerts", configuration.get("alerts")):
+    for path, entry in enumerate_paths("pacemaker_alerts", configuration.get("alerts")):
         name = entry["name"]
         alert = make_named_element("alert", path, entry)
         alert.set("path", entry["path"])
@@ -60,14 +60,15 @@ def build_alerts(configuration: Configuration, secrets: Mapping[str, Mapping[str
             alert,
             make_set("instance_attributes", name, options),
             make_set("meta_attributes", name, convert_pairs(f"{path}.meta", entry.get("meta"))),
-            _build_select(path, entry),
+            _build_alert_filter(path, entry),
             *_build_recipients(path, entry),
         )
         alerts.append(alert)
     return alerts
 
 
-def _build_select(path: str, alert: Alert) -> Optional[Element]:
+def _build_alert_filter(path: str, alert: Alert) -> Optional[Element]:
+    """Return the element ``select``, which limits the events of an alert, or None if there is no limit."""
     events, attributes = alert.get("select"), alert.get("attributes")
     if attributes is not None and events is None:
         events = ["attributes"]
@@ -87,7 +88,7 @@ def _build_select(path: str, alert: Alert) -> Optional[Element]:
 
 def _build_recipients(alert_path: str, alert: Alert) -> list[Element]:
     recipients = []
-    for index, (path, entry) in enumerate(with_paths(f"{alert_path}.recipients", alert.get("recipients"))):
+    for index, (path, entry) in enumerate(enumerate_paths(f"{alert_path}.recipients", alert.get("recipients"))):
         name = require_id(f"{path}.name", entry.get("name") or make_id(alert["name"], "recipient", index or None))
         options = convert_parameters(f"{path}.options", entry.get("options"), alert["name"])
         recipient = append_children(
@@ -101,13 +102,13 @@ def _build_recipients(alert_path: str, alert: Alert) -> list[Element]:
 
 def build_acls(configuration: Configuration, existing_roles: Collection[str]) -> list[Element]:
     """Return the ACL roles, then the users and groups. These may also have ``existing_roles``."""
-    acls = [_build_acl_role(*entry) for entry in with_paths("pacemaker_acl_roles", configuration.get("acl_roles"))]
+    acls = [_build_acl_role(*entry) for entry in enumerate_paths("pacemaker_acl_roles", configuration.get("acl_roles"))]
     roles = [*map(get_id, acls), *existing_roles]
     for tag, variable, subjects in (
         ("acl_target", "pacemaker_acl_users", configuration.get("acl_users")),
         ("acl_group", "pacemaker_acl_groups", configuration.get("acl_groups")),
     ):
-        for path, entry in with_paths(variable, subjects):
+        for path, entry in enumerate_paths(variable, subjects):
             subject = make_element(tag, id=entry["name"])
             for role in entry["roles"]:
                 subject.append(make_element("role", id=require_known(f"{path}.roles", "role", role, roles)))
@@ -117,7 +118,7 @@ def build_acls(configuration: Configuration, existing_roles: Collection[str]) ->
 
 def _build_acl_role(role_path: str, entry: AclRole) -> Element:
     role = make_named_element("acl_role", role_path, entry)
-    for index, (path, permission) in enumerate(with_paths(f"{role_path}.permissions", entry.get("permissions"))):
+    for index, (path, permission) in enumerate(enumerate_paths(f"{role_path}.permissions", entry.get("permissions"))):
         scope = {key: permission.get(key) for key in ("xpath", "reference", "object_type")}
         require_one_of(path, **scope)
         element = make_element(
@@ -135,7 +136,7 @@ def _build_acl_role(role_path: str, entry: AclRole) -> Element:
 def build_tags(configuration: Configuration, taggable: Collection[str]) -> list[Element]:
     """Return the tags. ``taggable``: the names of all resources and constraints."""
     tags = []
-    for path, entry in with_paths("pacemaker_tags", configuration.get("tags")):
+    for path, entry in enumerate_paths("pacemaker_tags", configuration.get("tags")):
         tag = make_element("tag", id=require_id(f"{path}.name", entry["name"]))
         for name in entry["members"]:
             tag.append(make_element("obj_ref", id=require_known(f"{path}.members", "member", name, taggable)))

@@ -51,6 +51,7 @@ def expand_resource(path: str, resource: Resource) -> Expansion:
 
 
 def _expand_vip(path: str, vip: Vip) -> Expansion:
+    """Return the agent IPaddr2 with the parameters for a VIP. Raises ValidationError."""
     address, _slash, prefix = vip["address"].partition("/")
     try:
         max_prefix = ipaddress.ip_address(address).max_prefixlen

@@ -61,7 +61,7 @@ class Named(TypedDict, total=False):
 
 
 class Primitive(Named, total=False):
-    """What resources and fence devices have in common."""
+    """The options that resources and fence devices have in common."""
 
     agent: Optional[str]
     parameters: Optional[Pairs]

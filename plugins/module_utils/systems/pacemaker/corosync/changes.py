@@ -49,7 +49,7 @@ def find_secret_keys(text: str) -> list[str]:
 
 
 def compare_keys(running: Keys, desired: Keys, secret_keys: Collection[str] = ()) -> dict[str, str]:
-    """Return setting -> message for each difference. The messages have no values of ``secret_keys``."""
+    """Return setting -> message for each change of corosync's settings, without the values of ``secret_keys``."""
     differences = _compare_nodes(running, desired)
     for key in sorted({*running, *desired}):
         if not key.startswith(COMPARED_SECTIONS) or _NOT_COMPARED.fullmatch(key):
@@ -58,7 +58,7 @@ def compare_keys(running: Keys, desired: Keys, secret_keys: Collection[str] = ()
             continue
         old, new = (keys.get(key, _DEFAULTS.get(key)) for keys in (running, desired))
         if old != new and (parse_number(old) is None or parse_number(old) != parse_number(new)):
-            # After an interrupted run, no file says any more whether a removed value was a secret.
+            # After an interrupted run, no file shows any more whether a removed value was a secret.
             is_hidden = key in secret_keys or (key not in desired and not is_plain_value(running.get(key, "")))
             change = describe_change(key, running.get(key), desired.get(key))
             differences[key] = f"{key} {'changes' if key in desired else 'will be removed'}" if is_hidden else change
@@ -71,7 +71,7 @@ def describe_change(setting: str, old: object, new: object) -> str:
 
 
 def _compare_nodes(running: Keys, desired: Keys) -> dict[str, str]:
-    """Nodes are matched by id. Their order in the file has no effect."""
+    """Return setting -> message for each difference between two nodelists. Nodes are matched by id."""
     before, after = index_nodes(running), index_nodes(desired)
     differences = {f"node.{node_id}": f"{node.name} leaves" for node_id, node in before.items() if node_id not in after}
     in_use = {address for node in before.values() for address in node.addresses.values()}

@@ -97,6 +97,7 @@ def parse_config(text: str) -> Config:
 
 
 def _parse_sections(text: str) -> Section:
+    """Return the tree of sections and options of a corosync.conf. Raises ParseError."""
     stack = [Section("", 0)]
     for number, raw_line in enumerate(text.split("\n"), start=1):
         line = raw_line.removesuffix("\r").strip(_BLANKS)
@@ -115,15 +116,16 @@ def _parse_sections(text: str) -> Section:
         elif line != "}":
             raise ParseError(number, "expected 'name: value', 'name {' or '}', each on a line of its own")
         elif len(stack) == 1:
-            raise ParseError(number, "'}' closes no section")
+            raise ParseError(number, "'}' closes no section. Remove it")
         else:
             stack.pop()
     if len(stack) > 1:
-        raise ParseError(stack[-1].line, f"the section {stack[-1].name} is not closed")
+        raise ParseError(stack[-1].line, f"the section {stack[-1].name} is not closed. Add '}}'")
     return stack[0]
 
 
 def _collect_keys(config: Config, section: Section, prefix: str) -> None:
+    """Add all options below a section to ``config``, under dotted keys such as ``totem.token``."""
     # corosync counts the nodes of each nodelist section from 0, so a second section overwrites the first
     node_count = 0
     for child in section.children:
@@ -143,6 +145,7 @@ def _collect_keys(config: Config, section: Section, prefix: str) -> None:
 
 
 def _collect_interface(config: Config, section: Section) -> None:
+    """Add the options of an interface section to ``config``, under the number of its link."""
     link = get_effective_link(section)
     for name, option in section.options.items():
         if name != "linknumber":
@@ -198,7 +201,7 @@ def list_nodes(keys: Keys) -> list[tuple[Optional[int], Node]]:
 
 
 def _generate_node_id(keys: Keys, address: str) -> Optional[int]:
-    """A node without ``nodeid`` has its IPv4 address as its id."""
+    """Return the id that corosync gives a node without ``nodeid``: its IPv4 address as a number, or None."""
     try:
         node_id = int(ipaddress.IPv4Address(address))
     except ValueError:

@@ -24,7 +24,7 @@ def get_algorithm(keys: Keys) -> str:
 
 
 def is_client_outdated(status_output: str, desired: Keys) -> bool:
-    """Return whether the client runs with other settings than ``desired``.
+    """Return whether corosync-qdevice runs with other settings than ``desired``.
 
     ``status_output`` is that of ``corosync-qdevice-tool -s -v``. It is empty while the client is stopped.
     """
@@ -41,7 +41,10 @@ def is_client_outdated(status_output: str, desired: Keys) -> bool:
 
 
 def _predict_status(keys: Keys) -> dict[str, str]:
-    """The defaults are those of corosync-qdevice(8)."""
+    """Return the status lines that corosync-qdevice-tool would show with these settings.
+
+    The defaults are those of corosync-qdevice(8).
+    """
     timeout = get_number(keys, "quorum.device.timeout", 10000)
     tie_breaker = keys.get("quorum.device.net.tie_breaker", "lowest")
     winner = f"{tie_breaker} node ID" if tie_breaker in ("lowest", "highest") else f"node ID {tie_breaker}"

@@ -14,7 +14,7 @@ from ....host.process import HostError, poll
 from ....pipeline.errors import ValidationError
 from ..cib.elements import normalize_address
 from ..cli import Cli
-from ..health import judge_node
+from ..health import check_node
 from ..layout import Layout
 from ..state import read_state
 from .plan import NodeReport
@@ -22,11 +22,11 @@ from .plan import NodeReport
 #: The client of a quorum device would start corosync again, also at the next boot.
 _CLUSTER_UNITS = ("pacemaker.service", "corosync-qdevice.service", "corosync.service")
 _HEARTBEAT = "heartbeat.service"
-#: The first one is what the way back looks for.
+#: A rollback checks that the first one exists.
 _FILES = ("haresources", "ha.cf", "authkeys")
 #: the steps that ask Pacemaker -> the findings that do not count there
 _TOLERATED: Mapping[str, Sequence[str]] = {
-    "check_held": ("maintenance", "probes"),
+    "check_maintenance": ("maintenance", "probes"),
     "check_healthy": ("probes", "corosync", "device", "takeover"),
     "check_finish": (),
 }
@@ -45,10 +45,14 @@ class Node:
 
     def list_addresses(self) -> list[str]:
         """Return the addresses of the resources that this node has. Raises HostError if that cannot be told."""
-        own = {entry["address"] for entries in network.read_interfaces(self.cli.run).values() for entry in entries}
-        if not own:
-            raise HostError("the addresses of this node cannot be read")
-        return [address for address in dict.fromkeys(map(normalize_address, self.addresses)) if address in own]
+        own_addresses = {
+            entry["address"] for entries in network.read_interfaces(self.cli.run).values() for entry in entries
+        }
+        if not own_addresses:
+            raise HostError("the addresses of this node cannot be read. Check that 'ip address' works")
+        return [
+            address for address in dict.fromkeys(map(normalize_address, self.addresses)) if address in own_addresses
+        ]
 
     def list_mounts(self) -> list[str]:
         """Return the directories of the resources that are mounted here."""
@@ -67,16 +71,20 @@ class Node:
 
 
 def _hand_over(node: Node) -> None:
-    """The outage lasts from the stop until Pacemaker has started the resources. So nothing else comes between."""
+    """Stop heartbeat on its last node, and end Pacemaker's maintenance mode. Raises HostError.
+
+    The outage lasts from the stop until Pacemaker has started the resources. So nothing else comes between.
+    """
     systemd.systemctl(node.cli.run, "disable", _HEARTBEAT)
     systemd.mark_stop(_HEARTBEAT)
     systemd.systemctl(node.cli.run, "stop", _HEARTBEAT)
-    if left := [*node.list_addresses(), *node.list_mounts()]:
-        raise HostError(f"heartbeat has left {', '.join(left)} behind. Remove that (ip address del, umount)")
+    if leftovers := [*node.list_addresses(), *node.list_mounts()]:
+        raise HostError(f"heartbeat has left {', '.join(leftovers)} behind. Remove that (ip address del, umount)")
     node.set_property("maintenance-mode")
 
 
 def _stop_resources(node: Node) -> None:
+    """Let Pacemaker stop all resources, then put it back into maintenance mode without startup probes."""
     # First, because a cluster that leaves its maintenance would start everything.
     node.set_property("stop-all-resources", "true")
     node.set_property("maintenance-mode")
@@ -92,7 +100,7 @@ def _stop_cluster(node: Node) -> None:
         node.stop_unit(unit)
 
 
-def _remove_files(node: Node) -> None:
+def _remove_heartbeat_files(node: Node) -> None:
     for name in _FILES:
         with contextlib.suppress(FileNotFoundError):
             os.unlink(f"{node.config_dir}/{name}")
@@ -106,12 +114,12 @@ CHANGES: Mapping[str, Callable[[Node], object]] = {
     "stop_resources": _stop_resources,
     "stop_cluster": _stop_cluster,
     "start_heartbeat": lambda node: systemd.systemctl(node.cli.run, "enable", "--now", _HEARTBEAT),
-    "remove_files": _remove_files,
+    "remove_files": _remove_heartbeat_files,
 }
 
 
-def carry_out(node: Node, step: str) -> NodeReport:
-    """Return the report after a step; '' only reports. A failure of the step is in the report. Raises HostError."""
+def run_migration_step(node: Node, step: str) -> NodeReport:
+    """Run a migration step on this node ('' for none), and report its state and any error. Raises HostError."""
     problems: list[str] = []
     error, is_in_maintenance = "", False
     try:
@@ -119,7 +127,7 @@ def carry_out(node: Node, step: str) -> NodeReport:
             CHANGES[step](node)
         if step in _TOLERATED:
             state = poll(
-                lambda: judge_node(read_state(node.cli, node.layout), tolerates=_TOLERATED[step]),
+                lambda: check_node(read_state(node.cli, node.layout), tolerates=_TOLERATED[step]),
                 lambda state: not state["problems"],
                 0 if step == "check_finish" else node.timeout_s,
                 1,

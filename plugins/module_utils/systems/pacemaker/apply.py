@@ -1,0 +1,78 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Writes the files that make a machine a member of a cluster, or sets them aside. All raise HostError and OSError."""
+
+from __future__ import annotations
+
+import base64
+import glob
+import os
+import time
+from pathlib import Path
+
+from ...host.files import read_text, write_atomically
+from ...host.systemd import mark_stop, systemctl
+from . import daemons
+from .cib.elements import to_text
+from .cib.rename import rename_nodes
+from .cli import Cli, read_cib_from_disk
+from .corosync.parser import index_nodes, parse_config
+from .layout import Layout, get_cib_path, get_config_path, get_key_path, get_pcs_tokens_path
+from .state import is_managed
+
+
+def write_files(cli: Cli, layout: Layout, content: str, authkey: str) -> tuple[bool, list[str]]:
+    """Write corosync.conf and the key (base64). Return whether anything has changed, and the dated copies."""
+    config_path, key_path = get_config_path(layout), get_key_path(layout)
+    copies = [] if is_managed(read_text(config_path)) else _make_dated_copies(cli, config_path, key_path)
+    copies += _rename_nodes_on_disk(cli, layout, content)
+    if not os.path.isdir(layout["cib_dir"]):
+        owner = f"--owner={layout['user']}", f"--group={layout['user_group']}"
+        cli.check_output("install", "--directory", *owner, "--mode=0750", layout["cib_dir"])
+    changed = bool(copies)
+    for path, data, mode in ((key_path, base64.b64decode(authkey), 0o400), (config_path, content.encode(), 0o644)):
+        if not os.path.exists(path) or Path(path).read_bytes() != data:
+            write_atomically(path, data, mode)
+            changed = True
+    return changed, copies
+
+
+def _rename_nodes_on_disk(cli: Cli, layout: Layout, content: str) -> list[str]:
+    """Give the CIB on disk the node names of the new corosync.conf, if Pacemaker is stopped. Return the backups."""
+    cib, path = read_cib_from_disk(layout), get_cib_path(layout)
+    names = {str(node_id): node.name for node_id, node in index_nodes(parse_config(content).keys).items()}
+    is_stopped = "pacemaker-based" in daemons.find_missing_daemons(daemons.list_programs())
+    if cib is None or not is_stopped or not rename_nodes(cib, names):
+        return []
+    copies = _make_dated_copies(cli, layout["cib_dir"])
+    # with the old signature, Pacemaker would take the file for damaged
+    Path(f"{path}.sig").unlink(missing_ok=True)
+    write_atomically(path, to_text(cib).encode(), 0o600, layout["user"], layout["user_group"])
+    return copies
+
+
+def stop_services(cli: Cli, layout: Layout, *, disable: bool) -> None:
+    """Stop Pacemaker, the client of the quorum device and corosync, as far as they are installed."""
+    for unit in filter(cli.has_unit, (layout["services"][name] for name in ("pacemaker", "qdevice", "corosync"))):
+        mark_stop(unit)
+        systemctl(cli.run, "stop", unit)
+        if disable:
+            systemctl(cli.run, "disable", unit)
+
+
+def set_files_aside(cli: Cli, layout: Layout) -> list[str]:
+    """Remove corosync.conf, the key, the CIB and the tokens of pcs. Return the dated copies."""
+    files = get_config_path(layout), get_key_path(layout), get_pcs_tokens_path(layout)
+    copies = _make_dated_copies(cli, layout["cib_dir"], *files)
+    # Pacemaker would fall back on the backups beside cib.xml
+    for path in (*sorted(glob.glob(f"{layout['cib_dir']}/cib*")), *files):
+        Path(path).unlink(missing_ok=True)
+    return copies
+
+
+def _make_dated_copies(cli: Cli, *paths: str) -> list[str]:
+    """Copy each path that exists to PATH.TIMESTAMP, and return the paths of the copies."""
+    copies = {path: f"{path}.{time.strftime('%Y%m%dT%H%M%S')}" for path in paths if os.path.exists(path)}
+    for path, copy in copies.items():
+        cli.check_output("cp", "--archive", path, copy)
+    return list(copies.values())

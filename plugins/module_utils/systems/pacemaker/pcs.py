@@ -1,0 +1,45 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks whether pcs can log in: the password of its user, and its tokens for the other nodes."""
+
+from __future__ import annotations
+
+import ctypes
+import ctypes.util
+from typing import Optional
+
+from ...host.files import read_text
+from .cli import Cli
+from .layout import get_pcs_tokens_path
+from .types import Config
+
+
+def read_password_hash(user: str) -> str:
+    """Return the hash of a user from /etc/shadow, or '' for an unknown user."""
+    with open("/etc/shadow", encoding="utf-8") as file:
+        return next((line.split(":")[1] for line in file if line.startswith(f"{user}:")), "")
+
+
+def verify_password(password: str, password_hash: str) -> bool:
+    """Return whether a password has this hash. False for a locked user, or if libcrypt is missing."""
+    library = ctypes.util.find_library("crypt")
+    if not password_hash.startswith("$") or not library:
+        return False
+    crypt = ctypes.CDLL(library).crypt
+    crypt.argtypes, crypt.restype = (ctypes.c_char_p, ctypes.c_char_p), ctypes.c_char_p
+    return bool((crypt(password.encode(), password_hash.encode()) or b"").decode() == password_hash)
+
+
+def check_pcs_setup(cli: Cli, config: Config) -> Optional[str]:
+    """Return why pcs has to be set up on this node (a new password, or missing tokens), or None."""
+    params, hosts, pcsd = config["params"], config["pcs_hosts"], config["units"]["pcsd"]
+    if params["node_name"] in config["values"]["present_nodes"] and params["node_name"] not in hosts:
+        return None
+    user, password = params["layout"]["user"], params["hacluster_password"]
+    if params["rotate_hacluster_password"] or (password and not verify_password(password, read_password_hash(user))):
+        return f"the password of {user} changes"
+    tokens = "" if config["values"]["reset_reason"] else read_text(get_pcs_tokens_path(params["layout"]))
+    is_set_up = pcsd["pid"] and pcsd["is_enabled"] and all(f'"{address}"' in tokens for address in hosts.values())
+    if is_set_up and cli.try_output("pcs", "pcsd", "status", *hosts).count(": Online") == len(hosts):
+        return None
+    return "pcs does not reach all nodes"

@@ -1,0 +1,164 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Module pacemaker_step: the steps of the role pacemaker that run on a node."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: pacemaker_step
+short_description: Run a step of the role pacemaker on a node
+version_added: 0.1.0
+description:
+  - Internal. The role C(pacemaker) uses it.
+author: the steadfast.ha authors (@steadfast-ha)
+extends_documentation_fragment: steadfast.ha.pacemaker
+attributes:
+  check_mode:
+    description: Changes nothing.
+    support: partial
+    details: The steps V(write), V(stop) and V(reset) are skipped.
+  diff_mode:
+    description: The plan shows the differences.
+    support: none
+options:
+  step:
+    description:
+      - V(validate) runs C(corosync -t), C(crm_verify) and C(crm_simulate). For an upgrade, it updates package lists.
+      - V(write) writes C(corosync.conf) and the key. While Pacemaker is stopped, it also renames nodes in the CIB.
+      - V(stop) stops Pacemaker and corosync. V(reset) also disables them, and sets their files aside.
+      - V(password) sets the password of O(user), and authenticates pcs on O(pcs_hosts).
+    type: str
+    choices: [validate, write, stop, reset, password]
+    default: validate
+  config:
+    description: For V(validate), the result of M(steadfast.ha.cluster_render) for this node. It contains secrets.
+    type: dict
+  content:
+    description: For V(write), the text of C(corosync.conf).
+    type: str
+  authkey:
+    description: For V(write), the key of corosync in base64.
+    type: str
+  user:
+    description: For V(password), the system user.
+    type: str
+  password:
+    description: For V(password), the password of that user.
+    type: str
+  pcs_hosts:
+    description: For V(password), name and address of each node.
+    type: dict
+    default: {}
+"""
+
+EXAMPLES = r"""
+- name: Stop Pacemaker and corosync
+  steadfast.ha.pacemaker_step:
+    step: stop
+"""
+
+RETURN = r"""
+validation:
+  description: See C(Validation) in C(plugins/module_utils/systems/pacemaker/types.py).
+  type: dict
+  returned: for the step validate
+copies:
+  description: The dated copies of the files that were replaced or removed.
+  type: list
+  elements: str
+  returned: for the steps write and reset
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker import apply, pcs
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cli import make_cli
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.corosync.parser import ParseError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.layout import LAYOUT_OPTION
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.validate import validate_node
+
+
+def _validate_config(module: AnsibleModule) -> None:
+    validation = validate_node(make_cli(module), module.params["config"], check_mode=module.check_mode)
+    module.exit_json(changed=False, validation=validation)
+
+
+def _write_corosync_files(module: AnsibleModule) -> None:
+    params = module.params
+    try:
+        changed, copies = apply.write_files(make_cli(module), params["layout"], params["content"], params["authkey"])
+    except ParseError as error:
+        module.fail_json(msg=f"The new corosync.conf is invalid in line {error.line}: {error}")
+    else:
+        module.exit_json(changed=changed, copies=copies)
+
+
+def _stop_cluster_services(module: AnsibleModule) -> None:
+    apply.stop_services(make_cli(module), module.params["layout"], disable=False)
+    module.exit_json(changed=True)
+
+
+def _reset_node(module: AnsibleModule) -> None:
+    """Stop and disable the cluster services, and replace the cluster's files by dated copies."""
+    cli, layout = make_cli(module), module.params["layout"]
+    apply.stop_services(cli, layout, disable=True)
+    module.exit_json(changed=True, copies=apply.set_files_aside(cli, layout))
+
+
+def _set_password(module: AnsibleModule) -> None:
+    """Set the password of a user if it differs, and authenticate pcs with it. No command line shows the password."""
+    user, password = module.params["user"], module.params["password"]
+    if not password or "\n" in password:
+        module.fail_json(msg="password: must be one line, and not empty")
+    is_new = not pcs.verify_password(password, pcs.read_password_hash(user))
+    hosts = [word for name, address in module.params["pcs_hosts"].items() for word in (name, f"addr={address}")]
+    if is_new and not module.check_mode:
+        module.run_command(["chpasswd"], data=f"{user}:{password}", check_rc=True)
+    if hosts and not module.check_mode:
+        module.run_command(["pcs", "host", "auth", "-u", user, *hosts], data=password, check_rc=True)
+    module.exit_json(changed=is_new or bool(hosts))
+
+
+_STEPS = {
+    "validate": _validate_config,
+    "write": _write_corosync_files,
+    "stop": _stop_cluster_services,
+    "reset": _reset_node,
+    "password": _set_password,
+}
+_STEPS_WITH_CHECK_MODE = ("validate", "password")
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        argument_spec={
+            "step": {"type": "str", "choices": list(_STEPS), "default": "validate"},
+            "config": {"type": "dict"},
+            "content": {"type": "str"},
+            "authkey": {"type": "str", "no_log": True},
+            "user": {"type": "str"},
+            "password": {"type": "str", "no_log": True},
+            "pcs_hosts": {"type": "dict", "default": {}},
+            "layout": LAYOUT_OPTION,
+        },
+        required_if=[
+            ("step", "validate", ("config",)),
+            ("step", "write", ("content", "authkey")),
+            ("step", "password", ("user", "password")),
+        ],
+        supports_check_mode=True,
+    )
+    step = module.params["step"]
+    if module.check_mode and step not in _STEPS_WITH_CHECK_MODE:
+        module.exit_json(skipped=True, msg=f"The step {step} does not run in check mode.")
+    try:
+        _STEPS[step](module)
+    except (HostError, OSError) as error:
+        module.fail_json(msg=str(error))
+
+
+if __name__ == "__main__":
+    main()
