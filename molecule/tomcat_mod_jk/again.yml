@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A run after failures must change nothing and restart nothing. The tests check its changes.
-- name: Record the process ids
+# A run after failures must change nothing and restart nothing. The tests find it by `rerun_id`.
+- name: "Read the process ids: {{ rerun_id | default('') }}"
   hosts: tomcat:mod_jk
   gather_facts: false
   tasks:
@@ -21,7 +21,7 @@
   # The scenario keepalived does this in every run.
   when: scenario_with_keepalived | default(false)
 
-- name: Compare the process ids
+- name: Record the process ids
   hosts: tomcat:mod_jk
   gather_facts: false
   tasks:
@@ -30,11 +30,10 @@
       register: after
       changed_when: false
 
-    - name: Fail if anything was restarted
-      ansible.builtin.assert:
-        that:
-          # systemd lists the units in any order.
-          - after.stdout.split('\n\n') | sort == before.stdout.split('\n\n') | sort
-          - before.stdout is search('MainPID=[1-9]')
-        fail_msg: "{{ before.stdout_lines }} became {{ after.stdout_lines }}"
-        quiet: true
+    - name: Record the process ids before and after the run
+      ansible.builtin.include_tasks: ../lab/tasks/record.yml
+      vars:
+        record_name: "{{ rerun_id }}"
+        record_data:
+          before: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['before', 'stdout']))) }}"
+          after: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['after', 'stdout']))) }}"

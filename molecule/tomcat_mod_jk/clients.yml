@@ -8,24 +8,20 @@
   hosts: lb2
   gather_facts: false
   tasks:
-    - name: Close port 80 in a chain that the role node does not check
-      ansible.builtin.command:
-        argv:
-          - nft
-          - add table inet scenario; add chain inet scenario first { type filter hook prerouting priority 0; };
-            add rule inet scenario first iifname != lo tcp dport 80 drop
-      changed_when: true
-
-    - name: Expect that verify fails
-      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
-      vars:
-        scenario_arguments: [steadfast.ha.tomcat_verify]
-        scenario_passes: false
-        scenario_once: "clients are not served: lb1 does not reach port 80 of lb2"
-
-    - name: Open the port
-      ansible.builtin.command: nft delete table inet scenario
-      changed_when: true
+    - name: Run the steps
+      ansible.builtin.include_tasks: ../lab/tasks/step.yml
+      loop_control: {loop_var: step, label: "{{ step.name }}"}
+      loop:
+        - name: Close port 80 in a chain that the role node does not check
+          at: lb2
+          shell: >-
+            nft 'add table inet scenario; add chain inet scenario first { type filter hook prerouting priority 0; };
+            add rule inet scenario first iifname != lo tcp dport 80 drop'
+        - name: Expect that verify fails
+          playbook: tomcat_verify
+          fails: true
+          prints_once: "clients are not served: lb1 does not reach port 80 of lb2"
+        - {name: Open the port, at: lb2, shell: nft delete table inet scenario}
 
 - name: Let a page fail in all Tomcats
   hosts: tomcat
@@ -48,11 +44,9 @@
       delay: 1
 
     - name: Expect that verify fails
-      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
+      ansible.builtin.include_tasks: ../lab/tasks/step.yml
       vars:
-        scenario_arguments: [steadfast.ha.tomcat_verify]
-        scenario_passes: false
-        scenario_once: "lb1: http://[^ ]*/demo/test.jsp: answers with 500"
+        step: {name: Verify, playbook: tomcat_verify, fails: true, prints_once: "lb1: http://[^ ]*/demo/test.jsp: answers with 500"}
 
     - name: Remove the error
       ansible.builtin.lineinfile:
@@ -70,12 +64,13 @@
         masked: "{{ inventory_hostname == 'app3' }}"
 
     - name: Expect that a run and verify warn
-      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
+      ansible.builtin.include_tasks: ../lab/tasks/step.yml
       vars:
-        scenario_arguments: ["{{ item }}"]
-        scenario_passes: true
-        scenario_once: app2/main was stopped by hand, and cannot.*app3/main was stopped by hand, and cannot
-      loop: [steadfast.ha.tomcat, steadfast.ha.tomcat_verify]
+        step:
+          name: "{{ item }}"
+          playbook: "{{ item }}"
+          prints_once: app2/main was stopped by hand, and cannot.*app3/main was stopped by hand, and cannot
+      loop: [tomcat, tomcat_verify]
 
     - name: Start both Tomcats, and fail if they were running
       ansible.builtin.systemd_service:
@@ -93,8 +88,11 @@
   gather_facts: false
   tasks:
     - name: Expect the reason once
-      ansible.builtin.include_tasks: ../lab/tasks/run_playbook.yml
+      ansible.builtin.include_tasks: ../lab/tasks/step.yml
       vars:
-        scenario_arguments: [steadfast.ha.tomcat_rolling_deploy, --extra-vars, "app=demo war={{ demo_dir }}/broken.war"]
-        scenario_passes: false
-        scenario_once: It has its former files back
+        step:
+          name: Deploy the broken archive
+          playbook: tomcat_rolling_deploy
+          with: {app: demo, war: "{{ demo_dir }}/broken.war"}
+          fails: true
+          prints_once: It has its former files back

@@ -29,16 +29,14 @@
       steadfast.ha.mod_jk_worker: *stop
       register: scenario_again
 
-    - name: Fail unless the change was predicted and is idempotent
-      ansible.builtin.assert:
-        that:
-          - scenario_predicted is changed
-          - scenario_predicted.workers.app1.before == 'active'
-          - scenario_stopped is changed
-          - "scenario_stopped.workers.app1 == {'before': 'active', 'after': 'stopped', 'busy': 0}"
-          - scenario_again is not changed
-        fail_msg: "{{ scenario_predicted }} {{ scenario_stopped }} {{ scenario_again }}"
-        quiet: true
+    - name: Record the results of the three stops
+      ansible.builtin.include_tasks: ../lab/tasks/record.yml
+      vars:
+        record_name: drain
+        record_data:
+          check_mode: "{{ ansible_play_hosts_all | map('extract', hostvars, 'scenario_predicted') | list }}"
+          first: "{{ ansible_play_hosts_all | map('extract', hostvars, 'scenario_stopped') | list }}"
+          second: "{{ ansible_play_hosts_all | map('extract', hostvars, 'scenario_again') | list }}"
 
     - name: Send a request with a session of the stopped worker
       ansible.builtin.uri:

@@ -46,4 +46,4 @@
 
 - name: Run the playbooks again
   ansible.builtin.import_playbook: again.yml
-  vars: {scenario_with_keepalived: true}
+  vars: {rerun_id: gameday_rerun, scenario_with_keepalived: true}

@@ -52,7 +52,7 @@
 - name: Run the playbook again
   ansible.builtin.import_playbook: steadfast.ha.tomcat
 
-- name: Check which Tomcats were restarted
+- name: Record which Tomcats were restarted
   hosts: tomcat
   gather_facts: false
   tasks:
@@ -61,14 +61,13 @@
       register: scenario_after
       changed_when: false
 
-    - name: Fail unless one was started, one restarted, and one left alone
-      ansible.builtin.assert:
-        that:
-          - (scenario_before.stdout == '0') == (inventory_hostname == 'app2')
-          - scenario_after.stdout != '0'
-          - (scenario_after.stdout == scenario_before.stdout) == (inventory_hostname == 'app1')
-        fail_msg: "{{ scenario_before.stdout }} became {{ scenario_after.stdout }}"
-        quiet: true
+    - name: Record the process ids before and after the run
+      ansible.builtin.include_tasks: ../lab/tasks/record.yml
+      vars:
+        record_name: interrupted
+        record_data:
+          before: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['scenario_before', 'stdout']))) }}"
+          after: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['scenario_after', 'stdout']))) }}"
 
 - name: Check that all workers are active
   hosts: mod_jk

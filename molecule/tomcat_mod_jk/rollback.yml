@@ -11,33 +11,19 @@
 - name: Deploy an application that can't be started
   hosts: tomcat:mod_jk
   tasks:
-    - name: Expect a failure
-      block:
-        - name: Deploy the broken archive
-          ansible.builtin.include_role:
-            name: steadfast.ha.tomcat
-          vars:
-            tomcat_application_files: {demo: "{{ demo_dir }}/broken.war"}
-            # The drills have cut app1 off, and this is its first restart since.
-            tomcat_allow_data_loss: true
-
-        - name: Record that the role passed
-          ansible.builtin.set_fact:
-            scenario_error: ""
-      rescue:
-        - name: Record the error message
-          ansible.builtin.set_fact:
-            scenario_error: "{{ ansible_failed_result.msg | default('') }}"
-
-    - name: Fail unless the first worker runs as before, and the others were not touched
-      ansible.builtin.assert:
-        that:
-          - scenario_errors is search('app1.*NoSuchClass.*runs as it did before')
-          - scenario_errors is search('/demo/count answers with 404')
-        fail_msg: "{{ scenario_errors }}"
-        quiet: true
+    - name: Deploy the broken archive, and expect a rollback
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
-        scenario_errors: "{{ ansible_play_hosts_all | map('extract', hostvars, 'scenario_error') | join(' -- ') }}"
+        step: {refusal: runs as it did before}
+        tomcat_application_files: {demo: "{{ demo_dir }}/broken.war"}
+        # The drills have cut app1 off, and this is its first restart since.
+        tomcat_allow_data_loss: true
+
+    - name: Record the error messages
+      ansible.builtin.include_tasks: ../lab/tasks/record.yml
+      vars:
+        record_name: rollback
+        record_data: "{{ ansible_play_hosts_all | map('extract', hostvars, 'refusal_message') | list }}"
 
     - name: Check that the old version is served
       when: inventory_hostname in groups.tomcat

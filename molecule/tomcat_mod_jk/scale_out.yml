@@ -30,7 +30,7 @@
 - name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
 
-- name: Check the order of the starts
+- name: Record the order of the starts
   hosts: tomcat
   gather_facts: false
   tasks:
@@ -40,9 +40,8 @@
       register: scenario_since
       changed_when: false
 
-    - name: Fail unless the new workers started before app1 restarted
-      ansible.builtin.assert:
-        that: (hostvars.app1.scenario_since.stdout | int) > (scenario_since.stdout | int)
-        fail_msg: "app1 since {{ hostvars.app1.scenario_since.stdout }}, {{ inventory_hostname }} since {{ scenario_since.stdout }}"
-        quiet: true
-      when: inventory_hostname != 'app1'
+    - name: Record the start times
+      ansible.builtin.include_tasks: ../lab/tasks/record.yml
+      vars:
+        record_name: start_times
+        record_data: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['scenario_since', 'stdout']))) }}"

@@ -25,10 +25,11 @@
           changed_when: false
           failed_when: false
 
-    - name: Fail unless only the first worker and the balancers have the new secret
-      ansible.builtin.assert:
-        that: (scenario_search.rc == 0) == (inventory_hostname in ['app1', 'lb1', 'lb2'])
-        quiet: true
+    - name: Record which hosts have the new secret
+      ansible.builtin.include_tasks: ../lab/tasks/record.yml
+      vars:
+        record_name: secret_search
+        record_data: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['scenario_search', 'rc']))) }}"
 
 - name: Verify the cluster with mixed secrets
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify

@@ -16,3 +16,4 @@
 
 - name: Run the playbooks again
   ansible.builtin.import_playbook: again.yml
+  vars: {rerun_id: drills_rerun}

@@ -30,13 +30,11 @@
         requests: 6
       register: scenario_hops
 
-    - name: Fail unless the session went from worker to worker and stayed the same
-      ansible.builtin.assert:
-        that:
-          - scenario_hops.routes | unique | length == 3
-          - scenario_hops.sessions | unique | length == 1
-        fail_msg: "{{ scenario_hops.routes | join(', ') }}; {{ scenario_hops.sessions | join(', ') }}"
-        quiet: true
+    - name: Record the routes and the sessions
+      ansible.builtin.include_tasks: ../lab/tasks/record.yml
+      vars:
+        record_name: round_robin
+        record_data: "{{ ansible_play_hosts_all | map('extract', hostvars, 'scenario_hops') | list }}"
 
 - name: Stop one worker
   hosts: app1
@@ -139,17 +137,15 @@
         argv: [systemctl, kill, --signal=CONT, steadfast-tomcat@main.service]
       changed_when: true
 
-- name: Check that the ping of the balancers detected the frozen worker
+- name: Record what the balancers answered while the worker was frozen
   hosts: mod_jk
   gather_facts: false
   tasks:
-    - name: Fail unless another worker answered in time
-      ansible.builtin.assert:
-        that:
-          - scenario_answer is not failed
-          - "'served by app1/' not in scenario_answer.content"
-        fail_msg: "{{ scenario_answer.msg | default('') }} {{ scenario_answer.content | default('') }}"
-        quiet: true
+    - name: Record the responses
+      ansible.builtin.include_tasks: ../lab/tasks/record.yml
+      vars:
+        record_name: frozen_worker
+        record_data: "{{ ansible_play_hosts_all | map('extract', hostvars, 'scenario_answer') | list }}"
 
 - name: Verify the cluster
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify

@@ -91,29 +91,13 @@
 - name: Try an archive with a wrong checksum
   hosts: tomcat
   tasks:
-    - name: Expect a refusal
-      block:
-        - name: Run the role
-          ansible.builtin.include_role:
-            name: steadfast.ha.tomcat
-          vars:
-            tomcat_archive:
-              file: "{{ scenario_javax_dir }}/demo-1.war"
-              checksum: "{{ scenario_archive.checksum }}"
-
-        - name: Record that the role passed
-          ansible.builtin.set_fact:
-            scenario_error: ""
-      rescue:
-        - name: Record the error message
-          ansible.builtin.set_fact:
-            scenario_error: "{{ ansible_failed_result.msg | default('') }}"
-
-    - name: Fail unless the error names the checksum
-      ansible.builtin.assert:
-        that: scenario_error is search('demo-1[.]war has the checksum .* not ' ~ scenario_archive.checksum.split(':')[1])
-        fail_msg: "{{ scenario_error }}"
-        quiet: true
+    - name: Expect a refusal that names the checksum
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
+      vars:
+        step: {refusal: "demo-1[.]war has the checksum .* not {{ scenario_archive.checksum.split(':')[1] }}"}
+        tomcat_archive:
+          file: "{{ scenario_javax_dir }}/demo-1.war"
+          checksum: "{{ scenario_archive.checksum }}"
 
 - name: Run both from the package again
   ansible.builtin.import_playbook: steadfast.ha.tomcat

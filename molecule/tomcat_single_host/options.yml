@@ -93,14 +93,13 @@
         - {path: /demo/test.jsp, status: 404}
       register: options_responses
 
-    - name: Fail unless the nearer worker served the downloaded version
-      ansible.builtin.assert:
-        that:
-          - options_responses.results[0].content is search('version 2')
-          - options_responses.results[0].content is search('/tomcat1')
-          - options_responses.results[2].content is search('/tomcat1')
-        fail_msg: "{{ options_responses.results | map(attribute='content', default='') }}"
-        quiet: true
+    - name: Record the mounted pages
+      ansible.builtin.include_tasks: ../lab/tasks/record.yml
+      vars:
+        record_name: mounted_pages
+        record_data:
+          helloapp: "{{ options_responses.results[0].content }}"
+          demo: "{{ options_responses.results[2].content }}"
 
     - name: Find the request in the logs of mod_jk and of Tomcat
       ansible.builtin.command:

@@ -17,25 +17,14 @@
   hosts: tomcat
   gather_facts: false
   tasks:
-    - name: Expect a refusal
-      block:
-        - name: Run the role
-          ansible.builtin.include_role:
-            name: steadfast.ha.mod_jk
-          vars:
-            tomcat_cluster_enabled: false
-            tomcat_config_template: my-server.xml.j2
-            scenario_route_suffix: -typo
-      rescue:
-        - name: Record the error message
-          ansible.builtin.set_fact:
-            scenario_refusal: "{{ ansible_failed_result.msg }}"
-
-    - name: Check that the refusal names host, file and line
-      ansible.builtin.assert:
-        that: "'no worker has the route worker1-typo of node1/tomcat1: server.xml:6 (rendered from my-server.xml.j2)' in scenario_refusal | default('')"
-        fail_msg: "{{ scenario_refusal | default('It was not refused.') }}"
-        quiet: true
+    - name: Expect a refusal that names host, file and line
+      ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
+      vars:
+        step: {refusal: "no worker has the route worker1-typo of node1/tomcat1: server[.]xml:6 [(]rendered from my-server[.]xml[.]j2[)]"}
+        scenario_system: mod_jk
+        tomcat_cluster_enabled: false
+        tomcat_config_template: my-server.xml.j2
+        scenario_route_suffix: -typo
 
 # The tutorial's own proof, with the user's own files: a template for server.xml, and a plain workers.properties.
 # Both Tomcats change at once, which is quicker.

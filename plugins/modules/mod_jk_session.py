@@ -70,7 +70,10 @@ routes:
 
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk.sessions import check_sessions, visit
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk.sessions import (
+    check_sessions,
+    request_in_session,
+)
 
 
 def main() -> None:
@@ -89,7 +92,9 @@ def main() -> None:
     )
     params, url = module.params, module.params["url"]
     try:
-        status, sessions = visit(url, params["host"], params["cookie"], params["begin"], params["requests"])
+        status, sessions = request_in_session(
+            url, params["host"], params["cookie"], params["begin"], params["requests"]
+        )
     except OSError as error:
         module.fail_json(msg=f"{url}: {error}", sessions=[], routes=[])
     if status >= 400:

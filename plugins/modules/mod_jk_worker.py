@@ -107,7 +107,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk
 INTERVAL_S = 0.2
 
 
-def select_names(module: AnsibleModule) -> list[str]:
+def select_worker_names(module: AnsibleModule) -> list[str]:
     """Return the names to change. Fails for an unknown one, unless ``missing_ok`` is set."""
     known = sorted({member.name for member in status.read_members(module.params["url"])})
     for name in module.params["names"]:
@@ -118,7 +118,7 @@ def select_names(module: AnsibleModule) -> list[str]:
 
 def change_workers(module: AnsibleModule) -> None:
     """Set the activation, wait for the drain, and end the module. Raises OSError or ValueError."""
-    params, names = module.params, select_names(module)
+    params, names = module.params, select_worker_names(module)
     url, activation = params["url"], params["activation"]
     drain = status.Drain(params["quiet_seconds"])
 
@@ -130,7 +130,7 @@ def change_workers(module: AnsibleModule) -> None:
         return members, [] if activation == "active" else drain.find_in_use(members, time.monotonic())
 
     def has_spare() -> bool:
-        return not status.find_without_spare(status.read_members(url), names)
+        return not status.find_balancers_without_spare(status.read_members(url), names)
 
     # For a member of several balancers, the result shows one in which it changes.
     members = sorted(read_selected_members(), key=lambda member: member.activation != activation)
@@ -148,7 +148,7 @@ def change_workers(module: AnsibleModule) -> None:
             "Bring one back, or check the firewall, and run this again."
         )
     try:
-        drains.note_change(members, params["temporary"])
+        drains.record_activation_change(members, params["temporary"])
     except OSError as error:
         module.fail_json(msg=f"cannot write {drains.TEMPORARY_FILE}: {error}. Run this as root.")
     for member in pending:
@@ -156,15 +156,17 @@ def change_workers(module: AnsibleModule) -> None:
     members, in_use = poll(read_progress, lambda progress: not progress[1], params["drain_seconds"], INTERVAL_S)
     unchanged = sorted({member.name for member in members if member.activation != activation})
     if unchanged:
-        module.fail_json(msg=f"{', '.join(unchanged)}: not changed. Is the status worker read-only?", workers=workers)
+        module.fail_json(
+            msg=f"{', '.join(unchanged)}: activation not changed. Is the status worker read-only?", workers=workers
+        )
     for name, worker in workers.items():
         worker["busy"] = max((member.busy for member in members if member.name == name), default=0)
         if "quiet" in worker:
             worker["quiet"] = name not in in_use
     if in_use and params["idle_required"]:
         busy = ", ".join(name for name in in_use if workers[name]["busy"])
-        message = f"requests are still in progress at {busy}" if busy else f"users still come to {', '.join(in_use)}"
-        module.fail_json(msg=message, workers=workers)
+        message = f"requests are still in progress at {busy}" if busy else f"{', '.join(in_use)} still got requests"
+        module.fail_json(msg=f"the drain timed out: {message}. Raise drain_seconds", workers=workers)
     module.exit_json(changed=bool(pending), workers=workers)
 
 
@@ -189,9 +191,9 @@ def main() -> None:
     try:
         change_workers(module)
     except OSError as error:
-        module.fail_json(msg=f"{params['url']} does not answer: {error}")
+        module.fail_json(msg=f"the status worker at {params['url']} does not answer: {error}")
     except ValueError as error:
-        module.fail_json(msg=f"{params['url']}: {error}")
+        module.fail_json(msg=f"cannot read the status worker at {params['url']}: {error}")
 
 
 if __name__ == "__main__":

@@ -89,8 +89,12 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.catalina.types import DEFAULT_SERVICE_NAME
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.record import DEFAULT_RECORD_FILE, read_record
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.state import Query, read_state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.state import (
+    DEFAULT_RECORD_FILE,
+    Query,
+    read_record,
+    read_state,
+)
 
 
 def main() -> None:

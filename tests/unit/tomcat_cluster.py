@@ -64,7 +64,7 @@ def make_run(
     node_files: Optional[Mapping[str, Mapping[str, bytes]]] = None,
     **variables: Any,
 ) -> PipelineRun:
-    """Return a run. Variables of the role tomcat are without their prefix. Each node has the AJP secret "kept"."""
+    """Return a run. Variables of the role tomcat are without their prefix. Each node has the AJP secret "stored"."""
     shared = {"applications": [make_application("shop")], **variables}
     present = [host for host in (*hosts, "lb") if host not in shared.get("absent_members", ())]
 
@@ -78,7 +78,7 @@ def make_run(
         hosts={host: add_prefix({**shared, **hosts.get(host, {})}) for host in present},
         states={host: {**NEW_NODE, **(states or {}).get(host, {})} for host in present},
         groups={"tomcat": list(hosts), "mod_jk": ["lb"]},
-        node_files={host: {SECRET_FILE: b"kept\n", **(node_files or {}).get(host, {})} for host in present},
+        node_files={host: {SECRET_FILE: b"stored\n", **(node_files or {}).get(host, {})} for host in present},
         inventory={host: own for host, own in hosts.items() if host not in present},
     )
 

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Ports are worked out: AJP 8009 and 8109, HTTP 8080 and 8180.
+# The role chooses the ports: AJP 8009 and 8109, HTTP 8080 and 8180.
 tomcat_instances:
   - {name: tomcat1, route: worker1}
   - {name: tomcat2, route: worker2}

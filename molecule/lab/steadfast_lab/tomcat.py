@@ -8,22 +8,22 @@ import os
 import tempfile
 from pathlib import Path
 
-from .keep import kept
+from .archive_cache import ensure_cached_archive
 from .run import run
 
 VERSION = "9.0.98"
-#: The plugin that copies an artefact, always the same one.
-COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy"
+#: The plugin that copies an artefact, in a fixed version.
+MAVEN_COPY_GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy"
 
 
 def _fetch_archive(version: str, target: Path) -> None:
     """Download the archive with Maven and move it to `target` atomically. Raises LabError."""
     with tempfile.TemporaryDirectory(dir=target.parent) as work:
         artefact = f"org.apache.tomcat:tomcat:{version}:tar.gz"
-        run(["mvn", "-B", "-q", COPY, f"-Dartifact={artefact}", f"-DoutputDirectory={work}"], timeout=600)
+        run(["mvn", "-B", "-q", MAVEN_COPY_GOAL, f"-Dartifact={artefact}", f"-DoutputDirectory={work}"], timeout=600)
         os.replace(Path(work, f"tomcat-{version}.tar.gz"), target)
 
 
-def archive(version: str = VERSION) -> dict[str, str]:
+def ensure_archive(version: str = VERSION) -> dict[str, str]:
     """Fetch the archive if it is missing; return its path, checksum and version. Raises LabError when Maven fails."""
-    return kept("tomcat", version, "published", lambda target: _fetch_archive(version, target))
+    return ensure_cached_archive("tomcat", version, "published", lambda target: _fetch_archive(version, target))

@@ -8,14 +8,11 @@ import re
 from typing import TYPE_CHECKING
 
 import pytest
-from steadfast_runs import Runs, differences
 
 if TYPE_CHECKING:
     from testinfra.host import Host
 
 INSTANCES = ("tomcat1", "tomcat2")
-#: Task -> why a first run in check mode cannot predict it.
-EXCEPTIONS: dict[str, str] = {}
 #: One user who reloads a page six times: prints the sessions, with their routes.
 RELOAD = """
 import http.cookiejar, sys, urllib.request
@@ -104,9 +101,3 @@ def test_jsp_pages_and_the_hello_application_are_mounted(node: Host) -> None:
     fetch = "import sys, urllib.request; print(urllib.request.urlopen(sys.argv[1]).read().decode())"
     assert "HTTP Error 404" in node.run("python3 -c %s http://127.0.0.1/local/count", fetch).stderr
     assert "served by" in node.check_output("python3 -c %s http://127.0.0.1:8080/local/count", fetch)
-
-
-def test_check_mode_on_a_bare_machine_predicts_the_first_run(runs: Runs) -> None:
-    first_run = runs.first("converge")
-    assert any(play.changed for play in first_run)
-    assert differences(runs.first("converge-check"), first_run, EXCEPTIONS) == []

@@ -19,12 +19,12 @@
     shell: /usr/sbin/nologin
   when: "'user' in __tomcat_missing"
 
-- name: Create the directories of the instances
+- name: Create the directories of the Tomcat instances
   steadfast.ha.node_files:
     files: "{{ __tomcat_installation.directories }}"
   when: "'directories' in __tomcat_missing"
 
-- name: Enable the services
+- name: Enable the Tomcat and Apache services at boot
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     enabled: true

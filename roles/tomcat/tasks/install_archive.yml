@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Tomcat is unpacked beside its directory, and moved there when it is complete.
-- name: Remove what an interrupted run has left
+- name: Remove a partly unpacked Tomcat of an interrupted run
   ansible.builtin.file:
     path: "{{ __tomcat_installation.home }}.new"
     state: absent

@@ -3,9 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Load the configuration into Apache, and activate its workers
-  steadfast.ha.mod_jk_config:
+  steadfast.ha.tomcat_step:
+    step: load_apache
     config: "{{ __tomcat_config.balancer }}"
-    step: "{{ cluster_turn.step }}"
+    files_index: "{{ cluster_turn.step }}"
   # The role cluster stops the run with the reason.
   register: __tomcat_turn_result
   failed_when: false

@@ -30,7 +30,7 @@
   when: "'applications' in __tomcat_missing"
   block:
     # The user of Tomcat may not exist yet. install.yml opens the directory to its group, and to no others.
-    - name: Create the directory of the archives
+    - name: Create the directory for application archives
       ansible.builtin.command:
         argv: [install, --directory, --mode=0700, "{{ tomcat_application_dir }}"]
         creates: "{{ tomcat_application_dir }}"

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Drills read this file for their health checks. The next run finds in it which Tomcats have left.
-- name: Record what this node serves
+- name: Save the expected instances and pages for later health checks
   steadfast.ha.node_files:
     files:
       - {path: "{{ tomcat_record_file | dirname }}", state: directory}

@@ -4,7 +4,8 @@
 
 # A host that the inventory no longer has is reached at its last address, as the user of this member.
 - name: Stop the Tomcat that left the inventory
-  steadfast.ha.tomcat_instance:
+  steadfast.ha.tomcat_step:
+    step: remove
     remove:
       names: "{{ cluster_turn.names }}"
       host: "{{ cluster_turn.host }}"

@@ -4,7 +4,8 @@
 
 # All hosts go through this file together. After a rollback, the role cluster stops the run with the reason.
 - name: Start Tomcat with its new files, and wait until it is healthy
-  steadfast.ha.tomcat_instance:
+  steadfast.ha.tomcat_step:
+    step: restart
     config: "{{ __tomcat_config.tomcat }}"
     restart: "{{ cluster_turn.restart }}"
     timeout: "{{ tomcat_settle_timeout }}"
@@ -12,8 +13,9 @@
   when: cluster_turn.restart is defined
 
 # A Tomcat that has failed runs with its former files again, and gets users again too.
-- name: Send users to the Tomcat again
-  steadfast.ha.mod_jk_config:
+- name: Activate the restarted Tomcat at the balancers
+  steadfast.ha.tomcat_step:
+    step: load_apache
     config: "{{ __tomcat_config.balancer }}"
-    step: "{{ cluster_turn.step_on_failure if __tomcat_restart_failure else cluster_turn.step_on_success }}"
+    files_index: "{{ cluster_turn.step_on_failure if __tomcat_restart_failure else cluster_turn.step_on_success }}"
   when: cluster_turn.step_on_success is defined

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Wait until each Tomcat lists all others as members
-  steadfast.ha.tomcat_instance:
+  steadfast.ha.tomcat_step:
+    step: wait_members
     peers: "{{ cluster_turn.peers }}"
     service_name: "{{ tomcat_service_name }}"
     timeout: "{{ tomcat_settle_timeout }}"

@@ -32,7 +32,7 @@ from module_utils.systems.tomcat.mod_jk import drains, status
 from module_utils.systems.tomcat.mod_jk.service import Apache
 from module_utils.systems.tomcat.plan import plan_change
 from module_utils.systems.tomcat.state import Query, read_state
-from steadfast_lab.tomcat import archive
+from steadfast_lab.tomcat import ensure_archive
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "unit"))
 
@@ -132,7 +132,9 @@ class Site:
 
     def _install(self) -> None:
         (self.place / "home").mkdir()
-        subprocess.run(["tar", "-xf", archive()["path"], "--strip-components=1", "-C", self.place / "home"], check=True)
+        subprocess.run(
+            ["tar", "-xf", ensure_archive()["path"], "--strip-components=1", "-C", self.place / "home"], check=True
+        )
         with zipfile.ZipFile(self.place / "shop.war", "w") as war:
             war.writestr("WEB-INF/web.xml", "<web-app><distributable/></web-app>")
             war.write(Path(__file__).with_name("index.jsp"), "index.jsp")
@@ -173,7 +175,7 @@ class Site:
         shared = {
             "applications": [{"name": "shop", "file": f"{self.place}/shop.war"}],
             "user": "root",
-            "ajp_secret": "kept",
+            "ajp_secret": "stored",
             "version": 9,
             "home": f"{self.place}/home",
             "skeleton_dir": f"{self.place}/home/conf",
@@ -214,8 +216,10 @@ class Site:
         def read_own() -> list[status.Member]:
             return [member for member in status.read_members(url) if member.name in names]
 
-        assert poll(lambda: not status.find_without_spare(status.read_members(url), names), bool, TIMEOUT_S, 0.1)
-        drains.note_change(read_own(), is_temporary=True)
+        assert poll(
+            lambda: not status.find_balancers_without_spare(status.read_members(url), names), bool, TIMEOUT_S, 0.1
+        )
+        drains.record_activation_change(read_own(), is_temporary=True)
         for member in read_own():
             status.set_activation(url, member, arguments["activation"])
         poll(lambda: not any(member.busy for member in read_own()), bool, arguments["drain_seconds"], 0.1)

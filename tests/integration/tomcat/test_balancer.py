@@ -20,7 +20,7 @@ from module_utils.systems.tomcat.mod_jk import sessions, status
 
 pytestmark = pytest.mark.needs_root
 
-DOCS = Path(__file__).resolve().parents[3] / "docs/roles/mod_jk.md"
+DOCS = Path(__file__).resolve().parents[3] / "docs/systems/mod_jk.md"
 
 
 def get(site: Any, query: str = "", route: str = "app1") -> tuple[int, str]:

@@ -146,7 +146,7 @@ def test_a_restarted_tomcat_that_misses_the_first_test_is_added_again_and_has_al
 
     assert len(list_members(app2)) == 2
     cookie = f"JSESSIONID={user.session_id}"
-    response = ajp.get(site.address, 18209, "/shop/", "kept", cookie=cookie, timeout=60, has_body=True)
+    response = ajp.get(site.address, 18209, "/shop/", "stored", cookie=cookie, timeout=60, has_body=True)
     assert set(response.body.decode().split()) == user.acknowledged != set()
 
 

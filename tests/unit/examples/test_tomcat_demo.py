@@ -11,7 +11,7 @@ from types import ModuleType
 
 import pytest
 import yaml
-from module_utils.systems.tomcat.catalina.war import inspect
+from module_utils.systems.tomcat.catalina.war import inspect_archive
 
 DEMO = Path(__file__).resolve().parents[3] / "examples" / "tomcat_demo"
 
@@ -42,8 +42,8 @@ def test_the_same_sources_are_the_same_bytes(build: ModuleType, tmp_path: Path) 
 
 def test_sessions_travel_unless_they_are_to_stay(build: ModuleType, tmp_path: Path) -> None:
     build.main([str(tmp_path), "--servlet-api", "none"])
-    assert inspect(str(tmp_path / "demo-1.war")).is_distributable
-    assert not inspect(str(tmp_path / "local.war")).is_distributable
+    assert inspect_archive(str(tmp_path / "demo-1.war")).is_distributable
+    assert not inspect_archive(str(tmp_path / "local.war")).is_distributable
     with zipfile.ZipFile(tmp_path / "demo-2.war") as archive:
         assert "<param-value>2</param-value>" in archive.read("WEB-INF/web.xml").decode()
         assert {"index.jsp", "test.jsp"} < set(archive.namelist())
@@ -51,7 +51,7 @@ def test_sessions_travel_unless_they_are_to_stay(build: ModuleType, tmp_path: Pa
 
 def test_a_broken_one_looks_whole_until_tomcat_starts_it(build: ModuleType, tmp_path: Path) -> None:
     build.main([str(tmp_path), "--servlet-api", "none"])
-    found = inspect(str(tmp_path / "broken.war"))
+    found = inspect_archive(str(tmp_path / "broken.war"))
     assert (found.errors, found.is_distributable) == ([], True)
     with zipfile.ZipFile(tmp_path / "broken.war") as archive:
         assert "NoSuchClass" in archive.read("WEB-INF/web.xml").decode()

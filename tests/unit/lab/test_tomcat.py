@@ -32,7 +32,7 @@ def maven(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_an_archive_is_fetched_once(maven: Path) -> None:
-    first, second = tomcat.archive("9.0.1"), tomcat.archive("9.0.1")
+    first, second = tomcat.ensure_archive("9.0.1"), tomcat.ensure_archive("9.0.1")
     assert maven.read_text() == "org.apache.tomcat:tomcat:9.0.1:tar.gz\n"
     assert first == second
     content = Path(first["path"]).read_bytes()
@@ -43,5 +43,5 @@ def test_an_archive_is_fetched_once(maven: Path) -> None:
 
 def test_nothing_is_kept_of_a_fetch_that_failed(maven: Path) -> None:
     with pytest.raises(LabError, match=r"no org\.apache\.tomcat"):
-        tomcat.archive("9.0.2")
+        tomcat.ensure_archive("9.0.2")
     assert not list(maven.parent.glob("steadfast-ha/tomcat/*.tar.gz"))

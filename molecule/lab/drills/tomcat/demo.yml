@@ -58,7 +58,7 @@ drill_probes:
 # frozen: like silence, but a request in progress waits for reply_timeout, 10 s in the lab. A drill cannot choose that moment. Published
 # reports must meet `silence` if no request was in progress.
 # retry: when mod_jk retries a Tomcat that is still silent, that request waits 1 s.
-# reunion: a peer that returns may delay one more page by up to 5 s, on an old connection (docs/roles/tomcat.md).
+# reunion: a peer that returns may delay one more page by up to 5 s, on an old connection (docs/systems/tomcat.md).
 # address: the bounds of the keepalived group. A connected client retransmits after 1 s.
 drill_promised:
   gone: 500

@@ -11,6 +11,3 @@ tomcat_applications:
   - {name: local, file: "{{ demo_dir }}/local.war", pages: [/count]}
 # Three JVMs share two cores with the rest of the lab. So they get a small heap and only the fast compiler.
 tomcat_java_options: -Xms48m -Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1
-# refusals.yml changes these.
-tomcat_instances: "{{ scenario_instances | default([{'name': 'main'}]) }}"
-tomcat_ports: "{{ scenario_ports | default({}) }}"

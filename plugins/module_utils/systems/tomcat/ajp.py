@@ -73,7 +73,7 @@ def _read_exactly(sock: socket.socket, count: int) -> bytes:
     while len(data) < count:
         chunk = sock.recv(count - len(data))
         if not chunk:
-            raise AjpError("the connection was closed without an answer")
+            raise AjpError("the AJP connection was closed without an answer")
         data += chunk
     return data
 
@@ -81,14 +81,16 @@ def _read_exactly(sock: socket.socket, count: int) -> bytes:
 def _read_packet(sock: socket.socket) -> bytes:
     head = _read_exactly(sock, 4)
     if head[:2] != b"AB":
-        raise AjpError(f"it does not speak AJP. Its answer starts with {head!r}")
+        raise AjpError(f"the server does not speak AJP. Its answer starts with {head!r}")
     (length,) = struct.unpack(">H", head[2:])
     if not 0 < length < MAX_PACKET_SIZE:
-        raise AjpError(f"it sent a packet of {length} bytes")
+        raise AjpError(f"the server sent an AJP packet of {length} bytes, which is not a valid size")
     return _read_exactly(sock, length)
 
 
-def _exchange(address: str, port: int, request: bytes, timeout: float, is_last: Callable[[bytes], bool]) -> list[bytes]:
+def _send_request(
+    address: str, port: int, request: bytes, timeout: float, is_last: Callable[[bytes], bool]
+) -> list[bytes]:
     """Send a request, and return the packets of the response up to the one that ``is_last``."""
     try:
         with socket.create_connection((address, port), timeout) as sock:
@@ -103,9 +105,9 @@ def _exchange(address: str, port: int, request: bytes, timeout: float, is_last: 
 
 def cping(address: str, port: int, timeout: float = 3.0) -> None:
     """Raise AjpError unless a connector answers a ping within ``timeout`` seconds."""
-    [packet] = _exchange(address, port, build_packet(bytes([CPING])), timeout, lambda _packet: True)
+    [packet] = _send_request(address, port, build_packet(bytes([CPING])), timeout, lambda _packet: True)
     if packet[0] != CPONG:
-        raise AjpError(f"it answered CPing with a packet of type {packet[0]}")
+        raise AjpError(f"the server answered CPing with a packet of type {packet[0]}, not with CPong")
 
 
 def _parse_headers(payload: bytes) -> Response:
@@ -115,7 +117,7 @@ def _parse_headers(payload: bytes) -> Response:
     def read_number() -> int:
         nonlocal position
         if position + 2 > len(payload):
-            raise AjpError("it answered with a packet that is cut off")
+            raise AjpError("the AJP server answered with a packet that is cut off")
         position += 2
         return int.from_bytes(payload[position - 2 : position], "big")
 
@@ -155,11 +157,11 @@ def get(
     def is_last(packet: bytes) -> bool:
         return not has_body or packet[0] not in (SEND_HEADERS, BODY_CHUNK)
 
-    head, *rest = _exchange(address, port, build_request(path, host, secret, cookie), timeout, is_last)
+    head, *rest = _send_request(address, port, build_request(path, host, secret, cookie), timeout, is_last)
     if head[0] != SEND_HEADERS:
-        raise AjpError(f"it answered a request with a packet of type {head[0]}")
+        raise AjpError(f"the AJP server answered a request with a packet of type {head[0]}, not with headers")
     if rest and rest[-1][0] != END_RESPONSE:
-        raise AjpError(f"it ended a response with a packet of type {rest[-1][0]}")
+        raise AjpError(f"the AJP server ended a response with an unexpected packet of type {rest[-1][0]}")
     body = b"".join(chunk[3 : 3 + int.from_bytes(chunk[1:3], "big")] for chunk in rest if chunk[0] == BODY_CHUNK)
     return replace(_parse_headers(head), body=body)
 
@@ -169,7 +171,7 @@ def get_status(address: str, port: int, path: str, secret: Optional[str], timeou
     return get(address, port, path, secret, timeout=timeout).status
 
 
-def find_unreachable(endpoints: Mapping[str, tuple[str, int]], timeout: float) -> dict[str, str]:
+def find_unreachable_ports(endpoints: Mapping[str, tuple[str, int]], timeout: float) -> dict[str, str]:
     """Return name -> error for each AJP port that does not answer a ping. All are asked at the same time."""
 
     def ping(endpoint: tuple[str, int]) -> str:
@@ -184,7 +186,7 @@ def find_unreachable(endpoints: Mapping[str, tuple[str, int]], timeout: float) -
 
 
 @functools.cache
-def mark_secret(secret: str) -> str:
+def hash_secret(secret: str) -> str:
     """Return two bytes in hex by which nodes compare secrets, or '' for no secret. They are too few to reveal it."""
     return secret and hashlib.pbkdf2_hmac("sha256", secret.encode(), b"steadfast ajp", 10_000).hex()[:4]
 

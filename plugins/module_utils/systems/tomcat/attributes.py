@@ -15,27 +15,27 @@ _ALWAYS_ALLOWED = re.compile(
 )
 
 
-def list_sent(apache_text: str) -> list[str]:
+def list_sent_attributes(apache_text: str) -> list[str]:
     """Return the names of the attributes that these lines of Apache's configuration send."""
     return _DIRECTIVE.findall(apache_text)
 
 
-def remove_sent(apache_text: str, names: Collection[str]) -> str:
+def remove_sent_attributes(apache_text: str, names: Collection[str]) -> str:
     """Return the text without the JkEnvVar lines for these names."""
     return _DIRECTIVE.sub(lambda match: "" if match[1] in names else match[0], apache_text)
 
 
-def build_pattern(names: Iterable[str]) -> str:
+def build_attribute_pattern(names: Iterable[str]) -> str:
     """Return an allowedRequestAttributesPattern for exactly these names."""
     return "|".join(re.sub(r"[^\w-]", r"\\\g<0>", name) for name in names)
 
 
 def list_plain_names(pattern: str) -> list[str]:
-    """Return the names in a pattern that ``build_pattern`` has made."""
+    """Return the names in a pattern that ``build_attribute_pattern`` has made."""
     return [part.replace("\\", "") for part in pattern.split("|") if re.fullmatch(r"([\w-]|\\\W)+", part)]
 
 
-def list_refused(pattern: str, names: Iterable[str]) -> list[str]:
+def list_refused_attributes(pattern: str, names: Iterable[str]) -> list[str]:
     """Return the names that a connector with this pattern refuses. A pattern that only Java can read allows all."""
     try:
         allowed = re.compile(pattern)

@@ -8,11 +8,11 @@ from collections.abc import Mapping
 
 from ...pipeline.templates import Render
 from ...pipeline.types import Host
-from .attributes import build_pattern
+from .attributes import build_attribute_pattern
 from .catalina import config as catalina
 from .catalina.types import TomcatConfig, TomcatParams
 from .mod_jk import config as mod_jk
-from .mod_jk.types import Switch, WorkerUse
+from .mod_jk.types import ManualActivation, WorkerUse
 from .types import Config, Expected, Params, State, Values
 
 TEMPLATES = (*catalina.TEMPLATES, *mod_jk.TEMPLATES)
@@ -28,7 +28,7 @@ def render_config(host: Host[Params, State, Values], render: Render) -> Config:
         balancer, expected_balancer = mod_jk.render_balancer(params["balancer"], os_family, values["steps"], render)
         if state := host.state["balancer"]:
             balancer["is_stopped_by_hand"] = state["is_stopped_by_hand"]
-            balancer["switched"] = _select_kept(state["switched"], expected_balancer["workers"])
+            balancer["switched"] = _select_lasting_activations(state["switched"], expected_balancer["workers"])
     checks_firewall = params["tomcat"] and params["tomcat"]["firewall_check_enabled"] and not balancer
     others = [instance["id"] for instance in values["instances"] if instance["host"] != params["host"]]
     expected = Expected(
@@ -45,8 +45,13 @@ def render_config(host: Host[Params, State, Values], render: Render) -> Config:
     return Config(tomcat=tomcat, balancer=balancer, expected=expected, record_file=params["record_file"])
 
 
-def _select_kept(switched: Mapping[str, Switch], workers: Mapping[str, WorkerUse]) -> dict[str, str]:
-    """What an operator has switched stays so, unless the inventory now has another activation for that worker."""
+def _select_lasting_activations(
+    switched: Mapping[str, ManualActivation], workers: Mapping[str, WorkerUse]
+) -> dict[str, str]:
+    """Return worker -> activation for the manual activations that outlast this run.
+
+    What an operator has switched stays so, unless the inventory now has another activation for that worker.
+    """
     return {
         name: switch["activation"]
         for name, switch in switched.items()
@@ -65,7 +70,7 @@ def _render_tomcat(host: Host[Params, State, Values], tomcat: TomcatParams, rend
                 instance=instance,
                 ajp_secret=values["secret"],
                 packet_size=values["packet_size"],
-                attribute_pattern=build_pattern(values["request_attributes"]),
+                attribute_pattern=build_attribute_pattern(values["request_attributes"]),
                 members=catalina.list_members(instance, values["instances"]),
             )
             instances[instance["name"]] = catalina.render_instance(tomcat, server_values, unit["text"], render)

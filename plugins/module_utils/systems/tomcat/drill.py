@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a drill has to know about Tomcats behind mod_jk. The holder is the Tomcat that has the user of the probe.
+"""Describes Tomcats behind mod_jk for a drill. The holder is the Tomcat that has the session of the probe.
 
 The VIP of the balancers belongs to heartbeat or keepalived, and so do its drills.
 """
@@ -25,14 +25,14 @@ _TIMEOUT_MS = 30000
 
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
-    """Return the profile of one page. Raises ValidationError."""
+    """Return the drill profile: the page to probe, its Tomcat, and the outage bounds. Raises ValidationError."""
     vips = {
         node: list_vips(state)
         for node, state in query.states.items()
         if state["balancer"] and state["balancer"]["running"]
     }
-    asked = max(vips, key=lambda node: query.vip in vips[node] if query.vip else bool(vips[node]), default="")
-    balancer = query.states[asked]["balancer"] if asked else None
+    balancer_host = max(vips, key=lambda node: query.vip in vips[node] if query.vip else bool(vips[node]), default="")
+    balancer = query.states[balancer_host]["balancer"] if balancer_host else None
     pages = [page for page in balancer["pages"] if page["members"]] if balancer else []
     if balancer is None or not pages:
         raise ValidationError("No balancer has a page to ask. Add pages to tomcat_applications")
@@ -42,23 +42,31 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     # The loss of the balancer that is asked would be another drill.
     workers = sorted(
         (entry for entry in workers if entry["instance"] in instances and instances[entry["instance"]]["answers"]),
-        key=lambda entry: entry["instance"].startswith(f"{asked}/"),
+        key=lambda entry: entry["instance"].startswith(f"{balancer_host}/"),
     )
     if not workers:
-        raise ValidationError(f"No Tomcat of the inventory serves {page['path']}")
+        raise ValidationError(f"No Tomcat of the inventory serves {page['path']}. Start one before the drill")
     places = [worker["instance"].split("/") for worker in workers]
     holder, timeout_ms = places[0][0], workers[0]["timeout_ms"]
     peer_timeout_ms = instances[workers[0]["instance"]]["peer_timeout_ms"]
     ping = format_timer("mod_jk's ping_timeout + socket_connect_timeout", timeout_ms)
-    waiting = format_timer("the time that a Tomcat waits for a silent peer", peer_timeout_ms) if peer_timeout_ms else ""
-    silence = Bound(timeout_ms + peer_timeout_ms + _TAKEOVER_MS, ", and ".join(filter(None, [ping, waiting])))
-    gone = Bound(_TAKEOVER_MS, "another Tomcat takes the session over")
-    back = Bound(peer_timeout_ms + _TAKEOVER_MS, "the Tomcats connect to each other again")
-    bounds = {Effect.STOP: gone, Effect.CRASH: gone, Effect.SILENCE: silence, Effect.RETURN: back, Effect.REJOIN: back}
-    of_peers = {**bounds, Effect.SILENCE: Bound(peer_timeout_ms + _TAKEOVER_MS, waiting)}
+    peer_wait = (
+        format_timer("the time that a Tomcat waits for a silent peer", peer_timeout_ms) if peer_timeout_ms else ""
+    )
+    silence = Bound(timeout_ms + peer_timeout_ms + _TAKEOVER_MS, ", and ".join(filter(None, [ping, peer_wait])))
+    takeover = Bound(_TAKEOVER_MS, "another Tomcat takes the session over")
+    reconnect = Bound(peer_timeout_ms + _TAKEOVER_MS, "the Tomcats connect to each other again")
+    bounds = {
+        Effect.STOP: takeover,
+        Effect.CRASH: takeover,
+        Effect.SILENCE: silence,
+        Effect.RETURN: reconnect,
+        Effect.REJOIN: reconnect,
+    }
+    peer_bounds = {**bounds, Effect.SILENCE: Bound(peer_timeout_ms + _TAKEOVER_MS, peer_wait)}
     is_fixed = page["address"] not in ("", "*", "0.0.0.0", "::", "_default_")
     address = query.vip or (
-        page["address"] if is_fixed else (vips[asked] or [_find_own_address(query.states[asked])])[0]
+        page["address"] if is_fixed else (vips[balancer_host] or [_find_own_address(query.states[balancer_host])])[0]
     )
     probe: ProbeOptions = {
         "name": "user",
@@ -77,15 +85,19 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         "tcp_keepalive": True,
     }
     return Profile(
-        summary=f"The user of the drill begins at {workers[0]['instance']}, behind {asked}.",
+        summary=f"The user of the drill begins at {workers[0]['instance']}, behind {balancer_host}.",
         holder=holder,
-        standbys=list(dict.fromkeys(node for node, _name in places if node not in (holder, asked))),
+        standbys=list(dict.fromkeys(node for node, _name in places if node not in (holder, balancer_host))),
         units=_find_units(query, {place[0]: place[1] for place in reversed(places)}),
         log_reader="juli",
         probes=[probe],
         limits={"user": {"lost_sessions": 0}} if peer_timeout_ms else {},
         # Each Tomcat waits until its peers have a copy of a session, so none is idle.
-        bounds={**{node: of_peers for node, _name in places}, holder: bounds, asked: {Effect.SERVICE: _APACHE_RESTART}},
+        bounds={
+            **{node: peer_bounds for node, _name in places},
+            holder: bounds,
+            balancer_host: {Effect.SERVICE: _APACHE_RESTART},
+        },
         vips=[vip for own in vips.values() for vip in own],
         bystanders=[node for node in vips if not query.states[node]["instances"]],
         warning=""

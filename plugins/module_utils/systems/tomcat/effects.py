@@ -20,7 +20,7 @@ NOTHING = "nothing"
 
 
 def join_effects(effects: Sequence[str]) -> str:
-    """Return the text for the plan."""
+    """Join the effects on clients into one text for the plan, without duplicates."""
     return "; ".join(dict.fromkeys(effect for effect in effects if effect != NOTHING)) or NOTHING
 
 
@@ -28,14 +28,14 @@ def list_restart_effects(
     rollout: Rollout, batch: Batch, instances: Mapping[str, ParsedInstance], balancers: Mapping[str, ParsedBalancer]
 ) -> Iterator[str]:
     """Yield what clients notice when these instances are drained and restarted, beside sessions without a copy."""
-    paths = sorted(rollout.list_served(batch.ids) - {ANY_PATH})
-    ending = [f"{path}/" for path in paths if not rollout.list_spares(batch.ids, path)]
+    paths = sorted(rollout.list_served_paths(batch.ids) - {ANY_PATH})
+    unserved = [f"{path}/" for path in paths if not rollout.list_spare_instances(batch.ids, path)]
     workers = {host: rollout.find_workers(host, batch.start) for host in balancers}
-    ending += sorted(
+    unserved += sorted(
         {f"mounts of {name}" for uses in workers.values() for name, use in uses.items() if use["is_direct"]}
     )
-    if ending:
-        yield f"no answer for {', '.join(ending)}"
+    if unserved:
+        yield f"no answer for {', '.join(unserved)}"
     if any(map(rollout.has_new_replication, batch.start)):
         yield "sessions may end"
     for host, balancer in balancers.items():
@@ -44,7 +44,7 @@ def list_restart_effects(
             if is_forced and not workers[host].keys().isdisjoint(worker.members):
                 yield "its users get 503 until it is back (sticky_session_force)"
     for name in batch.start:
-        state, target = rollout.find_serving(name), rollout.targets[name]
+        state, target = rollout.find_serving_state(name), rollout.targets[name]
         for application in state["applications"] if state else ():
             # Sessions belong to the name with its version, not to the path.
             if application not in target["applications"] and to_context_path(application) in target["paths"]:
@@ -63,14 +63,14 @@ def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
     if not state or not config["balancer"] or not config["expected"]["balancer"]:
         return
     parsed, pages = parse_rendered(config["balancer"]["steps"][0]), [page for page in state["pages"] if page["members"]]
-    ending = [
+    unserved = [
         f"{name or page['address']}:{page['port']}{page['path'].rstrip('/')}"
         for page in pages
         for name in page["names"]
-        if not _is_served(parsed, page, name)
+        if not _is_page_served(parsed, page, name)
     ]
-    if ending := list(dict.fromkeys(ending)):
-        yield f"no answer for {', '.join(ending[:2])}{' and more' if ending[2:] else ''}"
+    if unserved := list(dict.fromkeys(unserved)):
+        yield f"no answer for {', '.join(unserved[:2])}{' and more' if unserved[2:] else ''}"
     # A record of an earlier version has no rules.
     rules = {(page["port"], page["path"], *page["names"]): page.get("access_rules") for page in pages}
     for page in config["expected"]["balancer"]["pages"]:
@@ -91,14 +91,17 @@ def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
             yield "sessions without a copy end"
 
 
-def _is_served(balancer: ParsedBalancer, page: Page, host_name: str) -> bool:
-    """Apache answers from the first site that has the name, or else from the first one on that address and port."""
+def _is_page_served(balancer: ParsedBalancer, page: Page, host_name: str) -> bool:
+    """Return whether a balancer with these files serves a page under a host name.
+
+    Apache answers from the first site that has the name, or else from the first one on that address and port.
+    """
     sites = [site for site in balancer.sites if site.host.port == page["port"]]
     sites = [site for site in sites if site.host.address == page["address"]] or [
         site for site in sites if site.host.address == "*"
     ]
-    named = [site for site in sites if any(fnmatchcase(host_name, pattern) for pattern in site.host.names)]
+    matching_sites = [site for site in sites if any(fnmatchcase(host_name, pattern) for pattern in site.host.names)]
     return any(
         site.host.is_tls == page["is_tls"] and (site.host.is_redirect or find_worker(site.rules, page["path"]))
-        for site in (named or sites)[:1]
+        for site in (matching_sites or sites)[:1]
     )

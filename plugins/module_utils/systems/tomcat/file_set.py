@@ -25,7 +25,7 @@ _SECRET = re.compile(r"""(?i)((?:secret|pass|password|key)[ \t]*=[ \t]*)("[^"]*"
 
 @dataclass(frozen=True)
 class File:
-    """What a path has to be: a file with ``content``, a link to ``target``, or absent if both are missing."""
+    """The desired state of a path: a file with ``content``, a link to ``target``, or absent without both."""
 
     content: Optional[str] = None
     mode: int = 0o644
@@ -36,7 +36,7 @@ class File:
 
     @property
     def text(self) -> Optional[str]:
-        """What ``read_path`` returns for this file."""
+        """The content as ``read_path`` returns it."""
         return _LINK + self.target if self.target else self.content
 
 
@@ -52,7 +52,7 @@ def read_path(path: str) -> Optional[str]:
 
 
 def write_path(path: str, text: Optional[str], mode: int = 0o644, group: str = "") -> None:
-    """Make ``read_path`` return this text. A reader finds either the old or the new one. Raises OSError."""
+    """Write a file or a link (``-> TARGET``) atomically. A text of None removes it. Raises OSError."""
     if text is None:
         with contextlib.suppress(FileNotFoundError):
             os.unlink(path)
@@ -74,14 +74,14 @@ class FileSet:
         self.files = dict(files)
         self.rollback_file = rollback_file
 
-    def find_differing(self) -> list[str]:
+    def list_differing_paths(self) -> list[str]:
         """Return the paths whose content, mode or owner has to change."""
-        return [path for path, file in self.files.items() if _differs(path, file)]
+        return [path for path, file in self.files.items() if _is_different_on_disk(path, file)]
 
     def build_diffs(self, secrets: Sequence[str] = ()) -> list[str]:
         """Return a diff for each file that differs. It shows neither ``secrets`` nor the values of secret keywords."""
         diffs = []
-        for path in self.find_differing():
+        for path in self.list_differing_paths():
             file = self.files[path]
             before, after = (text.rstrip("\n") + "\n" if text else "" for text in (read_path(path), file.text))
             if not after:
@@ -97,33 +97,33 @@ class FileSet:
 
         What an earlier call has saved stays saved until ``commit``: its files have not been seen to work.
         """
-        changed = self.find_differing()
-        if changed:
-            saved = {path: (read_path(path), *_read_access(path)) for path in self.files}
-            saved.update(json.loads(read_path(self.rollback_file) or "{}"))
-            write_path(self.rollback_file, json.dumps(saved), mode=0o600)
-            for path in changed:
+        changed_paths = self.list_differing_paths()
+        if changed_paths:
+            backups = {path: (read_path(path), *_read_mode_and_group(path)) for path in self.files}
+            backups.update(json.loads(read_path(self.rollback_file) or "{}"))
+            write_path(self.rollback_file, json.dumps(backups), mode=0o600)
+            for path in changed_paths:
                 file = self.files[path]
                 write_path(path, file.text, file.mode, file.group)
-        return changed
+        return changed_paths
 
     def roll_back(self) -> list[str]:
         """Restore the files of the last ``commit``, and return the paths that changed."""
-        saved: dict[str, tuple[Optional[str], int, str]] = json.loads(read_path(self.rollback_file) or "{}")
-        changed = []
-        for path, (text, mode, group) in saved.items():
-            if (read_path(path), *_read_access(path)) != (text, mode, group):
+        backups: dict[str, tuple[Optional[str], int, str]] = json.loads(read_path(self.rollback_file) or "{}")
+        changed_paths = []
+        for path, (text, mode, group) in backups.items():
+            if (read_path(path), *_read_mode_and_group(path)) != (text, mode, group):
                 write_path(path, text, mode, group)
-                changed.append(path)
+                changed_paths.append(path)
         self.commit()
-        return changed
+        return changed_paths
 
     def commit(self) -> None:
         """Make the present files the ones that a later ``roll_back`` restores."""
         write_path(self.rollback_file, None)
 
 
-def _differs(path: str, file: File) -> bool:
+def _is_different_on_disk(path: str, file: File) -> bool:
     text = read_path(path)
     if text != file.text:
         return True
@@ -140,7 +140,7 @@ def _find_gid(group: str) -> int:
         return 0
 
 
-def _read_access(path: str) -> tuple[int, str]:
+def _read_mode_and_group(path: str) -> tuple[int, str]:
     """Return mode and group of a file. A link or a missing file gets the defaults."""
     if os.path.islink(path) or not os.path.exists(path):
         return 0o644, ""

@@ -25,7 +25,7 @@ def collect_instances(states: Mapping[str, State]) -> dict[str, InstanceState]:
 
 
 def format_apache_id(host: str) -> str:
-    """Return the name of a host's Apache among those that are down on purpose."""
+    """Return ``HOST:apache``, which names a host's Apache in the list of services that are down on purpose."""
     return f"{host}:apache"
 
 
@@ -36,7 +36,7 @@ def list_stopped_by_hand(states: Mapping[str, State]) -> list[str]:
     return stopped + [format_apache_id(host) for host, balancer in balancers.items() if balancer["is_stopped_by_hand"]]
 
 
-def list_behind(states: Mapping[str, State]) -> list[str]:
+def list_stale_instances(states: Mapping[str, State]) -> list[str]:
     """Return the instances that lack changes of sessions, because they were out of the cluster for a while.
 
     One that was cut off has dropped all others too. So these are the ones that most peers have dropped.
@@ -85,7 +85,7 @@ def check_health(states: Mapping[str, State]) -> Health:
             if instance := instances.get(worker["instance"]):
                 differences = _list_differences(worker, instance)
                 problems += [
-                    f"{host}: worker {name} has another {what} than {worker['instance']}" for what in differences
+                    f"{host}: worker {name} has another {setting} than {worker['instance']}" for setting in differences
                 ]
     problems = problems or _check_service(states)
     parts = {
@@ -98,13 +98,13 @@ def check_health(states: Mapping[str, State]) -> Health:
         summary=" ".join(f"{title}: {', '.join(names) or 'none'}." for title, names in parts.items()),
         warnings=[f"{host}: {message}" for host, state in states.items() for message in state["not_checked"]]
         + _check_redundancy(states)
-        + group_by_message({name: _list_missing_copies(instance) for name, instance in instances.items()}),
+        + group_by_message({name: _warn_of_unreplicated_data(instance) for name, instance in instances.items()}),
     )
     return health.add(_check_requested_pages(states))
 
 
-def _list_missing_copies(instance: InstanceState) -> list[str]:
-    """Return what an instance of a cluster keeps for itself."""
+def _warn_of_unreplicated_data(instance: InstanceState) -> list[str]:
+    """Return a warning for each application and each filter whose session data an instance does not replicate."""
     if not instance["replication"]:
         return []
     return [
@@ -114,30 +114,35 @@ def _list_missing_copies(instance: InstanceState) -> list[str]:
 
 
 def _check_requested_pages(states: Mapping[str, State]) -> Findings:
-    """An application of which a balancer has requested no page may be out of the users' reach."""
-    served = sorted({f"{path}/" for instance in collect_instances(states).values() for path in instance["serves"]})
+    """Report each application of which a balancer has requested no page. Users may be unable to reach it."""
+    served_paths = sorted(
+        {f"{path}/" for instance in collect_instances(states).values() for path in instance["serves"]}
+    )
     warnings, unverified = {}, {}
     for host, state in states.items():
         balancer = state["balancer"]
         if not (balancer and balancer["running"]):
             continue
-        requested = [f"{page['path']}/" for page in balancer["pages"] if page["members"]]
+        requested_paths = [f"{page['path']}/" for page in balancer["pages"] if page["members"]]
         warnings[host] = [
             f"no page of {path} was requested through Apache. Mount one of its pages in mod_jk_sites"
-            for path in served
-            if not any(page.startswith(path) for page in requested)
+            for path in served_paths
+            if not any(page.startswith(path) for page in requested_paths)
         ]
-        if not requested and not balancer["has_unverified_sites"]:
+        if not requested_paths and not balancer["has_unverified_sites"]:
             unverified[host] = warnings[host]
     return Findings([], group_by_message(warnings), group_by_message(unverified))
 
 
 def _check_service(states: Mapping[str, State]) -> list[str]:
-    """What is down on purpose is no problem of its node. But clients need one Tomcat for each path, and a balancer."""
+    """Return a problem for each path that no Tomcat serves, and for clients that reach no running balancer.
+
+    What is down on purpose is no problem of its node. But clients need one Tomcat for each path, and a balancer.
+    """
     instances = collect_instances(states).values()
     paths = {path for instance in instances for path in instance["paths"]}
-    served = {path for instance in instances for path in instance["serves"]}
-    problems = [f"no Tomcat serves {path}/. Start one" for path in sorted(paths - served)]
+    served_paths = {path for instance in instances for path in instance["serves"]}
+    problems = [f"no Tomcat serves {path}/. Start one" for path in sorted(paths - served_paths)]
     balancers = [state["balancer"] for state in states.values() if state["balancer"]]
     if balancers and not any(balancer["running"] for balancer in balancers):
         return [*problems, "no balancer runs. Start Apache on one"]
@@ -145,7 +150,7 @@ def _check_service(states: Mapping[str, State]) -> list[str]:
 
 
 def _check_stopped_balancers(states: Mapping[str, State]) -> Iterator[str]:
-    """Only a VIP takes the clients of a stopped Apache to another one."""
+    """Yield a problem for each Apache that was stopped by hand, unless a VIP takes its clients to another one."""
     vips = {host: list_vips(state) for host, state in states.items() if state["balancer"]}
     for host, state in states.items():
         if not (state["balancer"] and state["balancer"]["is_stopped_by_hand"]):
@@ -165,7 +170,7 @@ def _check_redundancy(states: Mapping[str, State]) -> list[str]:
         f"{name} was stopped by hand, and cannot take over. Start it with systemctl"
         for name in list_stopped_by_hand(states)
     ]
-    warnings += [_describe_behind(states, name) for name in list_behind(states)]
+    warnings += [_format_stale_warning(states, name) for name in list_stale_instances(states)]
     hosts_by_role = {
         "Tomcat": [
             host for host, state in states.items() if any(own["answers"] for own in state["instances"].values())
@@ -179,7 +184,7 @@ def _check_redundancy(states: Mapping[str, State]) -> list[str]:
     ]
 
 
-def _describe_behind(states: Mapping[str, State], name: str) -> str:
+def _format_stale_warning(states: Mapping[str, State], name: str) -> str:
     cause = f"{name} was out of the cluster for a while, and lacks the session changes of that time"
     if not list_peers_lacking_writes(states, name):
         return f"{cause}. Restart it before any other Tomcat; a rolling change does so"
@@ -190,11 +195,18 @@ def _describe_behind(states: Mapping[str, State], name: str) -> str:
 
 
 def _list_differences(worker: WorkerState, instance: InstanceState) -> list[str]:
-    """An instance has an empty value if it needs no secret, or if its server.xml cannot be read."""
+    """Return the names of the settings in which a mod_jk worker and its Tomcat differ.
+
+    An instance has an empty value if it needs no secret, or if its server.xml cannot be read.
+    """
     packet_size = instance["packet_size"] and round_packet_size(instance["packet_size"])
     values = {
         "route": (instance["route"] if worker["is_member"] else "", worker["route"]),
         "AJP packet size": (packet_size, worker["packet_size"]),
         "AJP secret": (instance["secret_mark"], worker["secret_mark"]),
     }
-    return [what for what, (of_instance, of_worker) in values.items() if of_instance and of_instance != of_worker]
+    return [
+        setting
+        for setting, (instance_value, worker_value) in values.items()
+        if instance_value and instance_value != worker_value
+    ]

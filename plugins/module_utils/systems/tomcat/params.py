@@ -26,7 +26,9 @@ def parse_params(host_input: HostInput) -> Params:
     members = list(dict.fromkeys(tomcats + balancers))
     absent = variables["absent_members"] + variables["mod_jk_absent_members"]
     errors = check_unique("tomcat_members", tomcats) + check_unique("mod_jk_members", balancers)
-    errors += _check_absent(host, absent, members) + check_single_line("tomcat_service_name", variables["service_name"])
+    errors += _check_absent_members(host, absent, members) + check_single_line(
+        "tomcat_service_name", variables["service_name"]
+    )
     if variables["quiet_seconds"] > variables["drain_seconds"]:
         errors.append("tomcat_quiet_seconds must not be more than tomcat_drain_seconds")
     for name, source in (("tomcat_archive", variables["archive"]), ("mod_jk_source", variables["mod_jk_source"])):
@@ -65,7 +67,7 @@ def parse_params(host_input: HostInput) -> Params:
     )
 
 
-def _check_absent(host: str, absent: list[str], members: list[str]) -> list[str]:
+def _check_absent_members(host: str, absent: list[str], members: list[str]) -> list[str]:
     where = "tomcat_absent_members, mod_jk_absent_members"
     errors = [f"{where}: unknown member {suggest(name, members)}" for name in absent if name not in members]
     return errors + ([f"{where}: {host} is in this run. Remove it from the list"] if host in absent else [])

@@ -26,21 +26,21 @@ class Listener:
 
 
 def is_wildcard(address: str) -> bool:
-    """Tell whether an address means all addresses of a host: *, 0.0.0.0, :: in any spelling, or ''."""
+    """Return whether an address means all addresses of a host: *, 0.0.0.0, :: in any spelling, or ''."""
     return not address.strip("*0.:[]")
 
 
 def is_loopback(address: str) -> bool:
-    """Tell whether only the host itself reaches an address."""
+    """Return whether only the host itself reaches an address."""
     return address.startswith("127.") or address.strip("[]") in ("localhost", "::1")
 
 
-def overlaps(first: str, second: str) -> bool:
-    """Tell whether two listeners with these addresses cannot share a port."""
+def is_overlapping(first: str, second: str) -> bool:
+    """Return whether two listeners with these addresses cannot share a port."""
     return first == second or is_wildcard(first) or is_wildcard(second)
 
 
-def to_local(address: str) -> str:
+def to_local_address(address: str) -> str:
     """Return the address at which a node reaches its own listener."""
     return "127.0.0.1" if is_wildcard(address) else address
 
@@ -75,7 +75,7 @@ def find_conflicts(
     return [
         f"the {listener.kind} port {listener.port} is used by another program. Stop it, or choose another port"
         for listener in listeners
-        if any(sock["port"] == listener.port and overlaps(listener.address, sock["address"]) for sock in foreign)
+        if any(sock["port"] == listener.port and is_overlapping(listener.address, sock["address"]) for sock in foreign)
     ]
 
 
@@ -85,7 +85,7 @@ def check_listeners(run: Run, listeners: Sequence[Listener], own_pids: Collectio
     unmet = [Unmet(prerequisites=["services"], message=message) for message in conflicts]
     for listener in listeners:
         try:
-            find_free_port(to_local(listener.address))
+            find_free_port(to_local_address(listener.address))
         except OSError:
             message = f"the {listener.kind} address {listener.address} is not an address of this host"
             unmet.append(Unmet(prerequisites=["network", "hosts"], message=message))

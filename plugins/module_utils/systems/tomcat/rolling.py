@@ -74,11 +74,11 @@ class RemoveTurn(TypedDict):
     drain_seconds: int
 
 
-def _to_names(ids: Sequence[str]) -> list[str]:
+def _to_instance_names(ids: Sequence[str]) -> list[str]:
     return [name.rpartition("/")[2] for name in ids]
 
 
-def _apply_switches(workers: Mapping[str, WorkerUse], switched: Mapping[str, str]) -> dict[str, WorkerUse]:
+def _apply_manual_activations(workers: Mapping[str, WorkerUse], switched: Mapping[str, str]) -> dict[str, WorkerUse]:
     return {name: {**use, "activation": switched.get(name, use["activation"])} for name, use in workers.items()}
 
 
@@ -107,7 +107,7 @@ class RollingChange:
         }
         expected = {host: cluster.configs[host]["expected"]["balancer"] for host in self._balancers}
         workers = {
-            host: _apply_switches(balancer["workers"], self._balancers[host]["switched"])
+            host: _apply_manual_activations(balancer["workers"], self._balancers[host]["switched"])
             for host, balancer in expected.items()
             if balancer
         }
@@ -117,7 +117,7 @@ class RollingChange:
         order, self._peers = values["order"], values["peers"]
         self.rollout.batches.sort(key=lambda batch: min(map(order.index, batch.start)))
         self.has_cluster = all(target["replication"] for target in targets.values())
-        self.not_replicated = self._list_not_replicated()
+        self.not_replicated = self._list_unreplicated_applications()
         self.steps: list[Step] = []
         self.turns: list[Turn] = []
         #: instances whose members no turn can wait for
@@ -125,7 +125,7 @@ class RollingChange:
         #: instances that the turns so far have restarted or removed
         self._finished: set[str] = set()
 
-    def _list_not_replicated(self) -> list[str]:
+    def _list_unreplicated_applications(self) -> list[str]:
         tomcats = [params["tomcat"] for params in self._cluster.params.values() if params["tomcat"]]
         applications = [application for tomcat in tomcats for application in tomcat["settings"]["applications"]]
         names = {application["name"] for application in applications if application["is_distributable"] is False}
@@ -133,36 +133,36 @@ class RollingChange:
 
     def plan(self) -> None:
         """Fill ``steps`` and ``turns``. Raises ValidationError."""
-        rollout, leaving = self.rollout, self._find_leaving()
+        rollout, leaving = self.rollout, self._find_leaving_instances()
         if not self._is_unsafe:
-            safety.check_leaving(rollout, list(leaving))
+            safety.check_removals(rollout, list(leaving))
             safety.check_active_workers(self._cluster, rollout)
             safety.check_firewall(self._cluster, rollout)
-        self._write_stopped()
+        self._plan_stopped_instances()
         if self._is_unsafe or not any(state["answers"] for state in rollout.instances.values()):
-            self._remove(leaving, drain_seconds=0)
-            self._restart_all_at_once()
-            self._load_balancers(is_forced=bool(self.turns))
+            self._plan_removals(leaving, drain_seconds=0)
+            self._plan_restart_all_at_once()
+            self._plan_apache_loads(is_forced=bool(self.turns))
             return
         safety.check_routes_are_free(rollout)
         if leaving:
-            self._wait_for_members(", ".join(leaving))
-        self._let_users_finish(list(leaving))
-        self._load_balancers(is_forced=bool(rollout.batches))
-        self._remove(leaving, self._params["drain_seconds"])
+            self._plan_membership_wait(", ".join(leaving))
+        self._plan_drain_before_removal(list(leaving))
+        self._plan_apache_loads(is_forced=bool(rollout.batches))
+        self._plan_removals(leaving, self._params["drain_seconds"])
         while rollout.batches:
-            self._restart(rollout.batches[0])
+            self._plan_restart(rollout.batches[0])
 
-    def _write_stopped(self) -> None:
-        """An instance that an operator has stopped gets its files, so that it fits the others when it starts."""
+    def _plan_stopped_instances(self) -> None:
+        """Add turns that write the files of instances that an operator has stopped, without starting them."""
         for host, validation in self._cluster.validations.items():
             if names := validation["stopped_instances"]:
                 ids = ", ".join(f"{host}/{name}" for name in names)
-                restart: Restart = {**self._describe_restart(Batch(host, [], []), []), "write": names}
+                restart: Restart = {**self._build_restart_arguments(Batch(host, [], []), []), "write": names}
                 self.turns.append(Turn(ids, {host: RestartTurn(tomcat_hosts=[host], restart=restart)}, ["restart"]))
                 self.steps.append(Step(ids, "write files, leave stopped", "stopped by hand"))
 
-    def _find_leaving(self) -> dict[str, str]:
+    def _find_leaving_instances(self) -> dict[str, str]:
         """Return the instances that the inventory no longer has, with the address for Ansible.
 
         A host that has only got another name does not leave.
@@ -185,30 +185,36 @@ class RollingChange:
         entries = (entry for entry in self._cluster.values[balancer]["schedule"] if next_ids & set(entry["instances"]))
         return next(entries, ScheduleEntry(instances=[], before=0, during=0))
 
-    def _get_step(self, balancer: str) -> int:
-        """Return the step that a balancer needs at this moment. Raises ValidationError if its files do not fit."""
+    def _get_files_index(self, balancer: str) -> int:
+        """Return the index of the files that a balancer needs now. Raises ValidationError if they do not fit."""
         step = self._get_schedule_entry(balancer)["before"]
         if self.rollout.batches:
-            safety.check_step(balancer, self._balancers[balancer], step, self.rollout)
+            safety.check_intermediate_files(balancer, self._balancers[balancer], step, self.rollout)
         return step
 
-    def _load_balancers(self, is_forced: bool) -> None:
-        """Balancers that do not run start together. The others follow one at a time."""
+    def _plan_apache_loads(self, is_forced: bool) -> None:
+        """Add the turns that load the files into Apache.
+
+        Balancers that do not run start together. The others follow one at a time.
+        """
         actions = {host: self._cluster.validations[host]["apache_action"] for host in self._balancers}
         starting = [host for host, action in actions.items() if action == "start"]
         running = [
             [host] for host, action in actions.items() if host not in starting and (action != "none" or is_forced)
         ]
         for hosts in filter(None, [starting, *running]):
-            arguments = {host: LoadTurn(step=self._get_step(host)) for host in hosts}
+            arguments = {host: LoadTurn(step=self._get_files_index(host)) for host in hosts}
             self.turns.append(Turn(", ".join(hosts), arguments, ["load_apache"]))
             for host in (host for host in hosts if actions[host] != "none"):
                 action = "activate workers" if actions[host] == "activate" else f"{actions[host]} Apache"
                 reason = shorten_reasons(self._cluster.validations[host]["apache_reasons"])
                 self.steps.append(Step(host, action, reason, join_effects([*list_reload_effects(self._cluster, host)])))
 
-    def _describe_drain(self, names: list[str], url: str, needs_spare: bool) -> DrainTurn:
-        """Sessions that are replicated go on elsewhere. Other users get time to finish."""
+    def _build_drain_arguments(self, names: list[str], url: str, needs_spare: bool) -> DrainTurn:
+        """Return the arguments with which mod_jk_worker drains these workers.
+
+        Sessions that are replicated go on elsewhere. Other users get time to finish.
+        """
         return DrainTurn(
             names=names,
             url=self._params["status_url"] or url,
@@ -218,7 +224,8 @@ class RollingChange:
             spare_seconds=self._params["settle_timeout"] if needs_spare else 0,
         )
 
-    def _let_users_finish(self, leaving: list[str]) -> None:
+    def _plan_drain_before_removal(self, leaving: list[str]) -> None:
+        """Add a turn that lets the users of leaving instances finish, if their sessions are not replicated."""
         if self.has_cluster or not self._params["quiet_seconds"]:
             return
         drains = {}
@@ -227,11 +234,12 @@ class RollingChange:
             workers = balancer["workers"] if balancer else {}
             names = [name for name, worker in workers.items() if worker["instance"] in leaving]
             if balancer and names:
-                drains[host] = self._describe_drain(names, balancer["status_url"], needs_spare=False)
+                drains[host] = self._build_drain_arguments(names, balancer["status_url"], needs_spare=False)
         if drains:
             self.turns.append(Turn(", ".join(leaving), drains, ["drain"]))
 
-    def _remove(self, leaving: Mapping[str, str], drain_seconds: int) -> None:
+    def _plan_removals(self, leaving: Mapping[str, str], drain_seconds: int) -> None:
+        """Add a turn for each host that stops its instances that have left the inventory."""
         cluster = self._cluster
         self._finished.update(leaving)
         for host in dict.fromkeys(name.rpartition("/")[0] for name in leaving):
@@ -239,7 +247,7 @@ class RollingChange:
             arguments = RemoveTurn(
                 host=host,
                 address=leaving[ids[0]],
-                names=_to_names(ids),
+                names=_to_instance_names(ids),
                 members=[] if host in cluster.members else list(cluster.members),
                 drain_seconds=drain_seconds,
             )
@@ -248,12 +256,15 @@ class RollingChange:
             if self._is_unsafe:
                 action, clients = "stop", "its sessions may end"
             else:
-                action, clients = "drain, stop", join_effects([*self._check_writes(ids), self._describe_sessions(ids)])
+                action, clients = (
+                    "drain, stop",
+                    join_effects([*self._check_session_write_loss(ids), self._describe_session_loss(ids)]),
+                )
             self.steps.append(Step(", ".join(ids), action, "no longer in the inventory", clients))
         for name in leaving:
             self.rollout.instances.pop(name, None)
 
-    def _check_writes(self, ids: Sequence[str]) -> list[str]:
+    def _check_session_write_loss(self, ids: Sequence[str]) -> list[str]:
         """Return the effect if the stop of these instances can lose writes. Raises ValidationError without consent."""
         reasons = []
         for name in ids:
@@ -263,23 +274,23 @@ class RollingChange:
                     f"{name} may have session writes that did not reach {', '.join(sorted(peers))} during a cut or a "
                     "pause. This run would stop it, and lose them. To lose none, wait until those sessions have ended"
                 )
-        clustered = [peer["id"] for peer in self._peers if peer["id"] in self.rollout.list_clustered()]
+        clustered = [peer["id"] for peer in self._peers if peer["id"] in self.rollout.list_clustered_instances()]
         unchecked = [name for name in clustered if not self.rollout.reports_members(name)]
-        is_down = all(name in self.rollout.targets and not self.rollout.find_serving(name) for name in ids)
+        is_down = all(name in self.rollout.targets and not self.rollout.find_serving_state(name) for name in ids)
         if unchecked and not is_down:
             reasons.append(
                 f"no list of members from {', '.join(unchecked)}, so the stop of {', '.join(ids)} may lose session "
                 "writes. Look for /.steadfast in the log. After an upgrade of the role, the list comes with a restart"
             )
-        reasons += [reason for name in ids for reason in self._list_ending_copies(name)]
+        reasons += [reason for name in ids for reason in self._list_new_filter_losses(name)]
         if not any(params["allow_data_loss"] for params in self._cluster.params.values()):
             raise_errors(f"{reason}. To go on, run once with -e tomcat_allow_data_loss=true" for reason in reasons)
         self.loses_writes |= bool(reasons)
         return ["session writes that only it has are lost"] if reasons else []
 
-    def _list_ending_copies(self, name: str) -> list[str]:
+    def _list_new_filter_losses(self, name: str) -> list[str]:
         """Return the new filters with which an instance would drop attributes that it copies now."""
-        state, target = self.rollout.find_serving(name), self.rollout.targets.get(name)
+        state, target = self.rollout.find_serving_state(name), self.rollout.targets.get(name)
         if not (state and target and state["replication"]):
             return []
         return [
@@ -288,8 +299,8 @@ class RollingChange:
             if setting not in state["session_filters"]
         ]
 
-    def _describe_sessions(self, ids: Sequence[str]) -> str:
-        """What these instances run now counts as much as what they will run."""
+    def _describe_session_loss(self, ids: Sequence[str]) -> str:
+        """Return which sessions end when these instances stop, for their present and their new applications."""
         if not self.has_cluster:
             return "its sessions end"
         states = [self.rollout.instances[name] for name in ids if name in self.rollout.instances]
@@ -298,7 +309,7 @@ class RollingChange:
         effects += ["sessions lose their filtered attributes" for state in states if state["session_filters"]]
         return join_effects(effects)
 
-    def _describe_restart(self, batch: Batch, peers: Sequence[str]) -> Restart:
+    def _build_restart_arguments(self, batch: Batch, peers: Sequence[str]) -> Restart:
         states = {name: state for name, state in self.rollout.instances.items() if name in batch.ids}
         answering = [state for state in collect_instances(self._cluster.states).values() if state["answers"]]
 
@@ -309,17 +320,22 @@ class RollingChange:
 
         return Restart(
             host=batch.host,
-            start=_to_names(batch.start),
-            remove=_to_names(batch.remove),
+            start=_to_instance_names(batch.start),
+            remove=_to_instance_names(batch.remove),
             write=[],
-            healthy=_to_names([name for name in batch.start if name in states and not states[name]["problems"]]),
+            healthy=_to_instance_names(
+                [name for name in batch.start if name in states and not states[name]["problems"]]
+            ),
             failing=sorted({page for state in states.values() for page in state["failing"] if fails_everywhere(page)}),
             peers=[peer for peer in self._peers if peer["id"] in peers],
         )
 
-    def _wait_for_members(self, turn_name: str) -> None:
-        """Before an instance stops, each running one has to list all others. Otherwise some lack its sessions."""
-        clustered = self.rollout.list_clustered()
+    def _plan_membership_wait(self, turn_name: str) -> None:
+        """Add a turn that waits until the cluster membership is complete.
+
+        Before an instance stops, each running one has to list all others. Otherwise some lack its sessions.
+        """
+        clustered = self.rollout.list_clustered_instances()
         unchecked = [name for name in clustered if not self.rollout.reports_members(name)]
         self.unchecked_members = self.unchecked_members or unchecked
         arguments: dict[str, MembersTurn] = {}
@@ -331,16 +347,17 @@ class RollingChange:
             self.turns.append(Turn(turn_name, arguments, ["wait_members"]))
 
     def _add_step(self, batch: Batch, action: str, clients: str) -> Step:
+        """Add the row for a batch of instances to the printed plan, and return it."""
         reasons = [f"it replaces {name}" for name in batch.remove]
         reasons = reasons or list(dict.fromkeys(reason for name in batch.start for reason in self._reasons[name]))
         is_running = any(state["running"] for name, state in self.rollout.instances.items() if name in batch.ids)
-        clients = clients if self.rollout.list_served(batch.ids) else "nothing"
+        clients = clients if self.rollout.list_served_paths(batch.ids) else "nothing"
         self.steps.append(
             Step(", ".join(batch.start), action if is_running else "start", shorten_reasons(reasons), clients)
         )
         return self.steps[-1]
 
-    def _restart_all_at_once(self) -> None:
+    def _plan_restart_all_at_once(self) -> None:
         by_host: dict[str, Batch] = {}
         for batch in self.rollout.batches:
             self._add_step(batch, "restart, all at once", "an interruption; sessions end")
@@ -348,31 +365,35 @@ class RollingChange:
             by_host[batch.host] = Batch(batch.host, earlier.start + batch.start, earlier.remove + batch.remove)
         arguments = {host: RestartTurn(tomcat_hosts=list(by_host)) for host in self._cluster.params}
         for host, batch in by_host.items():
-            arguments[host]["restart"] = self._describe_restart(batch, [])
+            arguments[host]["restart"] = self._build_restart_arguments(batch, [])
         if by_host:
             self.turns.append(Turn("all Tomcats", arguments, ["restart"]))
         self.rollout.batches.clear()
 
-    def _restart(self, batch: Batch) -> None:
+    def _plan_restart(self, batch: Batch) -> None:
+        """Add the turns that drain and restart one batch of instances. Raises ValidationError if that is unsafe."""
         rollout, name = self.rollout, ", ".join(batch.start)
         balancers = {host: parse_rendered(config["steps"][0]) for host, config in self._balancers.items()}
-        effects = [*list_restart_effects(rollout, batch, self._parsed, balancers), self._describe_sessions(batch.ids)]
+        effects = [
+            *list_restart_effects(rollout, batch, self._parsed, balancers),
+            self._describe_session_loss(batch.ids),
+        ]
         step = self._add_step(batch, "drain, restart", join_effects(effects))
         safety.check_takeover(rollout, batch, step.reason)
-        if losses := self._check_writes(batch.ids):
+        if losses := self._check_session_write_loss(batch.ids):
             self.steps[-1] = Step(step.node, step.action, step.reason, join_effects([*losses, step.clients]))
-        if rollout.list_served(batch.ids):
-            self._wait_for_members(name)
-        if self._balancers and any(map(rollout.find_serving, batch.start)):
+        if rollout.list_served_paths(batch.ids):
+            self._plan_membership_wait(name)
+        if self._balancers and any(map(rollout.find_serving_state, batch.start)):
             drains = {
-                host: self._describe_drain(
+                host: self._build_drain_arguments(
                     [
                         worker
                         for worker, use in rollout.find_workers(host, batch.start).items()
                         if use["activation"] != "stopped"
                     ],
                     balancer.status_url,
-                    needs_spare=bool(rollout.list_served(batch.ids)),
+                    needs_spare=bool(rollout.list_served_paths(batch.ids)),
                 )
                 for host, balancer in balancers.items()
             }
@@ -386,11 +407,11 @@ class RollingChange:
         }
         if stops:
             self.turns.append(Turn(name, stops, ["load_apache"]))
-        peers = [other for other in rollout.list_clustered() if other not in batch.ids]
+        peers = [other for other in rollout.list_clustered_instances() if other not in batch.ids]
         arguments = {host: RestartTurn(tomcat_hosts=[batch.host]) for host in self._cluster.params}
-        arguments[batch.host]["restart"] = self._describe_restart(batch, peers)
+        arguments[batch.host]["restart"] = self._build_restart_arguments(batch, peers)
         rollout.finish(batch)
         self._finished.update(batch.ids)
         for host, entry in entries.items():
-            arguments[host].update({"step_on_success": self._get_step(host), "step_on_failure": entry["before"]})
+            arguments[host].update({"step_on_success": self._get_files_index(host), "step_on_failure": entry["before"]})
         self.turns.append(Turn(name, arguments, ["restart"]))

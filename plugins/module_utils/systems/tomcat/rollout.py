@@ -13,7 +13,7 @@ from .health import collect_instances
 from .mod_jk.types import WorkerState, WorkerUse
 from .types import State
 
-#: Stands among the context paths for being in service at all.
+#: A pseudo context path that every instance in service has.
 ANY_PATH = "*"
 
 
@@ -27,7 +27,7 @@ class Batch:
 
     @property
     def ids(self) -> list[str]:
-        """All instances that it stops."""
+        """``HOST/NAME`` of all instances that this batch stops."""
         return self.start + self.remove
 
 
@@ -48,9 +48,10 @@ class Rollout:
             worker for state in states.values() if state["balancer"] for worker in state["balancer"]["workers"].values()
         ]
         self._restarted: set[str] = set()
-        self.batches = [batch for host in states for batch in self._group(host, changing)]
+        self.batches = [batch for host in states for batch in self._group_into_batches(host, changing)]
 
-    def _group(self, host: str, changing: Collection[str]) -> list[Batch]:
+    def _group_into_batches(self, host: str, changing: Collection[str]) -> list[Batch]:
+        """Return one batch for each changing instance of a host, or one for all if they need each other's ports."""
         start = [name for name in self.targets if name in changing and name.rpartition("/")[0] == host]
         blocking = [
             other
@@ -63,13 +64,13 @@ class Rollout:
         return [Batch(host, [name], []) for name in start]
 
     def finish(self, batch: Batch) -> None:
-        """Go to the moment after a batch."""
+        """Update the model: the instances of this batch have restarted with their new settings."""
         self.batches.remove(batch)
         self.instances.update({name: self.targets[name] for name in batch.start})
         self._restarted.update(batch.start)
 
-    def find_serving(self, name: str) -> Optional[InstanceState]:
-        """Return what answers in the place of an instance now: itself, or itself under its former name."""
+    def find_serving_state(self, name: str) -> Optional[InstanceState]:
+        """Return the present state of an instance, also under its former name, or None if it does not answer."""
         former_names = {
             new: old
             for batch in self.batches
@@ -79,14 +80,14 @@ class Rollout:
         return state if state and state["answers"] else None
 
     def has_new_replication(self, name: str) -> bool:
-        """Tell whether an instance runs with other settings of the cluster than it will have."""
-        state, target = self.find_serving(name), self.targets[name]
+        """Return whether an instance will get other settings for session replication."""
+        state, target = self.find_serving_state(name), self.targets[name]
         return state is not None and (state["replication"], state["receiver"]) != (
             target["replication"],
             target["receiver"],
         )
 
-    def list_clustered(self) -> list[str]:
+    def list_clustered_instances(self) -> list[str]:
         """Return the instances that run now, and that have the settings with which all will share sessions."""
         return [
             name
@@ -95,26 +96,26 @@ class Rollout:
         ]
 
     def reports_members(self, name: str) -> bool:
-        """Tell whether an instance reports its members now. One from an earlier version of the role does not."""
+        """Return whether an instance reports its members now. One from an earlier version of the role does not."""
         return name in self._restarted or self.instances[name]["membership"] is not None
 
     def find_workers(self, balancer: str, ids: Collection[str]) -> dict[str, WorkerUse]:
         """Return the workers of a balancer for these instances."""
         return {name: use for name, use in self.workers[balancer].items() if use["instance"] in ids}
 
-    def list_served(self, ids: Sequence[str]) -> set[str]:
+    def list_served_paths(self, ids: Sequence[str]) -> set[str]:
         """Return the context paths that these instances serve now, with ``ANY_PATH`` if they are in service."""
         states = [self.instances[name] for name in ids if name in self.instances]
         in_service = [state for state in states if state["answers"] and (state["serves"] or not state["paths"])]
         return {path for state in in_service for path in (ANY_PATH, *state["serves"])}
 
-    def list_spares(self, ids: Sequence[str], path: str) -> list[str]:
+    def list_spare_instances(self, ids: Sequence[str], path: str) -> list[str]:
         """Return the other instances that serve a path, and that each balancer reaches and sends new users to."""
         balancers = [host for host in self.workers if self.find_workers(host, ids)] or list(self.workers)
         unreachable = [(worker["address"], worker["port"]) for worker in self.live_workers if not worker["answers"]]
         spares = []
         for name in self.targets:
-            state = self.find_serving(name)
+            state = self.find_serving_state(name)
             if name in ids or state is None or path not in (ANY_PATH, *state["serves"]):
                 continue
             is_reached = name in self._restarted or (state["address"], state["port"]) not in unreachable
@@ -123,10 +124,12 @@ class Rollout:
                 spares.append(name)
         return spares
 
-    def list_unserved(self, ids: Sequence[str]) -> list[str]:
+    def list_unserved_paths(self, ids: Sequence[str]) -> list[str]:
         """Return the paths that end when these instances stop, although the inventory has other instances for them."""
         elsewhere = {
             ANY_PATH,
             *(path for name in self.targets if name not in ids for path in self.targets[name]["paths"]),
         }
-        return sorted(path for path in self.list_served(ids) & elsewhere if not self.list_spares(ids, path))
+        return sorted(
+            path for path in self.list_served_paths(ids) & elsewhere if not self.list_spare_instances(ids, path)
+        )

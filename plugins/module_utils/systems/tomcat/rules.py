@@ -10,7 +10,7 @@ from ...pipeline.errors import ValidationError, group_by_message, raise_errors
 from ...pipeline.templates import format_location
 from ...pipeline.types import Findings
 from .ajp import round_packet_size
-from .attributes import list_refused
+from .attributes import list_refused_attributes
 from .catalina import rules as catalina
 from .catalina import session_rules
 from .catalina.rules import ParsedInstance
@@ -111,7 +111,7 @@ def _check_balancer(
 
 
 def check_same_archives(cluster: TomcatCluster) -> Findings:
-    """A failover must not bring users to another version of an application."""
+    """Warn if hosts have different archives of one application, so that a failover would change its version."""
     hosts_by_checksum: dict[str, dict[str, str]] = {}
     for host, params in cluster.params.items():
         for name, archive in params["tomcat"]["archives"].items() if params["tomcat"] else ():
@@ -126,7 +126,7 @@ def check_same_archives(cluster: TomcatCluster) -> Findings:
 
 
 def check_same_sites(cluster: TomcatCluster) -> Findings:
-    """Each balancer must serve what the others serve, because any of them can get the VIP."""
+    """Warn if the balancers serve different pages. Any of them can get the VIP."""
     hosts_by_pages: dict[frozenset[tuple[int, str, str]], str] = {}
     for host, config in cluster.configs.items():
         if balancer := config["expected"]["balancer"]:
@@ -140,16 +140,16 @@ def check_same_sites(cluster: TomcatCluster) -> Findings:
 
 
 def check_request_attributes(balancer: ParsedBalancer, tomcat: ParsedInstance) -> list[str]:
-    """Tomcat must allow each attribute that Apache sends."""
+    """Return an error for each request attribute that Apache sends and Tomcat does not allow."""
     return [
         f"{balancer.request_attributes[name]}: {tomcat.locate(tomcat.server.connector_line)} does not allow the "
         f"attribute {name}, so users would get 403. Add it to allowedRequestAttributesPattern in tomcat_ajp_options"
-        for name in list_refused(tomcat.server.attribute_pattern, balancer.request_attributes)
+        for name in list_refused_attributes(tomcat.server.attribute_pattern, balancer.request_attributes)
     ]
 
 
 def check_reply_timeout(worker: Worker, tomcat: ParsedInstance) -> list[str]:
-    """A balancer must wait longer for a page than a Tomcat waits for a peer that hangs."""
+    """Return an error if a worker's reply_timeout is shorter than a Tomcat's wait for a peer that hangs."""
     if tomcat.server.replication and 0 < get_number(worker, "reply_timeout") < SHORTEST_REPLY_TIMEOUT_MS:
         return [
             f"{worker.locate('reply_timeout')}: with a reply_timeout below {SHORTEST_REPLY_TIMEOUT_MS} milliseconds, "
@@ -159,7 +159,7 @@ def check_reply_timeout(worker: Worker, tomcat: ParsedInstance) -> list[str]:
 
 
 def check_stickiness(worker: Worker, balancer: ParsedBalancer, tomcat: ParsedInstance) -> Findings:
-    """Without sticky sessions, each Tomcat must have each change before the user's next click."""
+    """Report a balancer without sticky sessions whose Tomcat does not replicate sessions synchronously."""
     for other in balancer.workers.workers.values():
         if worker.name in other.members and other.members[1:] and other.directives.get("sticky_session") == "false":
             start = f"{other.locate('sticky_session')}: without sticky_session,"
@@ -178,7 +178,7 @@ def check_stickiness(worker: Worker, balancer: ParsedBalancer, tomcat: ParsedIns
 def _explain_missing_worker(
     host: str, config: BalancerConfig, balancer: ParsedBalancer, backend: Backend, tomcat: ParsedInstance
 ) -> list[str]:
-    """No worker has the address of this Tomcat, or the route that the variables give it. One may have its own route."""
+    """Return the errors for a Tomcat that no worker matches. They name a worker with its jvmRoute, if there is one."""
     route, engine = tomcat.server.route, tomcat.locate(tomcat.server.engine_line)
     for worker in balancer.workers.workers.values():
         if worker.type == "ajp13" and worker.route == route and worker.name not in config["instances"]:

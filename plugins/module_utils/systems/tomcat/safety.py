@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from ...pipeline.errors import ValidationError, raise_errors
 from ...pipeline.templates import format_location
 from . import ajp
-from .attributes import list_refused
+from .attributes import list_refused_attributes
 from .catalina.types import InstanceState
 from .mod_jk.parser import parse_rendered
 from .mod_jk.rules import check_balancer
@@ -22,11 +22,11 @@ from .types import TomcatCluster
 _ACCEPT = "or accept it with tomcat_allow_unsafe_change=true"
 
 
-def check_leaving(rollout: Rollout, leaving: Sequence[str]) -> None:
-    """Instances may leave only if others can take their users."""
+def check_removals(rollout: Rollout, leaving: Sequence[str]) -> None:
+    """Refuse to remove instances unless others can take their users."""
     has_users = any(worker["answers"] and worker["instance"] in leaving for worker in rollout.live_workers)
-    is_serving = has_users or rollout.list_served(leaving)
-    if (is_serving and not rollout.list_spares([], ANY_PATH)) or rollout.list_unserved(leaving):
+    is_serving = has_users or rollout.list_served_paths(leaving)
+    if (is_serving and not rollout.list_spare_instances([], ANY_PATH)) or rollout.list_unserved_paths(leaving):
         raise ValidationError(
             f"{', '.join(leaving)} would be stopped, but no Tomcat that stays can take the sessions. "
             f"Add or repair the other Tomcats in one run and remove these in the next, {_ACCEPT}"
@@ -34,7 +34,7 @@ def check_leaving(rollout: Rollout, leaving: Sequence[str]) -> None:
 
 
 def check_active_workers(cluster: TomcatCluster, rollout: Rollout) -> None:
-    """A balancer that serves must keep an active worker."""
+    """Refuse a change that leaves a running balancer without an active worker."""
     for host, workers in rollout.workers.items():
         state, changes = cluster.states[host]["balancer"], cluster.validations[host]["apache_action"] != "none"
         if state and state["workers"] and changes and all(use["activation"] != "active" for use in workers.values()):
@@ -45,9 +45,9 @@ def check_active_workers(cluster: TomcatCluster, rollout: Rollout) -> None:
 
 
 def check_firewall(cluster: TomcatCluster, rollout: Rollout) -> None:
-    """The role node changes the firewall at the start of the run. It must not close a port that is still in use."""
+    """Refuse a change in which the role node would close a port that a Tomcat uses until its restart."""
     for name in rollout.targets:
-        state, tomcat = rollout.find_serving(name), cluster.params[name.rpartition("/")[0]]["tomcat"]
+        state, tomcat = rollout.find_serving_state(name), cluster.params[name.rpartition("/")[0]]["tomcat"]
         if state is None or tomcat is None or tomcat["open_ports"] is None or is_loopback(state["address"]):
             continue
         target = rollout.targets[name]
@@ -60,8 +60,11 @@ def check_firewall(cluster: TomcatCluster, rollout: Rollout) -> None:
 
 
 def check_routes_are_free(rollout: Rollout) -> None:
-    """A balancer cannot have two members with one route, not even for a moment."""
-    owners = {state["route"]: name for name in rollout.targets if (state := rollout.find_serving(name))}
+    """Refuse to give an instance a route that another one still has.
+
+    A balancer cannot have two members with one route, not even for a moment.
+    """
+    owners = {state["route"]: name for name in rollout.targets if (state := rollout.find_serving_state(name))}
     for name, target in rollout.targets.items():
         owner = owners.get(target["route"], name)
         if owner != name:
@@ -72,8 +75,8 @@ def check_routes_are_free(rollout: Rollout) -> None:
 
 
 def check_takeover(rollout: Rollout, batch: Batch, reason: str) -> None:
-    """Instances may restart only if others can take their users."""
-    if unserved := rollout.list_unserved(batch.ids):
+    """Refuse to restart instances unless others can take their users."""
+    if unserved := rollout.list_unserved_paths(batch.ids):
         what = ", ".join(f"{path}/" for path in unserved if path != ANY_PATH) or "its users"
         inactive = "".join(
             f"On {host}, worker {name} is {use['activation']}. "
@@ -88,8 +91,8 @@ def check_takeover(rollout: Rollout, batch: Batch, reason: str) -> None:
         )
 
 
-def check_step(host: str, config: BalancerConfig, step: int, rollout: Rollout) -> None:
-    """The files that a balancer loads between two restarts must fit each Tomcat as it is at that moment.
+def check_intermediate_files(host: str, config: BalancerConfig, step: int, rollout: Rollout) -> None:
+    """Refuse the files that a balancer loads between two restarts unless they fit each Tomcat at that moment.
 
     They do not if a template has fixed values in place of the computed ones.
     """
@@ -98,17 +101,17 @@ def check_step(host: str, config: BalancerConfig, step: int, rollout: Rollout) -
     errors = check_balancer(parsed, format_location(files["conf"]), files["workers"]["path"]).errors
     raise_errors(f"{host}: between two restarts of this change: {error}. Correct it, {_ACCEPT}" for error in errors)
     for name, use in rollout.workers[host].items():
-        worker, state = parsed.workers.workers.get(name), rollout.find_serving(use["instance"])
+        worker, state = parsed.workers.workers.get(name), rollout.find_serving_state(use["instance"])
         if worker is None or state is None or worker.activation == "stopped" or use["instance"] not in rollout.targets:
             continue
         raise_errors(
             f"{host}: {parsed.request_attributes[attribute]}: JkEnvVar {attribute} would be sent before "
             f"{use['instance']} allows it, so users would get 403. Change tomcat_ajp_options in a run of its own "
             f"first, {_ACCEPT}"
-            for attribute in list_refused(state["attribute_pattern"], parsed.request_attributes)
+            for attribute in list_refused_attributes(state["attribute_pattern"], parsed.request_attributes)
         )
         fits = {
-            "secret": state["secret_mark"] in ("", ajp.mark_secret(parsed.workers.get_secret(name))),
+            "secret": state["secret_mark"] in ("", ajp.hash_secret(parsed.workers.get_secret(name))),
             "route": use["is_direct"] or state["route"] in ("", worker.route),
             "max_packet_size": worker.packet_size == ajp.round_packet_size(state["packet_size"]),
             "port": name in config["forwarded"] or worker.endpoint[1] == state["port"],

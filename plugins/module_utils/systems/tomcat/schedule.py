@@ -12,10 +12,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Optional
 
-from .ajp import mark_secret
-from .attributes import list_refused, list_sent
+from .ajp import hash_secret
+from .attributes import list_refused_attributes, list_sent_attributes
 from .catalina.types import InstanceState, TomcatInstance
-from .health import list_behind
+from .health import list_stale_instances
 from .mod_jk.types import Backend, BalancerParams, BalancerState, Workers, WorkerUse
 from .mod_jk.workers import list_members
 from .ports import is_wildcard
@@ -38,24 +38,28 @@ def order_restarts(
         for instance, backend in zip(instances, backends)
         if instance["host"] in cluster.params
     }
-    uses = {host: _list_balanced(workers, cluster.states[host]["balancer"]) for host, workers in declared.items()}
+    uses = {
+        host: _list_balancer_members(workers, cluster.states[host]["balancer"]) for host, workers in declared.items()
+    }
     rollout = Rollout(
         {host: cluster.states[host] for host in cluster.members if host in cluster.states}, targets, uses, targets
     )
-    serving = {name: rollout.find_serving(name) for name in targets}
+    serving = {name: rollout.find_serving_state(name) for name in targets}
 
-    behind = set(list_behind(cluster.states))
+    stale_ids = set(list_stale_instances(cluster.states))
 
-    def rank(batch: Batch) -> tuple[bool, bool, bool]:
+    def rank_batch(batch: Batch) -> tuple[bool, bool, bool]:
         # What serves least goes first: its restart costs least, and afterwards it can take users.
         has_problems = any(rollout.instances[name]["problems"] for name in batch.ids if name in rollout.instances)
         # One that lacks sessions must get them before it takes the users of another one, or hands its sessions on.
-        return bool(rollout.list_served(batch.ids)), behind.isdisjoint(batch.ids), not has_problems
+        return bool(rollout.list_served_paths(batch.ids)), stale_ids.isdisjoint(batch.ids), not has_problems
 
-    rollout.batches.sort(key=rank)
+    rollout.batches.sort(key=rank_batch)
     order = []
     while rollout.batches:
-        batch = next((batch for batch in rollout.batches if not rollout.list_unserved(batch.ids)), rollout.batches[0])
+        batch = next(
+            (batch for batch in rollout.batches if not rollout.list_unserved_paths(batch.ids)), rollout.batches[0]
+        )
         order.append({name: serving[name] for name in batch.start})
         rollout.finish(batch)
     return order
@@ -72,7 +76,7 @@ def _predict_state(instance: TomcatInstance, backend: Backend) -> InstanceState:
         port=backend["port"],
         route=backend["route"],
         packet_size=backend["packet_size"],
-        secret_mark=mark_secret(backend["secret"]),
+        secret_mark=hash_secret(backend["secret"]),
         ports=[port for port in opened if port > 0],
         attribute_pattern="",
         peer_timeout_ms=0,
@@ -89,7 +93,7 @@ def _predict_state(instance: TomcatInstance, backend: Backend) -> InstanceState:
     )
 
 
-def _list_balanced(workers: Workers, state: Optional[BalancerState]) -> dict[str, WorkerUse]:
+def _list_balancer_members(workers: Workers, state: Optional[BalancerState]) -> dict[str, WorkerUse]:
     switched = {name: switch["activation"] for name, switch in state["switched"].items()} if state else {}
     members = [member for name in workers if workers[name]["type"] == "lb" for member in list_members(workers, name)]
     return {
@@ -105,7 +109,7 @@ def _list_balanced(workers: Workers, state: Optional[BalancerState]) -> dict[str
 def compute_steps(
     cluster: TomcatCluster, params: BalancerParams, backends: Sequence[Backend], order: Sequence[Group]
 ) -> tuple[list[list[Backend]], list[ScheduleEntry]]:
-    """Return ``Values.steps`` and ``Values.schedule`` of one balancer. Equal steps are there once."""
+    """Return a balancer's backends in each distinct step of a rolling change, and the steps for each restart."""
     final = [_keep_secret_if_down(cluster, params, backend) for backend in backends]
     steps, schedule = [final], []
     has_serving = any(state["answers"] for host in cluster.states.values() for state in host["instances"].values())
@@ -132,17 +136,19 @@ def compute_steps(
         has_new_secret = any(
             backend["secret"] != new_secrets[backend["id"]] for backend in before if backend["id"] in group
         )
-        during = [_stop(backend) if has_new_secret and backend["id"] in group else backend for backend in before]
+        during = [
+            _mark_stopped(backend) if has_new_secret and backend["id"] in group else backend for backend in before
+        ]
         schedule.append(ScheduleEntry(instances=list(group), before=add_step(before), during=add_step(during)))
     return steps, schedule
 
 
-def _stop(backend: Backend) -> Backend:
+def _mark_stopped(backend: Backend) -> Backend:
     return {**backend, "is_stopped": True}
 
 
 def _keep_secret_if_down(cluster: TomcatCluster, params: BalancerParams, backend: Backend) -> Backend:
-    """A Tomcat that is down will come back with the secret that it had."""
+    """Return the backend, with its present AJP secret if its host is down. It will come back with that secret."""
     has_tomcats = any(host_params["tomcat"] for host_params in cluster.params.values())
     live = [entry["secret"] for entry in params["live_secrets"] if entry["route"] == backend["route"]]
     return {**backend, "secret": live[0]} if live and has_tomcats and backend["host"] not in cluster.params else backend
@@ -151,16 +157,19 @@ def _keep_secret_if_down(cluster: TomcatCluster, params: BalancerParams, backend
 def _describe_before_restart(
     backend: Backend, state: Optional[InstanceState], params: BalancerParams, stored_secrets: Sequence[str]
 ) -> Backend:
-    """A state has only a mark of the old secret. If no known secret has that mark, the instance gets no users."""
+    """Return the backend with the address, route and secret that its Tomcat uses until its restart.
+
+    A state has only a hash of the old secret. If no known secret has that hash, the instance gets no users.
+    """
     if state is None:
-        return _stop(backend)
+        return _mark_stopped(backend)
     live = sorted(params["live_secrets"], key=lambda entry: entry["route"] != state["route"])
     candidates = [*(entry["secret"] for entry in live), backend["secret"], *stored_secrets]
-    secret = next((secret for secret in candidates if secret and mark_secret(secret) == state["secret_mark"]), "")
-    sent = [name for site in params["sites"] for name in list_sent(site["extra"])]
+    secret = next((secret for secret in candidates if secret and hash_secret(secret) == state["secret_mark"]), "")
+    sent = [name for site in params["sites"] for name in list_sent_attributes(site["extra"])]
     return {
         **backend,
-        "refused_attributes": list_refused(state["attribute_pattern"], sent),
+        "refused_attributes": list_refused_attributes(state["attribute_pattern"], sent),
         "address": backend["address"] if is_wildcard(state["address"]) else state["address"],
         "port": state["port"],
         "route": state["route"] or backend["route"],

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 import socket
 from collections.abc import Mapping, Sequence
@@ -28,6 +29,8 @@ from .mod_jk.types import ExpectedBalancer, Layout
 from .types import Expected, State
 
 _STOPPED_BY_HAND = "it was stopped by hand, and the role leaves it so. To start it: systemctl start"
+
+DEFAULT_RECORD_FILE = "/var/lib/steadfast-tomcat/expected.json"
 
 
 @dataclass(frozen=True)
@@ -110,10 +113,10 @@ def read_state(run: Run, query: Query) -> State:
             peer
             for state in instances.values()
             if expected and state["membership"]
-            for peer in membership.list_returned(state["membership"], expected["peers"])
+            for peer in membership.list_rejoined_peers(state["membership"], expected["peers"])
         ],
         dropped_peers={
-            name: membership.list_dropped(state["membership"], expected["peers"])
+            name: membership.list_dropped_peers(state["membership"], expected["peers"])
             for name, state in instances.items()
             if expected and state["membership"]
         },
@@ -122,7 +125,7 @@ def read_state(run: Run, query: Query) -> State:
 
 
 def _is_apache_stopped(run: Run, layout: Layout) -> bool:
-    """Tell whether an Apache that starts at boot with the role's files was stopped in order, or is masked."""
+    """Return whether an Apache that starts at boot with the role's files was stopped in order, or is masked."""
     unit = systemd.read_unit(run, layout["service_name"], "ActiveState", "UnitFileState")
     is_stopped = (unit.get("ActiveState"), unit.get("UnitFileState")) == ("inactive", "enabled")
     is_masked = unit.get("UnitFileState", "").startswith("masked")
@@ -140,9 +143,9 @@ def check_membership(expected: Expected, instances: Mapping[str, InstanceState],
         if current := instance["membership"]:
             errors += [f"instance {name}: {problem}" for problem in membership.check_members(current, peers)]
             warnings += [
-                f"instance {name}: it sends its sessions to {stranger}, which is not in the inventory. Stop that "
+                f"instance {name}: it sends its sessions to {member}, which is not in the inventory. Stop that "
                 "Tomcat, or give this cluster its own address or port in tomcat_membership_options"
-                for stranger in membership.list_strangers(current, others)
+                for member in membership.list_foreign_members(current, others)
             ]
         elif peers:
             errors.append(
@@ -155,9 +158,21 @@ def check_membership(expected: Expected, instances: Mapping[str, InstanceState],
 def _check_firewall(expected: Expected) -> list[str]:
     tomcats = expected["tomcats"]
     endpoints = {name: (tomcats[name]["address"], tomcats[name]["port"]) for name in expected["closed"]}
-    unreachable = ajp.find_unreachable(endpoints, 0.3)
+    unreachable = ajp.find_unreachable_ports(endpoints, 0.3)
     return [
         f"this host is not a balancer, but reaches the AJP port of {name}. Close it in the firewall"
         for name in endpoints
         if name not in unreachable
     ]
+
+
+def read_record(path: str) -> Optional[Expected]:
+    """Return what the last complete run recorded that this node has to serve, or None if no run has finished."""
+    try:
+        record: Expected = json.loads(read_text(path))
+    except ValueError:
+        return None
+    # An earlier version of the role did not record them.
+    record.setdefault("peers", [])
+    record.setdefault("fixed_variables", {})
+    return record

@@ -75,7 +75,7 @@ class Expected(TypedDict):
 
 
 class State(CommonState):
-    """What the module tomcat_info returns."""
+    """The result of the module tomcat_info."""
 
     os_family: OsFamily
     #: false on a distribution without apt and dnf
@@ -141,7 +141,7 @@ class Config(TypedDict):
 
 
 class Validation(CommonValidation):
-    """What the module tomcat_validate returns."""
+    """The result of the step validate of the module tomcat_step."""
 
     missing: list[Missing]
     packages: list[str]

@@ -25,12 +25,12 @@ from .file_set import read_path
 from .mod_jk.certificates import check_certificates
 from .mod_jk.service import Apache
 from .mod_jk.types import BalancerConfig
-from .record import read_record
+from .state import read_record
 from .types import Config, Validation
 
 
 def validate(run: Run, config: Config) -> Validation:
-    """Return what the rendered files take on this node, and why they would not work. Changes nothing."""
+    """Return the actions that the rendered files need on this node, and why they would not work. Changes nothing."""
     validation = Validation(
         errors=[],
         unmet=[],
@@ -84,7 +84,7 @@ def _check_installation(config: TomcatConfig, validation: Validation) -> None:
         is_present = hash_file(archive["path"]) == archive["sha256"] and os.path.exists(archive["deployed"])
         if not is_present:
             validation["applications"].append(name)
-        elif not war.inspect(archive["path"], is_thorough=False).is_distributable:
+        elif not war.inspect_archive(archive["path"], is_thorough=False).is_distributable:
             validation["not_replicated"].append(name)
 
 
@@ -100,7 +100,9 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
     units = find_instances(run, config["service_name"])
     for name, instance in config["instances"].items():
         file_set, pid = files.collect_files(config, name), units[name].pid if name in units else 0
-        reasons = files.list_restart_reasons(instance, config["installation"]["home"], file_set.find_differing(), pid)
+        reasons = files.list_restart_reasons(
+            instance, config["installation"]["home"], file_set.list_differing_paths(), pid
+        )
         if pid and not units[name].is_enabled:
             validation["units"].append(format_unit(config["service_name"], name))
         if (
@@ -114,7 +116,7 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
             )
             continue
         is_stopped = name in config["stopped_by_hand"]
-        if not reasons or (is_stopped and not file_set.find_differing()):
+        if not reasons or (is_stopped and not file_set.list_differing_paths()):
             continue
         try:
             server = parser.parse_server(instance["server_xml"]["text"], instance["environment"]["text"])
@@ -128,14 +130,16 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
         diffs = file_set.build_diffs([server.secret, _read_live_secret(instance) or ""])
         validation["diffs"] += [diff for diff in diffs if diff not in validation["diffs"]]
         listeners = [listener for listener, _line in server.listeners]
-        unmet = ports.check_listeners(run, listeners, [unit.pid for unit in units.values()]) + _check_agents(instance)
+        unmet = ports.check_listeners(run, listeners, [unit.pid for unit in units.values()]) + _check_java_agents(
+            instance
+        )
         errors = [
             f"port {listener.port} needs root. Choose one above 1023"
             for listener in listeners
             if listener.port < 1024 and "CAP_NET_BIND_SERVICE" not in config["unit"]["text"]
         ]
         if not errors and not unmet and "Tomcat" not in validation["missing"]:
-            errors = _check_applications(config, instance) or _try_if_changed(config, instance, validation)
+            errors = _check_applications(config, instance) or _test_start_if_changed(config, instance, validation)
         validation["errors"] += [f"instance {name}: {error}" for error in errors]
         validation["unmet"] += [{**entry, "message": f"instance {name}: {entry['message']}"} for entry in unmet]
 
@@ -147,7 +151,7 @@ def _read_live_secret(instance: InstanceConfig) -> Optional[str]:
         return None
 
 
-def _check_agents(instance: InstanceConfig) -> list[Unmet]:
+def _check_java_agents(instance: InstanceConfig) -> list[Unmet]:
     agents = re.findall(r'-(?:javaagent|agentpath):(/[^=\s"]+)', instance["environment"]["text"])
     return [
         Unmet(prerequisites=["packages", "disks"], message=f"the Java agent {path} does not exist")
@@ -157,7 +161,10 @@ def _check_agents(instance: InstanceConfig) -> list[Unmet]:
 
 
 def _check_applications(config: TomcatConfig, instance: InstanceConfig) -> list[str]:
-    """Applications are read and never started here, because they would write to their databases."""
+    """Return the errors in the application archives of an instance.
+
+    Applications are read and never started here, because they would write to their databases.
+    """
     installation = config["installation"]
     with zipfile.ZipFile(f"{installation['home']}/lib/servlet-api.jar") as jar:
         api: war.Api = "jakarta" if "jakarta/servlet/Servlet.class" in jar.namelist() else "javax"
@@ -165,7 +172,7 @@ def _check_applications(config: TomcatConfig, instance: InstanceConfig) -> list[
     errors = []
     for name, path in paths.items():
         if os.path.exists(path):
-            content = war.inspect(path)
+            content = war.inspect_archive(path)
             errors += [f"application {name}: {error}" for error in content.check(api)]
             if instance["membership_files"]:
                 errors += [
@@ -174,7 +181,7 @@ def _check_applications(config: TomcatConfig, instance: InstanceConfig) -> list[
     return errors
 
 
-def _try_if_changed(config: TomcatConfig, instance: InstanceConfig, validation: Validation) -> list[str]:
+def _test_start_if_changed(config: TomcatConfig, instance: InstanceConfig, validation: Validation) -> list[str]:
     server_xml = instance["server_xml"]
     if read_path(server_xml["path"]) == server_xml["content"] and files.has_same_environment(instance):
         return []
@@ -195,7 +202,7 @@ def _check_apache(run: Run, config: BalancerConfig, validation: Validation) -> N
     pid = apache.read_pid()
     action, reasons = apache.decide_action(pid)
     validation["apache_action"], validation["apache_reasons"] = action, reasons
-    validation["ending_sites"] = apache.list_ending_sites() if pid else []
+    validation["ending_sites"] = apache.list_sites_to_disable() if pid else []
     if not apache.is_installed:
         validation["missing"].append("Apache")
         validation["packages"] += config["packages"]

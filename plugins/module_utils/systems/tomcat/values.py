@@ -9,7 +9,7 @@ from collections.abc import Collection, Mapping, Sequence
 
 from ...pipeline.errors import ValidationError, raise_errors
 from . import ajp, attributes
-from .catalina.instances import check_distinct, list_instances
+from .catalina.instances import check_unique_instances, list_instances
 from .catalina.params import parse_settings
 from .catalina.types import HostSettings, Peer, TomcatInstance
 from .catalina.war import to_context_path
@@ -30,7 +30,7 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
     _check_hosts(cluster)
     settings = {host: _get_settings(cluster, host) for host in cluster.shared_params["tomcats"]}
     instances = [instance for host in settings for instance in list_instances(host, settings[host])]
-    check_distinct(instances)
+    check_unique_instances(instances)
     backends = [_describe_backend(cluster, instance, settings[instance["host"]]) for instance in instances]
     declared = {
         host: declare_workers(params["balancer"], backends)
@@ -42,10 +42,10 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
     packet_size = _choose_packet_size(settings, _find_in_workers(declared, "max_packet_size", ids))
     for instance, backend in zip(instances, backends):
         own_port = {f"the port of {instance['id']}": str(backend["port"])}
-        _agree("the AJP port", {**own_port, **_find_in_workers(declared, "port", [instance["id"]])})
+        _require_same_value("the AJP port", {**own_port, **_find_in_workers(declared, "port", [instance["id"]])})
         instance["route"] = _choose_route(instance, settings[instance["host"]], declared)
         backend.update({"route": instance["route"], "secret": secret, "packet_size": packet_size})
-    check_distinct(instances)
+    check_unique_instances(instances)
 
     known = {
         backend["id"]: KnownTomcat(
@@ -109,10 +109,16 @@ def _check_hosts(cluster: TomcatCluster) -> None:
 
 
 def _list_request_attributes(cluster: TomcatCluster) -> list[str]:
-    """The sites of a balancer that is down are not known. So what the Tomcats allow now stays allowed."""
+    """Return the names of the request attributes (JkEnvVar) that the Tomcats have to allow.
+
+    The sites of a balancer that is down are not known. So what the Tomcats allow now stays allowed.
+    """
     balancers = [params["balancer"] for params in cluster.params.values() if params["balancer"]]
     names = {
-        name for balancer in balancers for site in balancer["sites"] for name in attributes.list_sent(site["extra"])
+        name
+        for balancer in balancers
+        for site in balancer["sites"]
+        for name in attributes.list_sent_attributes(site["extra"])
     }
     if len(balancers) < len(cluster.shared_params["balancers"]):
         patterns = [state["attribute_pattern"] for state in collect_instances(cluster.states).values()]
@@ -188,7 +194,7 @@ def _find_in_workers(declared: Mapping[str, Workers], directive: str, ids: Colle
     }
 
 
-def _agree(what: str, sources: Sources) -> str:
+def _require_same_value(what: str, sources: Sources) -> str:
     """Return the one value that all sources set, or '' if none does. The error does not show the values."""
     places = {value: place for place, value in reversed(sources.items()) if value}
     if len(places) > 1:
@@ -202,7 +208,8 @@ def _choose_route(instance: TomcatInstance, settings: HostSettings, declared: Ma
     [entry] = [entry for entry in settings["instances"] if entry["name"] == instance["name"]]
     sources = {f"route of {instance['id']} in tomcat_instances": str(entry.get("route") or "")}
     return (
-        _agree("the route", {**sources, **_find_in_workers(declared, "route", [instance["id"]])}) or instance["route"]
+        _require_same_value("the route", {**sources, **_find_in_workers(declared, "route", [instance["id"]])})
+        or instance["route"]
     )
 
 
@@ -213,21 +220,23 @@ def _choose_secret(cluster: TomcatCluster, in_workers: Sources) -> str:
         declared.update({f"{variable} on {host}": value for variable, value in params["declared_secrets"].items()})
         stored = on_tomcats if params["tomcat"] else on_balancers
         stored.update({f"{path} on {host}": value for path, value in params["stored_secrets"].items()})
-    secret = _agree("the AJP secret", declared)
-    secret = secret or _agree("tomcat_ajp_secret is not set, and the AJP secret", on_tomcats or on_balancers)
+    secret = _require_same_value("the AJP secret", declared)
+    secret = secret or _require_same_value(
+        "tomcat_ajp_secret is not set, and the AJP secret", on_tomcats or on_balancers
+    )
     if not secret and cluster.shared_params["tomcats"] and not on_tomcats:
         raise ValidationError("no Tomcat host is in this run, so the AJP secret is not known. Set mod_jk_secret")
     try:
         if "${" in secret or not secret.isascii():
-            raise ValueError("has only ASCII characters, and no ${ (Tomcat and mod_jk would read it differently)")
+            raise ValueError("the value must be ASCII and without ${, which Tomcat and mod_jk would read differently")
         return parse_text(secret or secrets.token_hex(24))
     except ValueError as error:
-        raise ValidationError(f"tomcat_ajp_secret, mod_jk_secret: a secret {error}") from None
+        raise ValidationError(f"tomcat_ajp_secret, mod_jk_secret: invalid secret: {error}") from None
 
 
 def _choose_packet_size(settings: Mapping[str, HostSettings], in_workers: Sources) -> int:
     sources = {f"packetSize in tomcat_ajp_options on {host}": entry["packet_size"] for host, entry in settings.items()}
-    size = _agree("the AJP packet size", {**sources, **in_workers}) or str(ajp.DEFAULT_PACKET_SIZE)
+    size = _require_same_value("the AJP packet size", {**sources, **in_workers}) or str(ajp.DEFAULT_PACKET_SIZE)
     if not size.isdigit() or not ajp.DEFAULT_PACKET_SIZE <= int(size) <= ajp.MAX_PACKET_SIZE:
-        raise ValidationError(f"tomcat_ajp_options: packetSize is from 8192 to 65536, not {size}")
+        raise ValidationError(f"tomcat_ajp_options: packetSize must be from 8192 to 65536, not {size}")
     return ajp.round_packet_size(int(size))

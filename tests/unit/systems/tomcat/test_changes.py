@@ -16,7 +16,7 @@ import role_docs
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.plan import plan_change
 from tomcat_cluster import make_application
-from tomcat_world import World, make_inventory
+from tomcat_model import ClusterModel, make_inventory
 
 NOTHING = "^nothing$"
 SOURCE = {"url": "http://192.0.2.9/a.tar.gz", "checksum": "sha256:abc"}
@@ -135,25 +135,25 @@ OTHERS = {"mod_jk_disabled_sites"}
 
 
 @functools.cache
-def start_world() -> World:
-    return World(make_inventory("12"))
+def start_model() -> ClusterModel:
+    return ClusterModel(make_inventory("12"))
 
 
 def describe_change(changes: dict[str, Any], **more: Any) -> str:
     """Return what the plan says that clients will notice. If that is nothing, check it on the model."""
-    world, variables = copy.copy(start_world()), make_inventory("12", **more)
-    world.running = dict(world.running)
+    model, variables = copy.copy(start_model()), make_inventory("12", **more)
+    model.running = dict(model.running)
     for name, value in changes.items():
         is_own = name in ("tomcat_address", "tomcat_cluster_address")
         (variables["hosts"]["app1"] if is_own else variables)[name.removeprefix("tomcat_")] = value
     try:
-        plan = world.plan(variables)
+        plan = model.plan(variables)
     except ValidationError as error:
         return f"refused: {' '.join(error.messages)}"
     effects = "; ".join(sorted({step.clients for step in plan.steps} - {"nothing"}))
-    for action in [] if effects else world.list_actions(plan):
-        world.apply_action(*action)
-        world.check()
+    for action in [] if effects else model.list_actions(plan):
+        model.apply_action(*action)
+        model.check()
     return effects or "nothing"
 
 
@@ -189,10 +189,10 @@ def test_a_template_has_the_effect_of_what_it_renders(tmp_path: Path) -> None:
 
 
 def test_a_site_that_is_disabled_is_named() -> None:
-    world = copy.copy(start_world())
-    world.plan(make_inventory("12"))
-    validation = {**world.cluster.validations["lb"], "apache_action": "reload", "ending_sites": ["wiki"]}
-    cluster = dataclasses.replace(world.cluster, validations={**world.cluster.validations, "lb": validation})
+    model = copy.copy(start_model())
+    model.plan(make_inventory("12"))
+    validation = {**model.cluster.validations["lb"], "apache_action": "reload", "ending_sites": ["wiki"]}
+    cluster = dataclasses.replace(model.cluster, validations={**model.cluster.validations, "lb": validation})
     assert [step.clients for step in plan_change(cluster).steps] == ["no answer from the site wiki"]
 
 

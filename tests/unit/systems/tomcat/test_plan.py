@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Turn
 from tomcat_cluster import make_application
-from tomcat_world import Inventory, World, list_instances, make_inventory
+from tomcat_model import ClusterModel, Inventory, list_instances, make_inventory
 
 
 def list_restarts(turns: list[Turn]) -> list[dict[str, Any]]:
@@ -38,25 +38,26 @@ inventories = st.builds(
 @settings(max_examples=settings().max_examples // 2, phases=[Phase.generate], report_multiple_bugs=False)
 @given(inventories, inventories, st.integers(0, 9), st.booleans())
 def test_users_are_served_rightly_after_every_action(old: Any, new: Any, done: int, goes_back: bool) -> None:
-    world = World(old)
+    model = ClusterModel(old)
     for variables, count in ((new, done), (old if goes_back else new, None)):
-        for action in world.list_actions(world.plan(variables))[:count]:
-            world.apply_action(*action)
-            world.check()
+        for action in model.list_actions(model.plan(variables))[:count]:
+            model.apply_action(*action)
+            model.check()
         # Apache may be reloaded between two runs, which ends a drain.
-        world.drained = []
+        model.drained = []
         assert all(
-            world.server(name).secret == worker.directives["secret"] for name, worker in world.find_serving().items()
+            model.server(name).secret == worker.directives["secret"]
+            for name, worker in model.find_serving_state().items()
         )
-    assert set(world.find_serving()) == set(list_instances(world.cluster))
-    assert world.files == world.cluster.configs["lb"]["balancer"]["steps"][0]
-    assert world.running.items() >= list_instances(world.cluster).items()
+    assert set(model.find_serving_state()) == set(list_instances(model.cluster))
+    assert model.files == model.cluster.configs["lb"]["balancer"]["steps"][0]
+    assert model.running.items() >= list_instances(model.cluster).items()
 
 
 @pytest.mark.parametrize("faults", list(itertools.product(["", "down", "hangs", "fails"], repeat=2)), ids=str)
-def test_no_sick_tomcat_stops_the_change_and_each_goes_first(faults: tuple[str, ...]) -> None:
+def test_unhealthy_tomcats_restart_first_and_do_not_block_the_change(faults: tuple[str, ...]) -> None:
     sick = {f"app{number}/main": fault for number, fault in enumerate(faults, 1) if fault}
-    plan = World(make_inventory("12"), sick).plan(make_inventory("12", java_options="-Xmx1g"))
+    plan = ClusterModel(make_inventory("12"), sick).plan(make_inventory("12", java_options="-Xmx1g"))
     assert {step.node for step in plan.steps[: len(sick)]} == set(sick)
     assert len(plan.steps) == 2
     restarts = list_restarts(plan.turns)
@@ -65,7 +66,7 @@ def test_no_sick_tomcat_stops_the_change_and_each_goes_first(faults: tuple[str, 
 
 
 def test_a_tomcat_that_left_is_stopped_before_any_other_changes() -> None:
-    turns = World(make_inventory("123")).plan(make_inventory("23")).turns
+    turns = ClusterModel(make_inventory("123")).plan(make_inventory("23")).turns
     assert [task for turn in turns for task in turn.tasks] == [
         "wait_members",
         "load_apache",
@@ -77,7 +78,9 @@ def test_a_tomcat_that_left_is_stopped_before_any_other_changes() -> None:
 
 def test_before_each_drain_every_running_tomcat_has_to_list_every_other() -> None:
     turns = (
-        World(make_inventory("123"), {"app3/main": "down"}).plan(make_inventory("1234", java_options="-Xmx1g")).turns
+        ClusterModel(make_inventory("123"), {"app3/main": "down"})
+        .plan(make_inventory("1234", java_options="-Xmx1g"))
+        .turns
     )
     running = {"app1", "app2"}
     for previous, turn in zip(turns, turns[1:]):
@@ -90,21 +93,23 @@ def test_before_each_drain_every_running_tomcat_has_to_list_every_other() -> Non
 
 
 def test_a_worker_that_an_operator_has_drained_is_no_spare() -> None:
-    world = World(make_inventory("12"))
-    world.switched = {"app2": "stopped"}
+    model = ClusterModel(make_inventory("12"))
+    model.switched = {"app2": "stopped"}
     with pytest.raises(ValidationError, match=r"app1/main has to restart .* no other Tomcat can take"):
-        world.plan(make_inventory("12", java_options="-Xmx1g"))
+        model.plan(make_inventory("12", java_options="-Xmx1g"))
 
 
 def test_a_host_with_a_new_name_is_not_stopped() -> None:
     renamed = {"hosts": {"web1": {"address": "192.0.2.1"}, "app2": {"address": "192.0.2.2"}}}
-    assert ["remove_instances"] not in [turn.tasks for turn in World(make_inventory("12")).plan(renamed).turns]
+    assert ["remove_instances"] not in [turn.tasks for turn in ClusterModel(make_inventory("12")).plan(renamed).turns]
 
 
 def test_two_instances_of_one_host_take_turns() -> None:
     two = [{"name": "a"}, {"name": "b"}]
     steps = (
-        World(make_inventory("1", instances=two)).plan(make_inventory("1", instances=two, java_options="-Xmx1g")).steps
+        ClusterModel(make_inventory("1", instances=two))
+        .plan(make_inventory("1", instances=two, java_options="-Xmx1g"))
+        .steps
     )
     assert [(step.node, step.clients) for step in steps] == [("app1/a", "nothing"), ("app1/b", "nothing")]
 
@@ -113,46 +118,46 @@ def test_the_only_tomcat_of_an_application_waits_until_another_has_it() -> None:
     both = [make_application("shop"), make_application("cart")]
     before = make_inventory("12")
     before["hosts"]["app1"]["applications"] = both
-    steps = World(before).plan(make_inventory("12", applications=both, java_options="-Xmx1g")).steps
+    steps = ClusterModel(before).plan(make_inventory("12", applications=both, java_options="-Xmx1g")).steps
     assert [step.node for step in steps] == ["lb", "app2/main", "app1/main"]
 
 
 def test_a_tomcat_that_is_down_keeps_its_secret_at_the_balancer() -> None:
-    world = World(make_inventory("123"))
-    for action in world.list_actions(world.plan(make_inventory("123", ajp_secret="new", absent_members=["app3"]))):
-        world.apply_action(*action)
-    assert [world.balancer.workers.get_secret(name) for name in ("app1", "app2", "app3")] == ["new", "new", "kept"]
+    model = ClusterModel(make_inventory("123"))
+    for action in model.list_actions(model.plan(make_inventory("123", ajp_secret="new", absent_members=["app3"]))):
+        model.apply_action(*action)
+    assert [model.balancer.workers.get_secret(name) for name in ("app1", "app2", "app3")] == ["new", "new", "stored"]
 
 
 def test_after_a_failed_restart_the_balancer_goes_back_to_the_old_secret() -> None:
-    world = World(make_inventory("12"))
-    turn = next(turn for turn in world.plan(make_inventory("12", ajp_secret="new")).turns if turn.tasks == ["restart"])
+    model = ClusterModel(make_inventory("12"))
+    turn = next(turn for turn in model.plan(make_inventory("12", ajp_secret="new")).turns if turn.tasks == ["restart"])
     assert list(turn.hosts) == ["app1", "app2", "lb"]
-    world.load(turn.hosts["lb"]["step_on_failure"])
-    assert list(world.find_serving()) == ["app1/main", "app2/main"]
-    world.check()
+    model.load(turn.hosts["lb"]["step_on_failure"])
+    assert list(model.find_serving_state()) == ["app1/main", "app2/main"]
+    model.check()
 
 
-def test_nothing_is_done_and_one_step_is_rendered_when_all_is_well() -> None:
-    world = World(make_inventory("12"))
-    assert world.plan(make_inventory("12")).tasks == []
-    assert len(world.cluster.configs["lb"]["balancer"]["steps"]) == 1
+def test_an_unchanged_cluster_has_no_turns_and_one_rendered_step() -> None:
+    model = ClusterModel(make_inventory("12"))
+    assert model.plan(make_inventory("12")).tasks == []
+    assert len(model.cluster.configs["lb"]["balancer"]["steps"]) == 1
 
 
 def test_a_plain_workers_file_allows_a_restart_but_no_new_secret(tmp_path: Path) -> None:
     def with_plain_file(secret: str, **variables: Any) -> Inventory:
-        text = World(make_inventory("12", ajp_secret=secret)).files["workers"]["text"]
+        text = ClusterModel(make_inventory("12", ajp_secret=secret)).files["workers"]["text"]
         (tmp_path / secret).write_text(text)
         return make_inventory("12", ajp_secret=secret, mod_jk_workers_template=str(tmp_path / secret), **variables)
 
-    world = World(with_plain_file("old"))
+    model = ClusterModel(with_plain_file("old"))
     more = [make_application("shop"), make_application("cart")]
-    assert len(list_restarts(world.plan(with_plain_file("old", applications=more)).turns)) == 2
+    assert len(list_restarts(model.plan(with_plain_file("old", applications=more)).turns)) == 2
     with pytest.raises(
         ValidationError, match=r"lb: workers.properties:\d+ .*app1 would get its new secret before app1/main"
     ):
-        world.plan(with_plain_file("new"))
-    assert world.plan(with_plain_file("new", allow_unsafe_change=True)).steps
+        model.plan(with_plain_file("new"))
+    assert model.plan(with_plain_file("new", allow_unsafe_change=True)).steps
 
 
 @pytest.mark.parametrize(
@@ -165,13 +170,13 @@ def test_a_plain_workers_file_allows_a_restart_but_no_new_secret(tmp_path: Path)
         ("12", "12", {"mod_jk_worker_overrides": {"app1": {"route": "app2"}, "app2": {"route": "app1"}}}, "has now"),
     ],
 )
-def test_each_refusal_names_the_variable_that_opens_it(
+def test_each_refusal_names_the_variable_that_overrides_it(
     before: str, after: str, variables: dict[str, Any], message: str
 ) -> None:
     with pytest.raises(ValidationError, match=f"{message}.*tomcat_allow_unsafe_change=true"):
-        World(make_inventory(before)).plan(make_inventory(after, ajp_secret="new", **variables))
+        ClusterModel(make_inventory(before)).plan(make_inventory(after, ajp_secret="new", **variables))
     assert (
-        World(make_inventory(before))
+        ClusterModel(make_inventory(before))
         .plan(make_inventory(after, ajp_secret="new", allow_unsafe_change=True, **variables))
         .steps
     )
@@ -183,28 +188,28 @@ def test_each_refusal_names_the_variable_that_opens_it(
 def test_no_tomcat_stops_without_consent_while_members_are_unknown(
     after: Inventory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    world = World(make_inventory("123"))
-    states = world.read_states(list(after["hosts"]))
+    model = ClusterModel(make_inventory("123"))
+    states = model.read_states(list(after["hosts"]))
     states["app2"]["instances"]["main"]["membership"] = None
-    monkeypatch.setattr(world, "read_states", lambda _hosts: states)
+    monkeypatch.setattr(model, "read_states", lambda _hosts: states)
     with pytest.raises(ValidationError, match=r"app2/main.*tomcat_allow_data_loss=true"):
-        world.plan(after)
-    assert any("writes" in step.clients for step in world.plan({**after, "allow_data_loss": True}).steps)
+        model.plan(after)
+    assert any("writes" in step.clients for step in model.plan({**after, "allow_data_loss": True}).steps)
 
 
 @pytest.mark.parametrize(
     "after", [make_inventory("123", java_options="-Xmx1g"), make_inventory("12")], ids=["restart", "leave"]
 )
 def test_no_tomcat_stops_without_consent_after_a_cut(after: Inventory, monkeypatch: pytest.MonkeyPatch) -> None:
-    world = World(make_inventory("123"))
-    states = world.read_states(list(after["hosts"]))
+    model = ClusterModel(make_inventory("123"))
+    states = model.read_states(list(after["hosts"]))
     for host in after["hosts"]:
         peers = ["app1/main", "app2/main"] if host == "app3" else ["app3/main"]
         states[host].update(dropped_peers={"main": peers}, returned_peers=peers)
-    monkeypatch.setattr(world, "read_states", lambda _hosts: states)
+    monkeypatch.setattr(model, "read_states", lambda _hosts: states)
     with pytest.raises(ValidationError, match=r"app3/main may have session writes.*tomcat_allow_data_loss=true"):
-        world.plan(after)
-    plan = world.plan({**after, "allow_data_loss": True})
+        model.plan(after)
+    plan = model.plan({**after, "allow_data_loss": True})
     assert [step.node for step in plan.steps if "writes" in step.clients] == ["app3/main"]
     assert plan.tasks[0] == "check_consent"
 
@@ -216,8 +221,8 @@ def test_no_tomcat_stops_without_consent_after_a_cut(after: Inventory, monkeypat
 def test_the_plan_names_what_the_running_tomcats_do_not_copy(
     running: dict[str, list[str]], effect: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    world, after = World(make_inventory("12")), make_inventory("12", java_options="-Xmx1g")
-    states = world.read_states(list(after["hosts"]))
+    model, after = ClusterModel(make_inventory("12")), make_inventory("12", java_options="-Xmx1g")
+    states = model.read_states(list(after["hosts"]))
     states["app2"]["instances"]["main"].update(running)
-    monkeypatch.setattr(world, "read_states", lambda _hosts: states)
-    assert [step.node for step in world.plan(after).steps if effect in step.clients] == ["app2/main"]
+    monkeypatch.setattr(model, "read_states", lambda _hosts: states)
+    assert [step.node for step in model.plan(after).steps if effect in step.clients] == ["app2/main"]

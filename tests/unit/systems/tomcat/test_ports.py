@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who listens, as the kernel tells it, and what of that is in the way."""
+"""Conflicts between the ports of a Tomcat and the sockets of other programs."""
 
 from __future__ import annotations
 
@@ -31,10 +31,10 @@ tcp LISTEN 0 100 [::ffff:192.0.2.12]:4000 *:* users:(("java",pid=52,fd=3))
         ("192.0.2.12", 4001, [], 0),
     ],
 )
-def test_what_is_in_the_way(address: str, port: int, own: list[int], count: int) -> None:
-    wanted = [Listener("ajp", address, port)]
-    found = find_conflicts(wanted, parse_listeners(SOCKETS, {}), own)
-    assert found == [f"the ajp port {port} is used by another program. Stop it, or choose another port"] * count
+def test_a_port_of_another_program_is_a_conflict(address: str, port: int, own: list[int], count: int) -> None:
+    listeners = [Listener("ajp", address, port)]
+    errors = find_conflicts(listeners, parse_listeners(SOCKETS, {}), own)
+    assert errors == [f"the ajp port {port} is used by another program. Stop it, or choose another port"] * count
 
 
 def test_an_instance_listens_where_its_connectors_are() -> None:

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Searches the variables for silent faults: two places of one truth, names twice, special addresses."""
+"""Faults in the variables that could go unnoticed: a value in two places, duplicate names, special addresses."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from tomcat_cluster import (
 OLD = "worker.old.host=192.0.2.1\n"
 
 
-def places(key: str, value: Any) -> list[dict[str, Any]]:
+def list_sources(key: str, value: Any) -> list[dict[str, Any]]:
     """Every way to say this directive of app1's worker, on either side."""
     own = {
         "secret": [
@@ -51,23 +51,25 @@ def places(key: str, value: Any) -> list[dict[str, Any]]:
     ]
 
 
-def both_sides(key: str, variables: dict[str, Any]) -> set[str]:
+def read_both_sides(key: str, variables: dict[str, Any]) -> set[str]:
     cluster = render_cluster(**variables)
     root = ElementTree.fromstring(get_instance(cluster)["server_xml"]["text"])
     name = {"secret": "secret", "route": "jvmRoute", "max_packet_size": "packetSize"}[key]
     instances = cluster.configs["lb"]["balancer"]["instances"]
-    theirs = {given[key] for worker, given in get_workers(cluster).items() if instances.get(worker) == "app1/main"}
+    theirs = {
+        directives[key] for worker, directives in get_workers(cluster).items() if instances.get(worker) == "app1/main"
+    }
     return {root.find(f".//*[@{name}]").get(name), *theirs}
 
 
 @pytest.mark.parametrize("key", ["secret", "route", "max_packet_size"])
 def test_one_side_follows_the_other_or_a_difference_is_refused(key: str) -> None:
-    for one in places(key, 16384):
-        assert both_sides(key, one) == {"16384"}, one
+    for source in list_sources(key, 16384):
+        assert read_both_sides(key, source) == {"16384"}, source
     refusals = []
-    for one, other in itertools.product(places(key, 16384), places(key, 32768)):
+    for source, other in itertools.product(list_sources(key, 16384), list_sources(key, 32768)):
         try:
-            assert len(both_sides(key, {**one, **other})) == 1
+            assert len(read_both_sides(key, {**source, **other})) == 1
         except ValidationError as error:
             refusals.append(str(error))
     assert refusals
@@ -104,8 +106,8 @@ def test_no_list_of_either_role_lets_the_second_of_a_name_win() -> None:
     lists = {
         name.removeprefix("tomcat_")
         for some in options
-        for name, one in some.items()
-        if one.get("elements") in ("dict", "raw")
+        for name, option in some.items()
+        if option.get("elements") in ("dict", "raw")
     }
     assert lists == {*twins, *all_count}
     for name, value in twins.items():
@@ -116,12 +118,12 @@ def test_no_list_of_either_role_lets_the_second_of_a_name_win() -> None:
 @pytest.mark.parametrize("name", ["loadbalancer", "jk-status", "extra", "x" * 70, "192.0.2.1"])
 def test_any_host_name_gives_a_member_of_the_balancer(name: str) -> None:
     extra = [{"name": "extra", "type": "lb", "balance_workers": "app2"}]
-    found = get_workers(render_cluster({name: TWO["app1"], "app2": TWO["app2"]}, mod_jk_workers=extra))
-    assert [found[one]["host"] for one in found["loadbalancer"]["balance_workers"].split(",")] == [
+    workers = get_workers(render_cluster({name: TWO["app1"], "app2": TWO["app2"]}, mod_jk_workers=extra))
+    assert [workers[member]["host"] for member in workers["loadbalancer"]["balance_workers"].split(",")] == [
         "192.0.2.1",
         "192.0.2.2",
     ]
-    assert max(map(len, found)) < 64
+    assert max(map(len, workers)) < 64
 
 
 @pytest.mark.parametrize("special", ["0.0.0.0", "::", "[::]", "::0", "0", "*"])
@@ -173,7 +175,7 @@ def test_a_new_cluster_gets_a_secret_of_48_digits() -> None:
 
 
 @pytest.mark.parametrize(
-    ("variables", "said"),
+    ("variables", "message"),
     [
         ({"environment": {"JAVA_OPTS": "-Xmx2g"}}, "the heap is set twice"),
         ({"java_options": "-DjvmRoute=a"}, "set route in tomcat_instances"),
@@ -181,8 +183,8 @@ def test_a_new_cluster_gets_a_secret_of_48_digits() -> None:
         ({"applications": [make_application("a", resources=[{"name": "b", "type": "DataSource"}])]}, "a full type"),
         ({"applications": [make_application("a", environment={"b": 1, "java:comp/env/b": 2})]}, "b is listed twice"),
         ({"mod_jk_sites": [{"name": "a", "port": 80, "tls": {"certificate_file": "/a", "key_file": "/a"}}]}, "HTTP"),
-        ({"ajp_secret": "a#b"}, "a secret has no #"),
-        ({"ajp_secret": "a${b}"}, "no \\${"),
+        ({"ajp_secret": "a#b"}, "secret: the value must have no #"),
+        ({"ajp_secret": "a${b}"}, "without \\${"),
         (
             {"node_files": {"app2": {SECRET_FILE: b"other"}}},
             "tomcat_ajp_secret is not set",
@@ -190,7 +192,7 @@ def test_a_new_cluster_gets_a_secret_of_48_digits() -> None:
         ({"mod_jk_tomcats": ["app1"]}, "disagree on the tomcats"),
         ({"mod_jk_worker_options": {"port": 8010}}, "the AJP port differs"),
         ({"mod_jk_worker_options": {"route": "a"}}, "both have the route a"),
-        ({"mod_jk_worker_options": {"lbfactor": 0}}, "lbfactor is from 1"),
+        ({"mod_jk_worker_options": {"lbfactor": 0}}, "lbfactor: the value must be from 1"),
         ({"mod_jk_properties": OLD, "mod_jk_workers": [{"name": "old"}]}, "old is listed twice"),
         ({"mod_jk_properties": OLD, "mod_jk_balancer_options": {"balance_workers": "old,app1"}}, "the same route"),
         ({"mod_jk_balancer_options": {"balance_workers": "loadbalancer"}}, "Members must be ajp13"),
@@ -199,7 +201,7 @@ def test_a_new_cluster_gets_a_secret_of_48_digits() -> None:
         ({"mod_jk_sites": [{"name": "a", "mounts": ["/a loadbalncer"]}]}, "did you mean 'loadbalancer'"),
         ({"mod_jk_sites": [{"name": "a", "mounts": ["jsp"]}]}, "begins with /"),
         ({"mod_jk_sites": [{"name": "a", "server_name": 'a"\nb'}]}, "quotation marks"),
-        ({"mod_jk_sites": [{"name": "../a"}]}, "a name has letters"),
+        ({"mod_jk_sites": [{"name": "../a"}]}, "the name of a site may have only letters"),
         (
             {"mod_jk_sites": [{"name": name, "server_name": name, "server_aliases": ["c"]} for name in "ab"]},
             "both answer for c",
@@ -211,16 +213,16 @@ def test_a_new_cluster_gets_a_secret_of_48_digits() -> None:
         ),
     ],
 )
-def test_what_contradicts_itself_is_refused(variables: dict[str, Any], said: str) -> None:
-    with pytest.raises(ValidationError, match=said):
+def test_what_contradicts_itself_is_refused(variables: dict[str, Any], message: str) -> None:
+    with pytest.raises(ValidationError, match=message):
         render_cluster(**variables)
 
 
-def test_likely_slips_are_warned_of() -> None:
+def test_likely_mistakes_give_warnings() -> None:
     assert list_warnings() == []
     sites = [{"name": "a", "port": 443, "mounts": ["/shop/"]}]
-    said = str(list_warnings(mod_jk_sites=sites, mod_jk_worker_options={"ping_timeout": 60}))
-    assert all(advice in said for advice in ("write 60000", "Add tls", "write /shop/*"))
+    message = str(list_warnings(mod_jk_sites=sites, mod_jk_worker_options={"ping_timeout": 60}))
+    assert all(advice in message for advice in ("write 60000", "Add tls", "write /shop/*"))
 
 
 def test_el_gets_its_own_layout() -> None:

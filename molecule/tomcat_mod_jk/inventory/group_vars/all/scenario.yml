@@ -9,6 +9,11 @@ drill_steady_ms: 1500
 # the lab's connection is root already
 ansible_become: false
 
+scenario_system: tomcat
+# No host has all three directories, so find always fails.
+scenario_fingerprint: >-
+  (find /var/lib/steadfast-tomcat/instances/*/conf /etc/steadfast-tomcat /etc/apache2 -printf '%p %T@ %s\n' 2>/dev/null || true;
+  systemctl show --property=Id,MainPID 'steadfast-tomcat@*.service' apache2.service) | sort
 # Where records of runs and drills are kept.
 scenario_proof: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/{{ lab_name }}"
 

@@ -8,6 +8,7 @@ drill_steady_ms: 1500
 # the lab's connection is root already
 ansible_become: false
 
+scenario_system: tomcat
 # Where records of runs and drills are kept.
 scenario_proof: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/{{ lab_name }}"
 

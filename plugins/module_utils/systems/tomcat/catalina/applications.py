@@ -65,7 +65,7 @@ def parse_application(entry: ApplicationEntry, directory: str, api: war.Api) -> 
     is_distributable: Optional[bool] = None
     if file:
         file, checksum = check_local_file(where, file, checksum)
-        content = war.inspect(file, is_thorough=False)
+        content = war.inspect_archive(file, is_thorough=False)
         raise_errors(f"{where}: {error}" for error in content.check("" if entry["convert"] else api))
         is_distributable = content.is_distributable
     match = _SHA256.fullmatch(checksum)

@@ -179,7 +179,7 @@ def describe_installation(params: TomcatParams, os_family: OsFamily, bases: Sequ
 
 
 def _list_directories(params: TomcatParams, bases: Sequence[str]) -> list[FileEntry]:
-    """An instance can read its configuration, but cannot write it."""
+    """Return the directories of a Tomcat host with owner and mode. An instance cannot write its configuration."""
     user = params["user"]
     readable = [
         "",

@@ -36,8 +36,11 @@ def collect_files(config: TomcatConfig, name: str) -> FileSet:
 
 
 def _add_archive_context(file: RenderedFile, archive: str) -> str:
-    """Tomcat ignores the META-INF/context.xml of an archive that has a context file. So both are merged."""
-    archive_context = war.inspect(archive, is_thorough=False).context
+    """Return the text of a context file, merged with the context.xml of the application's archive.
+
+    Tomcat ignores the META-INF/context.xml of an archive that has a context file. So both are merged.
+    """
+    archive_context = war.inspect_archive(archive, is_thorough=False).context
     if archive_context is None:
         return file["content"]
     root = war.merge_contexts(parser.parse_xml(file["text"]).root, archive_context)
@@ -60,13 +63,13 @@ def list_restart_reasons(instance: InstanceConfig, home: str, differing: Sequenc
 
 
 def has_same_environment(instance: InstanceConfig) -> bool:
-    """Tell whether the environment file on the node is the rendered one, except for the checksum."""
+    """Return whether the environment file on the node is the rendered one, except for the checksum."""
     file = instance["environment"]
     return read_text(file["path"]).rpartition(REVISION)[0] == file["content"].rpartition(REVISION)[0]
 
 
 def has_only_lost_peers(instance: InstanceConfig) -> bool:
-    """Tell whether the only change of server.xml and environment is that all static peers have left."""
+    """Return whether the only change of server.xml and environment is that all static peers have left."""
     try:
         present = parser.parse_xml(read_text(instance["server_xml"]["path"])).root
         rendered = parser.parse_xml(instance["server_xml"]["text"]).root

@@ -49,7 +49,10 @@ def _check_address(host: str, variable: str, address: str) -> str:
 
 
 def _compute_route(host: str, entry: InstanceEntry, is_only_instance: bool) -> str:
-    """A route has no dots: mod_jk reads them as separators in a worker's name, and in a session id."""
+    """Return the jvmRoute of an instance: the user's, or one made of host and name. Raises ValidationError.
+
+    A route has no dots: mod_jk reads them as separators in a worker's name, and in a session id.
+    """
     if route := str(entry.get("route") or ""):
         if not _ROUTE.fullmatch(route):
             raise ValidationError(
@@ -108,7 +111,7 @@ def list_instances(host: str, settings: HostSettings) -> list[TomcatInstance]:
     return instances
 
 
-def check_distinct(instances: Sequence[TomcatInstance]) -> None:
+def check_unique_instances(instances: Sequence[TomcatInstance]) -> None:
     """Raise ValidationError if two instances have the same route, or the same AJP address and port."""
     owners: dict[str, str] = {}
     for instance in instances:
@@ -119,7 +122,7 @@ def check_distinct(instances: Sequence[TomcatInstance]) -> None:
 
 
 def is_absent(instance_id: str, absent: Sequence[str]) -> bool:
-    """Tell whether an instance or its host is among ``absent``, which is in lower case."""
+    """Return whether an instance or its host is among ``absent``, which is in lower case."""
     return instance_id.lower() in absent or instance_id.partition("/")[0].lower() in absent
 
 

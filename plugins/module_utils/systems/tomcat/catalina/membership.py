@@ -35,14 +35,14 @@ def read_membership(base: str, pid: int) -> Optional[Membership]:
 
 
 def _format_receiver(address: str, port: int) -> str:
-    """Java writes an IPv6 address in full."""
+    """Return ``ADDRESS:PORT`` with an IPv6 address in its short form. Java writes it in full."""
     try:
         return format_endpoint(str(ipaddress.ip_address(address.partition("%")[0])), port)
     except ValueError:
         return format_endpoint(address, port)
 
 
-def _resolve(peer: Peer) -> set[str]:
+def _resolve_endpoints(peer: Peer) -> set[str]:
     try:
         addresses = [str(entry[4][0]) for entry in socket.getaddrinfo(peer["address"], None)]
     except OSError:
@@ -56,7 +56,7 @@ def check_members(membership: Membership, peers: Sequence[Peer]) -> list[str]:
         f"it does not list {peer['id']} as a member, and sends it no sessions. Check that {peer['id']} runs, and that "
         f"each reaches the cluster port of the other ({format_endpoint(peer['address'], peer['port'])})"
         for peer in peers
-        if _resolve(peer).isdisjoint(membership["members"])
+        if _resolve_endpoints(peer).isdisjoint(membership["members"])
     ]
 
 
@@ -65,23 +65,23 @@ def check_joined(membership: Membership, peers: Sequence[Peer]) -> list[str]:
     return [
         f"{peer['id']} did not accept it as a member while it started, so it lacks sessions"
         for peer in peers
-        if not _resolve(peer).isdisjoint(membership["missed"])
+        if not _resolve_endpoints(peer).isdisjoint(membership["missed"])
     ]
 
 
-def list_returned(membership: Membership, peers: Sequence[Peer]) -> list[str]:
+def list_rejoined_peers(membership: Membership, peers: Sequence[Peer]) -> list[str]:
     """Return the peers that are members again without a restart. Tomcat does not send them what they have missed."""
     returned = set(membership["dropped"]) & set(membership["members"])
-    return [peer["id"] for peer in peers if returned and _resolve(peer) & returned]
+    return [peer["id"] for peer in peers if returned and _resolve_endpoints(peer) & returned]
 
 
-def list_dropped(membership: Membership, peers: Sequence[Peer]) -> list[str]:
+def list_dropped_peers(membership: Membership, peers: Sequence[Peer]) -> list[str]:
     """Return the peers that may lack session writes of this instance, also those that are still cut off."""
     dropped = set(membership["dropped"])
-    return [peer["id"] for peer in peers if dropped and _resolve(peer) & dropped]
+    return [peer["id"] for peer in peers if dropped and _resolve_endpoints(peer) & dropped]
 
 
-def list_strangers(membership: Membership, peers: Sequence[Peer]) -> list[str]:
+def list_foreign_members(membership: Membership, peers: Sequence[Peer]) -> list[str]:
     """Return ``ADDRESS:PORT`` of the members that are none of these peers."""
-    known = {receiver for peer in peers for receiver in _resolve(peer)}
+    known = {receiver for peer in peers for receiver in _resolve_endpoints(peer)}
     return [member for member in membership["members"] if member not in known]

@@ -65,12 +65,12 @@ def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
     return params, [warning for entry in entries for warning in applications.find_ignored_attributes(entry)]
 
 
-def parse_settings(variables: Variables, inspected: Sequence[Application] = ()) -> HostSettings:
+def parse_settings(variables: Variables, inspected_applications: Sequence[Application] = ()) -> HostSettings:
     """Return what other hosts need of a Tomcat host. Any variable may be missing: a host that is down has no defaults.
 
-    ``inspected`` are the applications whose archives were read.
+    ``inspected_applications`` are the applications whose archives were read.
     """
-    listed = [
+    inventory_applications = [
         Application(
             name=str(entry["name"]),
             pages=applications.list_pages(str(entry["name"]), _to_list(entry.get("pages", ["/"]))),
@@ -86,7 +86,7 @@ def parse_settings(variables: Variables, inspected: Sequence[Application] = ()) 
         cluster_address=variables.get("cluster_address") or "",
         cluster_enabled=boolean(variables.get("cluster_enabled", True), strict=False),
         packet_size=str((variables.get("ajp_options") or {}).get("packetSize") or ""),
-        applications=list(inspected) or listed,
+        applications=list(inspected_applications) or inventory_applications,
         connection_host=variables.get("connection_host") or "",
     )
 

@@ -12,7 +12,7 @@ from xml.etree import ElementTree
 from xml.etree.ElementTree import Element
 from xml.parsers import expat
 
-from ..ajp import DEFAULT_PACKET_SIZE, mark_secret
+from ..ajp import DEFAULT_PACKET_SIZE, hash_secret
 from ..ports import Listener
 
 _PROPERTY = re.compile(r"\$\{([^}]*)\}")
@@ -127,7 +127,7 @@ def get_java_options(environment: Mapping[str, Assignment]) -> str:
 
 
 def is_ajp(connector: Element) -> bool:
-    """Tell whether a connector speaks AJP. Its protocol is ``AJP/1.3`` or the name of a class."""
+    """Return whether a connector speaks AJP. Its protocol is ``AJP/1.3`` or the name of a class."""
     protocol = connector.get("protocol", "")
     return protocol == "AJP/1.3" or ".ajp." in protocol
 
@@ -140,7 +140,7 @@ class _AttributeReader:
         self._properties = dict(re.findall(r"(?<!\S)-D([^\s=]+)=(\S*)", java_options))
 
     def get_text(self, element: Element, name: str, default: str = "") -> str:
-        def substitute(match: re.Match[str]) -> str:
+        def expand_property(match: re.Match[str]) -> str:
             key, separator, fallback = match[1].partition(":-")
             if key not in self._properties and not separator:
                 raise ParseError(
@@ -150,7 +150,7 @@ class _AttributeReader:
                 )
             return str(self._properties.get(key, fallback))
 
-        return _PROPERTY.sub(substitute, element.get(name, default))
+        return _PROPERTY.sub(expand_property, element.get(name, default))
 
     def get_number(self, element: Element, name: str, default: int) -> int:
         text = self.get_text(element, name, str(default))
@@ -166,7 +166,7 @@ def parse_server(text: str, environment_text: str = "") -> Server:
     service = next((service for service in root.iterfind("Service") if any(map(is_ajp, service))), None)
     engine = None if service is None else service.find("Engine")
     if root.tag != "Server" or service is None or engine is None:
-        raise ParseError('there is no <Service> with an <Engine> and a <Connector protocol="AJP/1.3">. Add one')
+        raise ParseError('the file has no <Service> with an <Engine> and a <Connector protocol="AJP/1.3">. Add one')
     connector = next(filter(is_ajp, service))
     return Server(
         document=document,
@@ -185,7 +185,10 @@ def parse_server(text: str, environment_text: str = "") -> Server:
 
 
 def _compute_peer_timeout_ms(engine: Element, reader: _AttributeReader) -> int:
-    """The sender gives up on a silent peer, and then TcpFailureDetector tries to connect. The defaults are Tomcat's."""
+    """Return how long a request may wait for a cluster peer that does not answer, or 0 without a cluster.
+
+    The sender gives up on a silent peer, and then TcpFailureDetector tries to connect. The defaults are Tomcat's.
+    """
     if engine.find(".//Cluster") is None:
         return 0
     detectors = [
@@ -205,9 +208,9 @@ def _describe_replication(engine: Element, reader: _AttributeReader) -> list[str
             for element in cluster.iter():
                 name = reader.get_text(element, "className").rpartition(".")[2]
                 if element.tag in ("Cluster", "Manager", "Membership") or name in _SHARED_INTERCEPTORS:
-                    shown = [f"{key}={reader.get_text(element, key)}" for key in _SHARED if key in element.attrib]
-                    key_mark = mark_secret(element.get("encryptionKey", ""))
-                    settings.append(" ".join([name, *shown, *([f"key={key_mark}"] if key_mark else [])]))
+                    attributes = [f"{key}={reader.get_text(element, key)}" for key in _SHARED if key in element.attrib]
+                    key_mark = hash_secret(element.get("encryptionKey", ""))
+                    settings.append(" ".join([name, *attributes, *([f"key={key_mark}"] if key_mark else [])]))
     return settings
 
 
@@ -215,7 +218,7 @@ def _list_listeners(document: Document, reader: _AttributeReader) -> list[tuple[
     root, listeners = document.root, []
     offset = reader.get_number(root, "portOffset", 0)
 
-    def add(kind: str, element: Element, default_address: str, default_port: int, port_offset: int) -> None:
+    def add_listener(kind: str, element: Element, default_address: str, default_port: int, port_offset: int) -> None:
         address, port = (
             reader.get_text(element, "address", default_address),
             reader.get_number(element, "port", default_port),
@@ -226,8 +229,8 @@ def _list_listeners(document: Document, reader: _AttributeReader) -> list[tuple[
 
     for connector in root.iter("Connector"):
         kind, address = ("ajp", "127.0.0.1") if is_ajp(connector) else ("http", "")
-        add(kind, connector, address, -1, offset)
+        add_listener(kind, connector, address, -1, offset)
     for cluster in root.iter("Cluster"):
-        add("cluster", next(cluster.iter("Receiver"), cluster), "", 4000, 0)
-    add("shutdown", root, "127.0.0.1", 8005, offset)
+        add_listener("cluster", next(cluster.iter("Receiver"), cluster), "", 4000, 0)
+    add_listener("shutdown", root, "127.0.0.1", 8005, offset)
     return listeners

@@ -105,17 +105,21 @@ def check_across_instances(instances: Mapping[str, ParsedInstance]) -> Findings:
 
 
 def _check_members(parsed: ParsedInstance, peers: list[ParsedInstance]) -> list[str]:
-    """These are warnings, because a member may be listed under a name that the role does not know."""
+    """Return a warning for each peer that the static membership of an instance lacks.
+
+    These are warnings, because a member may be listed under a name that the role does not know.
+    """
     root = parsed.server.document.root
     static = [element for element in root.iter() if "StaticMembership" in element.get("className", "")]
-    listed = {(member.get("host"), member.get("port")) for member in root.iter("Member")}
+    member_endpoints = {(member.get("host"), member.get("port")) for member in root.iter("Member")}
     return [
         f"{parsed.locate(parsed.server.document.lines[element])}: no <Member> has the address "
         f"{peer.instance['cluster_address']} and the port {receiver.port} of {peer.instance['id']}. Unless it is "
         "listed under another name, it gets no sessions from here"
         for element in static[:1]
         for peer in peers
-        if (receiver := peer.server.receiver) and (peer.instance["cluster_address"], str(receiver.port)) not in listed
+        if (receiver := peer.server.receiver)
+        and (peer.instance["cluster_address"], str(receiver.port)) not in member_endpoints
     ]
 
 

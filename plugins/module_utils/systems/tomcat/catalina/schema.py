@@ -12,11 +12,11 @@ from collections.abc import Collection, Mapping
 from ....pipeline.errors import ValidationError, suggest
 
 
-def _split(text: str) -> frozenset[str]:
+def _split_words(text: str) -> frozenset[str]:
     return frozenset(text.split())
 
 
-CONNECTOR = _split(
+CONNECTOR = _split_words(
     "redirectPort scheme secure URIEncoding useBodyEncodingForURI maxParameterCount "
     "maxPostSize proxyName proxyPort allowTrace asyncTimeout enableLookups encodedSolidusHandling "
     "parseBodyMethods maxSavePostSize xpoweredBy useIPVHosts acceptCount acceptorThreadPriority "
@@ -24,7 +24,7 @@ CONNECTOR = _split(
     "minSpareThreads processorCache tcpNoDelay threadPriority threadsMaxIdleTime useVirtualThreads "
     "rejectSuspiciousURIs maxPartCount maxPartHeaderSize maxCookieCount allowBackslash"
 )
-HTTP = CONNECTOR | _split(
+HTTP = CONNECTOR | _split_words(
     "compression compressionMinSize compressibleMimeType noCompressionUserAgents connectionUploadTimeout "
     "disableUploadTimeout maxHttpHeaderSize maxHttpRequestHeaderSize maxHttpResponseHeaderSize "
     "maxKeepAliveRequests maxSwallowSize relaxedPathChars relaxedQueryChars rejectIllegalHeader "
@@ -32,64 +32,67 @@ HTTP = CONNECTOR | _split(
     "maxHeaderCount allowedTrailerHeaders SSLEnabled useKeepAliveResponseHeader continueResponseTiming "
     "noCompressionEncodings compressionLevel"
 )
-AJP = CONNECTOR | _split(
+AJP = CONNECTOR | _split_words(
     "allowedRequestAttributesPattern packetSize tomcatAuthentication tomcatAuthorization ajpFlush "
     "clientCertProvider maxHeaderCount address secretRequired"
 )
-EXECUTOR = _split(
+EXECUTOR = _split_words(
     "maxThreads minSpareThreads maxIdleTime maxQueueSize prestartminSpareThreads daemon threadPriority "
     "namePrefix threadRenewalDelay"
 )
-MANAGER = _split(
+MANAGER = _split_words(
     "expireSessionsOnShutdown notifyListenersOnReplication maxInactiveInterval sessionIdLength "
     "maxActiveSessions processExpiresFrequency secureRandomClass secureRandomAlgorithm "
     "secureRandomProvider recordAllActions sessionAttributeNameFilter "
     "sessionAttributeValueClassNameFilter warnOnSessionAttributeFilterFailure persistAuthentication "
     "notifySessionAttributeListenersOnReplication notifyContainerListenersOnReplication"
 )
-DELTA = MANAGER | _split(
+DELTA = MANAGER | _split_words(
     "stateTransferTimeout sendAllSessions sendAllSessionsSize sendAllSessionsWaitTime stateTimestampDrop "
     "enableStatistics"
 )
-BACKUP = MANAGER | _split("mapSendOptions rpcTimeout terminateOnStartFailure accessTimeout")
-MULTICAST = _split(
+BACKUP = MANAGER | _split_words("mapSendOptions rpcTimeout terminateOnStartFailure accessTimeout")
+MULTICAST = _split_words(
     "address port frequency dropTime bind ttl domain soTimeout recoveryEnabled recoveryCounter "
     "recoverySleepTime localLoopbackDisabled"
 )
-STATIC = _split("expirationTime connectTimeout rpcTimeout useThread pingInterval")
-RECEIVER = _split(
+STATIC = _split_words("expirationTime connectTimeout rpcTimeout useThread pingInterval")
+RECEIVER = _split_words(
     "selectorTimeout maxThreads minThreads maxIdleTime ooBInline rxBufSize txBufSize soKeepAlive "
     "soLingerOn soLingerTime soReuseAddress soTrafficClass tcpNoDelay timeout useBufferPool udpPort "
     "udpRxBufSize udpTxBufSize"
 )
-TRANSPORT = _split(
+TRANSPORT = _split_words(
     "timeout poolSize maxWait maxRetryAttempts rxBufSize txBufSize directBuffer keepAliveCount "
     "keepAliveTime ooBInline soKeepAlive soLingerOn soLingerTime soReuseAddress soTrafficClass tcpNoDelay "
     "throwOnFailedAck removeSuspectsTimeout"
 )
-FARM = _split("deployDir tempDir watchDir watchEnabled processDeployFrequency maxValidTime")
+FARM = _split_words("deployDir tempDir watchDir watchEnabled processDeployFrequency maxValidTime")
 
 _GROUP = "org.apache.catalina.tribes.group.interceptors."
 #: Short name -> class and its attributes.
 INTERCEPTORS: Mapping[str, tuple[str, frozenset[str]]] = {
     "TcpFailureDetector": (
         f"{_GROUP}TcpFailureDetector",
-        _split(
+        _split_words(
             "connectTimeout performConnectTest performSendTest performReadTest readTestTimeout "
             "removeSuspectsTimeout optionFlag"
         ),
     ),
     "MessageDispatchInterceptor": (
         f"{_GROUP}MessageDispatchInterceptor",
-        _split("optionFlag maxThreads maxSpareThreads keepAliveTime alwaysSend maxQueueSize useDeepClone"),
+        _split_words("optionFlag maxThreads maxSpareThreads keepAliveTime alwaysSend maxQueueSize useDeepClone"),
     ),
-    "TcpPingInterceptor": (f"{_GROUP}TcpPingInterceptor", _split("interval useThread staticOnly")),
-    "ThroughputInterceptor": (f"{_GROUP}ThroughputInterceptor", _split("interval")),
-    "EncryptInterceptor": (f"{_GROUP}EncryptInterceptor", _split("encryptionAlgorithm encryptionKey providerName")),
-    "OrderInterceptor": (f"{_GROUP}OrderInterceptor", _split("expire maxQueue forwardExpired")),
-    "FragmentationInterceptor": (f"{_GROUP}FragmentationInterceptor", _split("expire maxSize")),
-    "GzipInterceptor": (f"{_GROUP}GzipInterceptor", _split("compressionMinSize")),
-    "DomainFilterInterceptor": (f"{_GROUP}DomainFilterInterceptor", _split("domain logInterval")),
+    "TcpPingInterceptor": (f"{_GROUP}TcpPingInterceptor", _split_words("interval useThread staticOnly")),
+    "ThroughputInterceptor": (f"{_GROUP}ThroughputInterceptor", _split_words("interval")),
+    "EncryptInterceptor": (
+        f"{_GROUP}EncryptInterceptor",
+        _split_words("encryptionAlgorithm encryptionKey providerName"),
+    ),
+    "OrderInterceptor": (f"{_GROUP}OrderInterceptor", _split_words("expire maxQueue forwardExpired")),
+    "FragmentationInterceptor": (f"{_GROUP}FragmentationInterceptor", _split_words("expire maxSize")),
+    "GzipInterceptor": (f"{_GROUP}GzipInterceptor", _split_words("compressionMinSize")),
+    "DomainFilterInterceptor": (f"{_GROUP}DomainFilterInterceptor", _split_words("domain logInterval")),
 }
 #: Classes of Tomcat 5 and 6 -> their present names, or '' if they are no longer needed.
 RENAMED: Mapping[str, str] = {

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Restarts the Tomcat instances of this node with new files, or stops them for good."""
+"""Restarts the Tomcat instances of this node with new files, or stops and disables them."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _NO_MEMBERSHIP = (
 
 def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_s: float) -> str:
     """Restart instances with their new files, and roll back if one is not healthy. Return why it failed, or ''."""
-    if errors := _check_peers(restart["peers"]):
+    if errors := _check_peers_reachable(restart["peers"]):
         return f"{'; '.join(errors)}. This host was not changed."
     service_name, instances = config["service_name"], config["instances"]
     names = [*restart["start"], *restart["remove"]]
@@ -46,7 +46,7 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
     marks = {name: f"{instances[name]['base']}/{RESTART_MARK}" for name in file_sets}
     try:
         for name in restart["write"]:
-            _remove_unpacked(instances[name]["base"], collect_files(config, name).write())
+            _remove_unpacked_applications(instances[name]["base"], collect_files(config, name).write())
         # If the run breaks off after the stop, the next one must not take that for the stop of an operator.
         for path in marks.values():
             write_path(path, "")
@@ -58,8 +58,8 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
             if name in restart["healthy"]:
                 # An interrupted run may have left a rollback file with older files.
                 files.commit()
-            _remove_unpacked(instances[name]["base"], files.write())
-        errors = _start(run, service_name, pages, timeout_s) or _check_joined(run, service_name, restart)
+            _remove_unpacked_applications(instances[name]["base"], files.write())
+        errors = _start_instances(run, service_name, pages, timeout_s) or _check_joined(run, service_name, restart)
     except OSError as error:
         errors = [str(error)]
     if not errors:
@@ -72,8 +72,8 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
 
     _try_systemctl(run, ["stop"], service_name, restart["start"])
     for name, files in reversed(file_sets.items()):
-        _remove_unpacked(instances[name]["base"], files.roll_back())
-    if remaining := _start(run, service_name, {name: {} for name in were_running}, timeout_s):
+        _remove_unpacked_applications(instances[name]["base"], files.roll_back())
+    if remaining := _start_instances(run, service_name, {name: {} for name in were_running}, timeout_s):
         result = f"is not healthy: {'; '.join(remaining)}"
     else:
         result = "runs as it did before" if were_running else "is stopped, as it was before"
@@ -109,7 +109,10 @@ def _read_memberships(run: Run, service_name: str, names: Sequence[str]) -> dict
 
 
 def _check_joined(run: Run, service_name: str, restart: Restart) -> list[str]:
-    """An instance that has started without the sessions must not get the users of the next one."""
+    """Return an error for each peer that did not accept a restarted instance as a cluster member.
+
+    An instance that has started without the sessions must not get the users of the next one.
+    """
     if not restart["peers"]:
         return []
     return [
@@ -119,7 +122,7 @@ def _check_joined(run: Run, service_name: str, restart: Restart) -> list[str]:
     ]
 
 
-def _check_peers(peers: Sequence[Peer]) -> list[str]:
+def _check_peers_reachable(peers: Sequence[Peer]) -> list[str]:
     errors = []
     for peer in peers:
         try:
@@ -130,20 +133,23 @@ def _check_peers(peers: Sequence[Peer]) -> list[str]:
 
 
 def _try_systemctl(run: Run, arguments: Sequence[str], service_name: str, names: Sequence[str]) -> None:
-    """A failure must not prevent the rollback. Whether an instance runs is read from its unit afterwards."""
+    """Run systemctl on the units of these instances, and ignore a failure.
+
+    A failure must not prevent the rollback. Whether an instance runs is read from its unit afterwards.
+    """
     if names:
         with contextlib.suppress(HostError):
             systemctl(run, *arguments, *(state.format_unit(service_name, name) for name in names))
 
 
-def _remove_unpacked(base: str, changed_paths: Sequence[str]) -> None:
+def _remove_unpacked_applications(base: str, changed_paths: Sequence[str]) -> None:
     """Remove what Tomcat has unpacked of changed applications. It would keep that if the archive has the same date."""
     for name in (os.path.basename(path).removesuffix(".xml") for path in changed_paths if f"/{CONTEXTS}/" in path):
         for directory in ("webapps", "work/Catalina/localhost"):
             shutil.rmtree(f"{base}/{directory}/{name}", ignore_errors=True)
 
 
-def _start(run: Run, service_name: str, pages: Mapping[str, state.Pages], timeout_s: float) -> list[str]:
+def _start_instances(run: Run, service_name: str, pages: Mapping[str, state.Pages], timeout_s: float) -> list[str]:
     """Start instances, wait until each answers for its pages, and return the errors."""
     with contextlib.suppress(HostError):
         systemctl(run, "daemon-reload")

@@ -23,12 +23,13 @@ _DEFAULT_GROUP = ("228.0.0.4", "45564")
 _FILE_ENDINGS = re.compile(r"(?:\.\*\\\.(?:\w+|\([\w|?]+\))\|?)*")
 
 
-def _find(parsed: ParsedInstance, class_name: str) -> list[Element]:
+def _find_by_class(parsed: ParsedInstance, class_name: str) -> list[Element]:
     root = parsed.server.document.root
     return [element for element in root.iter() if element.get("className", "").endswith(f".{class_name}")]
 
 
 def _locate(parsed: ParsedInstance, element: Element) -> str:
+    """Return instance, file and line of an XML element, as the start of a message."""
     return parsed.locate(parsed.server.document.lines[element])
 
 
@@ -37,7 +38,7 @@ def _list_clusters(instances: Instances) -> list[tuple[ParsedInstance, Element]]
 
 
 def waits_for_copies(parsed: ParsedInstance) -> bool:
-    """Tell whether a user gets a page only when the peers have applied its changes. Tomcat's default is not to."""
+    """Return whether a user gets a page only when the peers have applied its changes. Tomcat's default is not to."""
     for _parsed, cluster in _list_clusters([parsed]):
         options = cluster.get("channelSendOptions", "8")
         if options.isdigit() and not int(options) & SEND_FLAGS["synchronized_ack"]:
@@ -48,7 +49,7 @@ def waits_for_copies(parsed: ParsedInstance) -> bool:
 
 
 def check_send_options(instances: Instances) -> Findings:
-    """A user must not get a page before the peers have its changes."""
+    """Warn if channelSendOptions lets a user get a page before the peers have its session changes."""
     return Findings(
         warnings=[
             f"{_locate(parsed, cluster)}: users get a page before the peers have its changes, so a crash loses their "
@@ -60,40 +61,43 @@ def check_send_options(instances: Instances) -> Findings:
 
 
 def check_expiry_on_shutdown(instances: Instances) -> Findings:
-    """A Tomcat that stops must not end the sessions of its peers."""
+    """Refuse expireSessionsOnShutdown, with which a stopping Tomcat ends the sessions of its peers."""
     return Findings(
         errors=[
             f"{_locate(parsed, manager)}: with expireSessionsOnShutdown, each restart ends the sessions on all "
             "Tomcats. Remove it"
             for parsed in instances
-            for manager in _find(parsed, "DeltaManager")
+            for manager in _find_by_class(parsed, "DeltaManager")
             if manager.get("expireSessionsOnShutdown", "").lower() == "true"
         ]
     )
 
 
 def check_state_transfer(instances: Instances) -> Findings:
-    """A Tomcat that starts must wait for the sessions."""
+    """Refuse stateTransferTimeout 0, with which a starting Tomcat does not wait for the sessions."""
     return Findings(
         errors=[
             f"{_locate(parsed, manager)}: with stateTransferTimeout 0, a restarted Tomcat serves before it has the "
             "sessions. Remove it"
             for parsed in instances
-            for manager in _find(parsed, "DeltaManager")
+            for manager in _find_by_class(parsed, "DeltaManager")
             if manager.get("stateTransferTimeout") == "0"
         ]
     )
 
 
 def check_valves(instances: Instances) -> Findings:
-    """Tomcat adds its two valves only to a cluster that has none."""
+    """Report a cluster that has valves, but lacks ReplicationValve or JvmRouteBinderValve.
+
+    Tomcat adds its two valves only to a cluster that has none.
+    """
     errors, warnings = [], []
     for parsed, cluster in _list_clusters(instances):
-        if cluster.find("Valve") is not None and not _find(parsed, "ReplicationValve"):
+        if cluster.find("Valve") is not None and not _find_by_class(parsed, "ReplicationValve"):
             errors.append(
                 f"{_locate(parsed, cluster)}: without a ReplicationValve, no change of a session is sent. Add it"
             )
-        if cluster.find("Valve") is not None and not _find(parsed, "JvmRouteBinderValve"):
+        if cluster.find("Valve") is not None and not _find_by_class(parsed, "JvmRouteBinderValve"):
             warnings.append(
                 f"{_locate(parsed, cluster)}: without a JvmRouteBinderValve, a session is no longer sticky after a "
                 "failover. Add it"
@@ -102,21 +106,24 @@ def check_valves(instances: Instances) -> Findings:
 
 
 def check_request_filter(instances: Instances) -> Findings:
-    """Tomcat sends no change of a session after a request that the filter of the ReplicationValve matches."""
+    """Report a filter of the ReplicationValve that matches more than static files.
+
+    Tomcat sends no change of a session after a request that the filter of the ReplicationValve matches.
+    """
     errors, warnings = [], []
     for parsed in instances:
         pages = [f"{path}/{name}" for path in parsed.config["pages"] or [""] for name in ("", "index.jsp")]
-        for valve in _find(parsed, "ReplicationValve"):
+        for valve in _find_by_class(parsed, "ReplicationValve"):
             pattern = valve.get("filter", "")
             start = f"{_locate(parsed, valve)}: changes of a session are not sent after a request for"
-            if page := next((page for page in pages if _matches(pattern, page)), ""):
+            if page := next((page for page in pages if _is_full_match(pattern, page)), ""):
                 errors.append(f"{start} {page}. Let the filter (tomcat_replication_filter) match static files only")
             elif not _FILE_ENDINGS.fullmatch(pattern):
                 warnings.append(f"{start} {pattern}. Not checked: whether such requests change a session")
     return Findings(errors, warnings)
 
 
-def _matches(java_pattern: str, text: str) -> bool:
+def _is_full_match(java_pattern: str, text: str) -> bool:
     try:
         return bool(re.fullmatch(java_pattern, text))
     except re.error:
@@ -124,7 +131,7 @@ def _matches(java_pattern: str, text: str) -> bool:
 
 
 def check_receiver_address(instances: Instances) -> Findings:
-    """Peers on other hosts must reach the receiver."""
+    """Report a session receiver whose address peers on other hosts may not reach."""
     errors, warnings = [], []
     for parsed in instances:
         receiver, instance = parsed.server.receiver, parsed.instance
@@ -147,13 +154,13 @@ def check_receiver_address(instances: Instances) -> Findings:
 
 
 def check_multicast_group(instances: Instances) -> Findings:
-    """Clusters that share a multicast group become one."""
+    """Warn of the default multicast group. Clusters that share a group become one."""
     warnings = []
     for parsed, cluster in _list_clusters(instances):
         membership = next(cluster.iter("Membership"), cluster)
         is_multicast = membership is cluster or membership.get("className", ".McastService").endswith(".McastService")
         group = (membership.get("address", _DEFAULT_GROUP[0]), membership.get("port", _DEFAULT_GROUP[1]))
-        is_separate = is_loopback(membership.get("bind", "")) or _find(parsed, "DomainFilterInterceptor")
+        is_separate = is_loopback(membership.get("bind", "")) or _find_by_class(parsed, "DomainFilterInterceptor")
         is_static = cluster.get("channelStartOptions") == "3"
         if is_multicast and group == _DEFAULT_GROUP and not is_separate and not is_static:
             warnings.append(
@@ -164,7 +171,7 @@ def check_multicast_group(instances: Instances) -> Findings:
 
 
 def check_start_order(instances: Instances) -> Findings:
-    """Applications must not ask for the sessions before the peers know this Tomcat."""
+    """Warn if server.xml lacks the context that delays applications until the peers list this Tomcat."""
     return Findings(
         warnings=[
             f"{_locate(parsed, cluster)}: an application may start before the peers list this Tomcat, and then lacks "
@@ -176,7 +183,7 @@ def check_start_order(instances: Instances) -> Findings:
 
 
 def check_same_replication(instances: Instances) -> Findings:
-    """All Tomcats must find each other in the same way, and be able to read each other's messages."""
+    """Refuse Tomcats whose cluster settings differ, so that they cannot share sessions."""
     clusters = _list_clusters(instances)
     errors = []
     for parsed, cluster in clusters[1:]:
@@ -190,11 +197,11 @@ def check_same_replication(instances: Instances) -> Findings:
 
 
 def check_farm_watcher(instances: Instances) -> Findings:
-    """Only one Tomcat of a farm may watch for archives."""
+    """Warn if more than one FarmWarDeployer watches for archives."""
     watchers = [
         _locate(parsed, deployer)
         for parsed in instances
-        for deployer in _find(parsed, "FarmWarDeployer")
+        for deployer in _find_by_class(parsed, "FarmWarDeployer")
         if deployer.get("watchEnabled", "").lower() == "true"
     ]
     advice = "Each deploys and undeploys for all. Set watchEnabled in tomcat_farm for one host only"

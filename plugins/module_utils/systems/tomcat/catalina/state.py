@@ -13,11 +13,11 @@ from ....host import systemd
 from ....host.files import read_text
 from ....host.process import Run, read_environment
 from .. import ajp
-from ..ports import format_endpoint, to_local
+from ..ports import format_endpoint, to_local_address
 from . import parser
 from .membership import read_membership
 from .types import CONTEXTS, RESTART_MARK, InstanceState
-from .war import inspect, to_context_path
+from .war import inspect_archive, to_context_path
 
 #: context path -> pages that have to answer
 Pages = Mapping[str, Sequence[str]]
@@ -87,7 +87,7 @@ def describe_server(server: parser.Server, applications: Sequence[str]) -> Insta
         port=server.port,
         route=server.route,
         packet_size=server.packet_size,
-        secret_mark=ajp.mark_secret(server.secret),
+        secret_mark=ajp.hash_secret(server.secret),
         attribute_pattern=server.attribute_pattern,
         ports=[listener.port for listener, _line in server.listeners],
         replication=server.replication,
@@ -112,7 +112,10 @@ def read_instance(unit: InstanceUnit, pages: Pages) -> InstanceState:
     try:
         server = read_server(base)
     except parser.ParseError as error:
-        state, problem = _describe_unknown(applications), f"its server.xml cannot be read: line {error.line}: {error}"
+        state, problem = (
+            _build_unknown_state(applications),
+            f"its server.xml cannot be read: line {error.line}: {error}",
+        )
     else:
         state = describe_server(server, applications)
         problem, failing = _request_pages(server, pages) if is_running else ("", {})
@@ -136,11 +139,11 @@ def _lacks_distributable(base: str, application: str) -> bool:
         context = parser.parse_xml(read_text(f"{base}/{CONTEXTS}/{application}.xml"))
     except parser.ParseError:
         return False
-    content = inspect(context.root.get("docBase", ""), is_thorough=False)
+    content = inspect_archive(context.root.get("docBase", ""), is_thorough=False)
     return not content.errors and not content.is_distributable
 
 
-def _describe_unknown(applications: Sequence[str]) -> InstanceState:
+def _build_unknown_state(applications: Sequence[str]) -> InstanceState:
     return InstanceState(
         running=False,
         is_stopped_by_hand=False,
@@ -168,7 +171,7 @@ def _describe_unknown(applications: Sequence[str]) -> InstanceState:
 
 def _request_pages(server: parser.Server, pages: Pages) -> tuple[str, dict[str, int]]:
     """Return what is wrong with the AJP connector, or '', and the pages that fail with their status."""
-    address, port = to_local(server.address), server.port
+    address, port = to_local_address(server.address), server.port
     try:
         ajp.cping(address, port, timeout=10)
         if server.secret and ajp.get_status(address, port, "/", None) != ajp.FORBIDDEN:

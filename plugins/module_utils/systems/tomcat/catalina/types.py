@@ -233,7 +233,7 @@ class InstanceState(TypedDict):
     port: int
     route: str
     packet_size: int
-    #: see ``ajp.mark_secret``
+    #: see ``ajp.hash_secret``
     secret_mark: str
     #: allowedRequestAttributesPattern of its AJP connector
     attribute_pattern: str
@@ -270,7 +270,7 @@ class Peer(TypedDict):
 
 
 class Restart(TypedDict):
-    """What the module tomcat_instance does in one turn. Instances are given by their names."""
+    """The argument of the step restart of the module tomcat_step. Instances are given by their names."""
 
     host: str
     start: list[str]

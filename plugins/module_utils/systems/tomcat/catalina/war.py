@@ -37,9 +37,9 @@ class Content:
         if not api or self.api in ("", api):
             return self.errors
         if self.api == "jakarta":
-            return ["it is built for jakarta.servlet, and needs Tomcat 10 or newer"]
+            return ["the archive is built for jakarta.servlet, and needs Tomcat 10 or newer"]
         return [
-            "it is built for javax.servlet (Tomcat 9), but this Tomcat has jakarta.servlet. "
+            "the archive is built for javax.servlet (Tomcat 9), but this Tomcat has jakarta.servlet. "
             "Set 'convert: true' for this application, or install Tomcat 9 with tomcat_archive"
         ]
 
@@ -51,7 +51,7 @@ def to_context_path(name: str) -> str:
 
 
 def is_valid_name(name: str) -> bool:
-    """Tell whether Tomcat makes a context path of a name: ROOT, shop, shop#admin for /shop/admin, shop##2."""
+    """Return whether Tomcat makes a context path of a name: ROOT, shop, shop#admin for /shop/admin, shop##2."""
     return bool(_NAME.fullmatch(name))
 
 
@@ -59,7 +59,7 @@ def _read_xml(archive: zipfile.ZipFile, name: str, tag: str) -> ElementTree.Elem
     if name not in archive.namelist():
         return None
     if archive.getinfo(name).file_size > MAX_DESCRIPTOR:
-        raise ValueError(f"{name} has {archive.getinfo(name).file_size} bytes")
+        raise ValueError(f"{name} has {archive.getinfo(name).file_size} bytes, which is too large for a descriptor")
     try:
         root = ElementTree.fromstring(archive.read(name))
     except ElementTree.ParseError as error:
@@ -69,22 +69,25 @@ def _read_xml(archive: zipfile.ZipFile, name: str, tag: str) -> ElementTree.Elem
     return root
 
 
-def _read_classes(archive: zipfile.ZipFile, named: Sequence[str]) -> Iterator[bytes]:
-    """Yield the application's own classes, then those of its libraries that are ``named``."""
+def _read_classes(archive: zipfile.ZipFile, class_files: Sequence[str]) -> Iterator[bytes]:
+    """Yield the application's own classes, then those of its libraries that are in ``class_files``."""
     yield from (archive.read(name) for name in archive.namelist() if name.endswith(".class"))
     for name in archive.namelist():
-        if named and name.endswith(".jar") and zipfile.is_zipfile(content := io.BytesIO(archive.read(name))):
+        if class_files and name.endswith(".jar") and zipfile.is_zipfile(content := io.BytesIO(archive.read(name))):
             with zipfile.ZipFile(content) as jar:
-                yield from (jar.read(path) for path in named if path in jar.namelist())
+                yield from (jar.read(path) for path in class_files if path in jar.namelist())
 
 
 def _detect_api(archive: zipfile.ZipFile, descriptor: ElementTree.Element) -> Api:
-    """Classes decide. The old namespace alone does not: Tomcat 10 reads it, and many archives for it still have it."""
+    """Return the servlet API that an archive needs: javax, jakarta, or '' for either.
+
+    Its classes decide. The old XML namespace alone does not, because many archives for Tomcat 10 still have it.
+    """
     tags = [tag for kind in ("listener", "servlet", "filter") for tag in descriptor.iterfind(f".//{{*}}{kind}-class")]
-    named = [str(tag.text).strip().replace(".", "/") + ".class" for tag in tags]
-    named = [name for name in named if not name.startswith(("org/apache/catalina/", "org/apache/jasper/"))]
-    is_old = bool(named and re.search(r"/(javaee|j2ee)}", descriptor.tag))
-    for code in _read_classes(archive, named):
+    class_files = [str(tag.text).strip().replace(".", "/") + ".class" for tag in tags]
+    class_files = [name for name in class_files if not name.startswith(("org/apache/catalina/", "org/apache/jasper/"))]
+    is_old = bool(class_files and re.search(r"/(javaee|j2ee)}", descriptor.tag))
+    for code in _read_classes(archive, class_files):
         if b"jakarta/servlet/" in code:
             return "jakarta"
         is_old = is_old or b"javax/servlet/" in code
@@ -94,7 +97,10 @@ def _detect_api(archive: zipfile.ZipFile, descriptor: ElementTree.Element) -> Ap
 def _check_replication(
     archive: zipfile.ZipFile, descriptor: ElementTree.Element, context: ElementTree.Element | None
 ) -> list[str]:
-    """In these cases Tomcat uses its manager for local sessions, and logs no warning."""
+    """Return an error for each part of an archive that switches session replication off.
+
+    In these cases Tomcat uses its manager for local sessions, and logs no warning.
+    """
     errors = [
         "the <Manager> in META-INF/context.xml replaces that of the cluster. Remove it"
         for manager in ([] if context is None else context.findall("Manager"))
@@ -127,12 +133,12 @@ def _read_fragments(archive: zipfile.ZipFile) -> Iterator[tuple[str, ElementTree
                 yield name, fragment
 
 
-def inspect(path: str, is_thorough: bool = True) -> Content:
-    """Read an archive; ``errors`` says what is wrong with it. ``is_thorough``: test the checksum of each file in it."""
+def inspect_archive(path: str, is_thorough: bool = True) -> Content:
+    """Read an archive; its faults are in ``errors``. ``is_thorough``: test the checksum of each file in it."""
     try:
         with zipfile.ZipFile(path) as archive:
             if is_thorough and (broken := archive.testzip()):
-                raise ValueError(f"{broken} in it is damaged")
+                raise ValueError(f"{broken} in the archive is damaged. Build the archive again")
             web_xml = _read_xml(archive, "WEB-INF/web.xml", "web-app")
             descriptor = ElementTree.Element("web-app") if web_xml is None else web_xml
             context = _read_xml(archive, "META-INF/context.xml", "Context")
@@ -142,16 +148,18 @@ def inspect(path: str, is_thorough: bool = True) -> Content:
     except ValueError as error:
         return Content(errors=[str(error)])
     except (zipfile.BadZipFile, zlib.error, OSError, EOFError, RuntimeError) as error:
-        return Content(errors=[f"it is not a web application archive: {error}"])
+        return Content(errors=[f"the file is not a web application archive: {error}"])
 
 
 def merge_contexts(rendered: ElementTree.Element, packed: ElementTree.Element) -> ElementTree.Element:
     """Return a rendered context with the entries of the archive's own. Of two with one name, the rendered one wins."""
 
-    def identify(child: ElementTree.Element) -> tuple[str, str]:
+    def identify_element(child: ElementTree.Element) -> tuple[str, str]:
         return "JNDI" if child.tag in _JNDI else child.tag, child.get("name", "")
 
     attributes = {name: value for name, value in packed.attrib.items() if name != "path"}
     root = ElementTree.Element("Context", {**attributes, **rendered.attrib})
-    root.extend([*(child for child in packed if identify(child) not in map(identify, rendered)), *rendered])
+    root.extend(
+        [*(child for child in packed if identify_element(child) not in map(identify_element, rendered)), *rendered]
+    )
     return root

@@ -26,7 +26,7 @@ def _expires_within(pem: str, days: int) -> bool:
     return "will expire" in _run_openssl(pem, "-checkend", str(days * 86400))
 
 
-def _find_flaws(pem: str, names: Sequence[str]) -> list[str]:
+def _list_certificate_flaws(pem: str, names: Sequence[str]) -> list[str]:
     flaws = [
         f"is not valid for {name}"
         for name in names
@@ -52,8 +52,8 @@ def check_certificates(sites: Sequence[ParsedSite], new_files: Mapping[str, str]
         live_hosts = parse_apache(read_lines(site.path), {}).virtual_hosts
         in_use = "".join(read_text(host.scope.get("sslcertificatefile")) for host in live_hosts if host.is_tls)
         pem = new_files.get(path) or read_text(path)
-        for flaw in _find_flaws(pem, site.host.names):
-            messages = errors if in_use and flaw not in _find_flaws(in_use, site.host.names) else warnings
+        for flaw in _list_certificate_flaws(pem, site.host.names):
+            messages = errors if in_use and flaw not in _list_certificate_flaws(in_use, site.host.names) else warnings
             messages.append(f"{where}: the certificate {flaw}. Browsers will refuse it. Check tls in mod_jk_sites")
         if _expires_within(pem, _WARNING_DAYS) and not _expires_within(pem, 0):
             warnings.append(f"{where}: the certificate expires within {_WARNING_DAYS} days. Renew it")

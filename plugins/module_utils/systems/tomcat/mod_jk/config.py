@@ -11,7 +11,7 @@ from ....host.packages import OsFamily
 from ....pipeline.errors import ValidationError, raise_errors
 from ....pipeline.templates import ComputedT, Render, RenderedFile, Template
 from ..ajp import DEFAULT_PACKET_SIZE
-from ..attributes import remove_sent
+from ..attributes import remove_sent_attributes
 from ..lines import split_rendered
 from . import mounts, workers
 from .layout import PACKAGES, build_layout, get_workers_file
@@ -180,7 +180,10 @@ def render_balancer(
 
 
 def _cache_results(render: Render) -> Render:
-    """Most files are the same in all steps, and Ansible would compile their templates for each."""
+    """Return a render function that renders each file only once for the same values.
+
+    Most files are the same in all steps, and Ansible would compile their templates for each.
+    """
     files: dict[tuple[str, str], RenderedFile] = {}
 
     def render_once(template: Template[ComputedT], computed: ComputedT, path: str) -> RenderedFile:
@@ -220,7 +223,7 @@ def _render_step(
     status_worker = list(connected)[-1]
     # A new attribute is sent only when all Tomcats allow it.
     refused = {name for backend in backends for name in backend["refused_attributes"]}
-    sites: list[Site] = [{**site, "extra": remove_sent(site["extra"], refused)} for site in params["sites"]]
+    sites: list[Site] = [{**site, "extra": remove_sent_attributes(site["extra"], refused)} for site in params["sites"]]
     # mod_jk applies the mounts of workers.properties to no virtual host, so the role moves them to the mount file.
     shared = [
         mounts.parse_mount(f"worker {name}: mount", f"{path} {name}")

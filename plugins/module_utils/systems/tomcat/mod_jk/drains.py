@@ -10,14 +10,14 @@ from collections.abc import Mapping, Sequence
 from ....host.files import read_text
 from ..file_set import write_path
 from .status import Member
-from .types import Switch
+from .types import ManualActivation
 from .workers_parser import Worker
 
 #: worker -> its activation before the role drained it. Like a drain, the file does not outlast a reboot.
 TEMPORARY_FILE = "/run/steadfast-mod-jk-drains.json"
 
 
-def read_temporary() -> dict[str, str]:
+def read_temporary_drains() -> dict[str, str]:
     """Return worker -> former activation for the drains of the role that have not been taken back."""
     try:
         drains: dict[str, str] = json.loads(read_text(TEMPORARY_FILE))
@@ -26,26 +26,26 @@ def read_temporary() -> dict[str, str]:
     return drains
 
 
-def note_change(members: Sequence[Member], is_temporary: bool) -> None:
+def record_activation_change(members: Sequence[Member], is_temporary: bool) -> None:
     """Record who is about to change these members: the role, or an operator. Raises OSError."""
-    drains, activations = read_temporary(), {member.name: member.activation for member in members}
+    drains, activations = read_temporary_drains(), {member.name: member.activation for member in members}
     if is_temporary:
         write_path(TEMPORARY_FILE, json.dumps({**activations, **drains}))
     elif drains:
         write_path(TEMPORARY_FILE, json.dumps({name: drains[name] for name in drains.keys() - activations.keys()}))
 
 
-def forget_temporary() -> None:
+def clear_temporary_drains() -> None:
     """Record that the role has taken back all its drains. Raises OSError."""
-    if read_temporary():
+    if read_temporary_drains():
         write_path(TEMPORARY_FILE, None)
 
 
-def find_switched(members: Sequence[Member], workers: Mapping[str, Worker]) -> dict[str, Switch]:
+def find_manual_activations(members: Sequence[Member], workers: Mapping[str, Worker]) -> dict[str, ManualActivation]:
     """Return the workers to which an operator has given another activation than the one in ``workers``."""
-    drains = read_temporary()
+    drains = read_temporary_drains()
     return {
-        member.name: Switch(activation=activation, configured=workers[member.name].activation)
+        member.name: ManualActivation(activation=activation, configured=workers[member.name].activation)
         for member in members
         if member.name in workers
         if (activation := drains.get(member.name, member.activation)) != workers[member.name].activation

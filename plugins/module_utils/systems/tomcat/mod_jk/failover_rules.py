@@ -22,13 +22,13 @@ def get_number(worker: Worker, directive: str) -> int:
 
 
 def _list_members(file: WorkersFile) -> list[tuple[Worker, Worker]]:
-    """Return each balancer that has a choice, with each of its members."""
+    """Return (balancer, member) for all members of the balancers that have more than one."""
     balancers = [worker for worker in file.workers.values() if worker.type == "lb" and len(worker.members) > 1]
     return [(balancer, file.workers[name]) for balancer in balancers for name in file.list_members(balancer.name)]
 
 
 def check_probing(file: WorkersFile) -> Findings:
-    """Without a ping before each request and a limit for connecting, a dead Tomcat holds requests for minutes."""
+    """Warn of workers without a ping or a connect timeout. A dead Tomcat would hold their requests for minutes."""
     warnings = []
     for _balancer, worker in _list_members(file):
         has_ping = set(worker.directives.get("ping_mode", "").upper()) & set("AP") or get_number(
@@ -43,7 +43,7 @@ def check_probing(file: WorkersFile) -> Findings:
 
 
 def check_slow_pages(file: WorkersFile) -> Findings:
-    """A page that takes longer than reply_timeout must run once, and must not put its Tomcat out."""
+    """Warn if a page that exceeds reply_timeout would run again, or would put its worker into the error state."""
     warnings = []
     for balancer, worker in _list_members(file):
         timeout, options = get_number(worker, "reply_timeout"), get_number(worker, "recovery_options")
@@ -61,7 +61,7 @@ def check_slow_pages(file: WorkersFile) -> Findings:
 
 
 def check_forced_stickiness(file: WorkersFile) -> Findings:
-    """With sticky_session_force, there is no failover for a session."""
+    """Warn of sticky_session_force, with which a session has no failover."""
     return Findings(
         warnings=[
             f"{balancer.locate('sticky_session_force')}: with sticky_session_force, the users of a Tomcat that is down "

@@ -50,7 +50,7 @@ def build_rules(where: str, mounts: Iterable[Mount], balancer: str) -> Rules:
 
 
 def is_useless_exception(rules: Rules, pattern: str) -> bool:
-    """Tell whether a rule is an exception for a worker that has no mount for these paths."""
+    """Return whether a rule is an exception for a worker that has no mount for these paths."""
     if not pattern.startswith("!") or rules[pattern] == "*":
         return False
     path = pattern[1:]
@@ -80,16 +80,17 @@ def route_by_application(rules: Rules, workers: Workers, backends: Sequence[Back
     paths_by_id = {backend["id"]: backend["paths"] for backend in backends}
     all_paths = sorted({path for paths in paths_by_id.values() for path in paths}, key=lambda path: (-len(path), path))
 
-    def narrow(name: str, path: str) -> str:
+    def select_balancer(name: str, path: str) -> str:
+        """Return a balancer with only those members of ``name`` that have the application. Add it if necessary."""
         members = list_members(workers, name)
-        having = [
+        serving_members = [
             member for member in members if path in paths_by_id.get(workers[member].get("instance", ""), all_paths)
         ]
-        if having in ([], members):
+        if serving_members in ([], members):
             return name
-        balancer = {**workers[name], "balance_workers": ",".join(having)}
-        taken = [other for other, directives in workers.items() if directives != balancer]
-        new_name = find_free_name(name + re.sub(r"[^\w-]", "-", path or "/ROOT"), taken)
+        balancer = {**workers[name], "balance_workers": ",".join(serving_members)}
+        used_names = [other for other, directives in workers.items() if directives != balancer]
+        new_name = find_free_name(name + re.sub(r"[^\w-]", "-", path or "/ROOT"), used_names)
         workers[new_name] = balancer
         return new_name
 
@@ -99,16 +100,16 @@ def route_by_application(rules: Rules, workers: Workers, backends: Sequence[Back
             continue
         prefix = _get_prefix(pattern)
         application = next((path for path in all_paths if pattern == path or prefix.startswith(f"{path}/")), None)
-        narrowed[pattern] = name if application is None else narrow(name, application)
+        narrowed[pattern] = name if application is None else select_balancer(name, application)
         # A pattern such as /* covers several applications. Each gets its own rule.
-        below = {
-            longer: narrow(name, path)
+        application_rules = {
+            longer: select_balancer(name, path)
             for path in all_paths
             if prefix != pattern and path.startswith(prefix)
             for longer in (path, f"{path}/{pattern[len(prefix) :]}")
             if longer not in rules and fnmatchcase(longer, pattern) and find_worker(rules, longer) == name
         }
-        if {narrowed[pattern], *below.values()} != {name}:
-            narrowed.update(below)
+        if {narrowed[pattern], *application_rules.values()} != {name}:
+            narrowed.update(application_rules)
             narrowed.update({other: "*" for other in rules if other.startswith("!") and rules[other] == name})
     return narrowed

@@ -79,10 +79,10 @@ def _describe_verify_page(parsed: ParsedBalancer, entry: VerifyPage, by_worker: 
     if not sites or not path.startswith("/"):
         raise ValidationError(f"mod_jk_verify_pages {path}: it needs a path that begins with /, and the port of a site")
 
-    def rank(site: ParsedSite) -> tuple[bool, bool]:
+    def rank_site(site: ParsedSite) -> tuple[bool, bool]:
         return any(fnmatchcase(host, name) for name in site.host.names), bool(find_worker(site.rules, path))
 
-    page = _describe_page(parsed, max(sites, key=rank), path, by_worker)
+    page = _describe_page(parsed, max(sites, key=rank_site), path, by_worker)
     is_cluster = all(by_worker[member]["cluster_enabled"] for member in page["members"] if member in by_worker)
     return {
         **page,

@@ -16,7 +16,15 @@ from .layout import DEFAULT_LAYOUTS, build_layout, get_workers_file
 from .mounts import parse_mount
 from .sites import check_quotable, parse_sites
 from .types import BalancerParams, Directives, LiveSecret
-from .workers_parser import Property, Section, build_worker, build_workers, inherit, parse_workers, read_properties
+from .workers_parser import (
+    Property,
+    Section,
+    build_worker,
+    build_workers,
+    parse_workers,
+    read_properties,
+    resolve_references,
+)
 
 _WORKER_NAME = re.compile(r"[A-Za-z0-9_-]{1,60}")
 #: The role writes these directives for each worker, because they depend on its Tomcat or on other workers.
@@ -40,8 +48,8 @@ def parse_balancer_params(
     raise_errors(error for name in single_line for error in check_single_line(name, variables[name]))
     for name in ("mod_jk_log_file", "mod_jk_request_log_format"):
         check_quotable(name, variables[name])
-    balancer = _check_name("mod_jk_balancer", variables["mod_jk_balancer"])
-    status_worker = _check_name("mod_jk_status_worker", variables["mod_jk_status_worker"])
+    balancer = _check_worker_name("mod_jk_balancer", variables["mod_jk_balancer"])
+    status_worker = _check_worker_name("mod_jk_status_worker", variables["mod_jk_status_worker"])
     if balancer == status_worker:
         raise ValidationError(f"mod_jk_status_worker and mod_jk_balancer are both {balancer}. Rename one")
     sites = parse_sites(variables["mod_jk_sites"])
@@ -50,7 +58,7 @@ def parse_balancer_params(
     properties = read_properties(split_text(variables["mod_jk_properties"], "mod_jk_properties, line "))
     sections = properties.group_sections()
     for entry in variables["mod_jk_workers"]:
-        name = _check_name("mod_jk_workers", str(entry.get("name") or ""))
+        name = _check_worker_name("mod_jk_workers", str(entry.get("name") or ""))
         if f"worker.{name}" in sections:
             raise ValidationError(f"mod_jk_workers: {name} is listed twice, here or in mod_jk_properties. Remove one")
         directives = {key: value for key, value in entry.items() if key != "name"}
@@ -68,20 +76,24 @@ def parse_balancer_params(
     raise_errors(added.errors)
     warnings = list(added.warnings)
 
-    def resolve(prefix: str) -> Directives:
-        return build_worker("", inherit(sections[prefix], sections), "", warnings).directives
+    def resolve_directives(prefix: str) -> Directives:
+        return build_worker("", resolve_references(sections[prefix], sections), "", warnings).directives
 
     params = BalancerParams(
         host=variables["host"],
         secret=variables["mod_jk_secret"] or "",
         balancer=balancer,
         status_worker=status_worker,
-        worker_options=resolve("<worker options>"),
-        balancer_options=resolve("<balancer options>"),
+        worker_options=resolve_directives("<worker options>"),
+        balancer_options=resolve_directives("<balancer options>"),
         written_worker_options=select_plain_directives(variables["mod_jk_worker_options"], "ajp13"),
         written_balancer_options=select_plain_directives(variables["mod_jk_balancer_options"], "lb"),
-        worker_overrides={name: resolve(f"<overrides {name}>") for name in variables["mod_jk_worker_overrides"]},
-        added_workers={_check_name(worker.where, name): worker.directives for name, worker in added.workers.items()},
+        worker_overrides={
+            name: resolve_directives(f"<overrides {name}>") for name in variables["mod_jk_worker_overrides"]
+        },
+        added_workers={
+            _check_worker_name(worker.where, name): worker.directives for name, worker in added.workers.items()
+        },
         sites=sites,
         uri_map=uri_map,
         verify_pages=variables["mod_jk_verify_pages"],
@@ -106,7 +118,7 @@ def select_plain_directives(options: Mapping[str, object], worker_type: str) -> 
     return {name: value for name, value in directives.items() if name not in ("type", "mount", *COMPUTED_DIRECTIVES)}
 
 
-def _check_name(where: str, name: str) -> str:
+def _check_worker_name(where: str, name: str) -> str:
     if not _WORKER_NAME.fullmatch(name):
         raise ValidationError(f"{where}: the name of a worker has letters, digits, - and _ only, not {name!r}")
     return name
@@ -123,7 +135,10 @@ def _to_section(where: str, directives: object) -> Section:
 
 
 def _accept_former_spellings(sections: Mapping[str, Section]) -> None:
-    """The role writes these workers again. So it can accept two spellings that mod_jk would not."""
+    """Correct a reference without ``worker.``, and balanced_workers that are joined with a star, in place.
+
+    The role writes these workers again. So it can accept two spellings that mod_jk would not.
+    """
     for section in sections.values():
         if (reference := section.get("reference")) and reference.value not in sections:
             section["reference"] = replace(reference, value=f"worker.{reference.value.removeprefix('worker.')}")
@@ -134,7 +149,10 @@ def _accept_former_spellings(sections: Mapping[str, Section]) -> None:
 
 
 def _read_live_secrets(layout_overrides: Mapping[str, str], read_node_file: Callable[[str], bytes]) -> list[LiveSecret]:
-    """A Tomcat keeps its old secret until its restart. The distribution is not known yet, so each layout is tried."""
+    """Return the route and the AJP secret of each worker in the node's present workers.properties.
+
+    A Tomcat keeps its old secret until its restart. The distribution is not known yet, so each layout is tried.
+    """
     overrides = {key: path for key, path in layout_overrides.items() if key in ("config_dir", "data_dir")}
     for path in dict.fromkeys(get_workers_file(build_layout(family, overrides)) for family in DEFAULT_LAYOUTS):
         if content := read_node_file(path):

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import NamedTuple, Optional
 
 from ..lines import Line, read_lines, split_rendered
-from ..ports import format_endpoint, to_local
+from ..ports import format_endpoint, to_local_address
 from .apache_parser import Scope, VirtualHost, parse_apache
 from .layout import get_workers_file
 from .mounts import expand_pattern
@@ -37,7 +37,7 @@ class ParsedSite:
 
     @property
     def rules(self) -> Rules:
-        """Pattern -> worker."""
+        """The mounts of this site, as URL pattern -> worker name."""
         return {mount.pattern: mount.worker for mount in self.mounts}
 
 
@@ -77,7 +77,7 @@ def parse_rendered(files: BalancerFiles) -> ParsedBalancer:
     )
 
 
-def read_live(layout: Layout) -> ParsedBalancer:
+def parse_live_files(layout: Layout) -> ParsedBalancer:
     """Parse jk.conf and workers.properties of this node."""
     return parse_balancer(read_lines(layout["conf_file"]), read_lines(get_workers_file(layout)), {}, {})
 
@@ -108,7 +108,7 @@ def parse_balancer(
             inherits = main.get("jkmountcopy").lower() == "all" or host.scope.get("jkmountcopy").lower() == "on"
             mounts = (main_mounts if inherits else []) + _list_mounts(host.scope, mount_files, warnings)
             parsed_sites.append(ParsedSite(host, path, mounts))
-    status_site, status_url = _find_status((site for site in parsed_sites if not site.path), workers)
+    status_site, status_url = _find_status_worker((site for site in parsed_sites if not site.path), workers)
     return ParsedBalancer(
         workers=workers,
         main=main,
@@ -147,7 +147,7 @@ def _parse_mount_file(lines: Iterable[Line]) -> list[ParsedMount]:
     return mounts
 
 
-def _find_status(sites: Iterable[ParsedSite], workers: WorkersFile) -> tuple[Optional[ParsedSite], str]:
+def _find_status_worker(sites: Iterable[ParsedSite], workers: WorkersFile) -> tuple[Optional[ParsedSite], str]:
     writable = [
         name
         for name, worker in workers.workers.items()
@@ -156,6 +156,6 @@ def _find_status(sites: Iterable[ParsedSite], workers: WorkersFile) -> tuple[Opt
     for site in sites:
         for mount in site.mounts:
             if mount.worker in writable and mount.pattern.startswith("/") and not site.host.is_tls:
-                endpoint = format_endpoint(to_local(site.host.address), site.host.port)
+                endpoint = format_endpoint(to_local_address(site.host.address), site.host.port)
                 return site, f"http://{endpoint}{mount.pattern.rstrip('*')}"
     return None, ""

@@ -50,12 +50,15 @@ def check_balancer(parsed: ParsedBalancer, conf_where: str, workers_path: str) -
             if earlier is parsed.status_site and earlier.host.port == site.host.port:
                 errors.append(f"{site.host.where}: port {site.host.port} is that of mod_jk_status. Choose another one")
             else:
-                errors += _check_hidden(earlier.host, site.host)
+                errors += _check_shadowed_site(earlier.host, site.host)
     return Findings(list(dict.fromkeys(errors)), list(dict.fromkeys(warnings)))
 
 
 def _check_worker(worker: Worker, file: WorkersFile) -> list[str]:
-    """Most of these errors would end Apache at a reload. Source: validate() in jk_lb_worker.c."""
+    """Return the errors in the host of a worker, or in the members of a balancer.
+
+    Most of these errors would end Apache at a reload. Source: validate() in jk_lb_worker.c.
+    """
     if worker.type == "ajp13" and is_wildcard(worker.endpoint[0]):
         return [f"{worker.locate('host')}: host must be the address of one Tomcat, not {worker.endpoint[0]}"]
     if worker.type != "lb":
@@ -97,8 +100,11 @@ def _check_mounts(site: ParsedSite, file: WorkersFile) -> list[str]:
     return errors
 
 
-def _check_hidden(earlier: VirtualHost, host: VirtualHost) -> list[str]:
-    """Apache answers from the first virtual host that has the name, or else from the first one on that port."""
+def _check_shadowed_site(earlier: VirtualHost, host: VirtualHost) -> list[str]:
+    """Return errors if an earlier virtual host on the same address and port takes the requests of this one.
+
+    Apache answers from the first virtual host that has the name, or else from the first one on that port.
+    """
     if (earlier.address, earlier.port) != (host.address, host.port):
         return []
     both = f"{host.where}: this site and that in {earlier.where}"
@@ -131,7 +137,7 @@ def _check_site(site: ParsedSite) -> list[str]:
 
 
 def is_mounted(sites: Sequence[ParsedSite], context_path: str, pages: Sequence[str]) -> bool:
-    """Tell whether any site sends any page of an application to a worker."""
+    """Return whether any site sends any page of an application to a worker."""
     prefix = f"{context_path}/"
     patterns = [mount.pattern for site in sites for mount in site.mounts]
     candidates = [prefix, *(page for page in (*pages, *patterns) if page.startswith(prefix))]

@@ -47,32 +47,32 @@ class Sandbox:
         self._original, self._copy = layout["config_dir"], f"{directory}/conf"
         self._listen_count = 0
         for parent, directories, names in os.walk(self._original):
-            os.makedirs(self._relocate(parent), exist_ok=True)
+            os.makedirs(self._to_sandbox_paths(parent), exist_ok=True)
             for path in (os.path.join(parent, name) for name in directories + names):
                 if os.path.isfile(path):
                     # A link is copied as a file, because its target may have a Listen.
                     target = os.path.realpath(path)
-                    self._write(path, files[target] if target in files else File(read_path(target)))
+                    self._write_copy(path, files[target] if target in files else File(read_path(target)))
                 elif os.path.islink(path):
-                    os.symlink(os.path.realpath(path), self._relocate(path))
+                    os.symlink(os.path.realpath(path), self._to_sandbox_paths(path))
         for path, file in files.items():
-            self._write(path, file)
+            self._write_copy(path, file)
 
-    def _relocate(self, text: str) -> str:
+    def _to_sandbox_paths(self, text: str) -> str:
         return re.sub(rf"(?<![\w/.]){re.escape(self._original)}(?![\w.-])", self._copy, text)
 
     def _replace_listen(self, match: re.Match[str]) -> str:
         self._listen_count += 1
         return f"Define STEADFAST_LISTEN_{self._listen_count} {match[1]}"
 
-    def _write(self, path: str, file: File) -> None:
-        copy = self._relocate(path)
+    def _write_copy(self, path: str, file: File) -> None:
+        copy = self._to_sandbox_paths(path)
         write_path(copy, file.text if file.target else None)
         if file.content is not None:
             os.makedirs(os.path.dirname(copy), exist_ok=True)
             # Not atomic: nothing reads the copy yet, and there are hundreds of files.
             with open(copy, "w", encoding="utf-8", errors="surrogateescape") as stream:
-                stream.write(_LISTEN.sub(self._replace_listen, _UNSHARED.sub("", self._relocate(file.content))))
+                stream.write(_LISTEN.sub(self._replace_listen, _UNSHARED.sub("", self._to_sandbox_paths(file.content))))
             os.chmod(copy, 0o700)
 
     def _build_command(self, *arguments: str) -> list[str]:
@@ -85,18 +85,18 @@ class Sandbox:
             f"JkLogFile {directory}/jk.log",
             f"Listen 127.0.0.1:{find_free_port()}",
         ]
-        program = [self._layout["binary"], "-d", self._copy, "-f", self._relocate(self._layout["main_file"])]
+        program = [self._layout["binary"], "-d", self._copy, "-f", self._to_sandbox_paths(self._layout["main_file"])]
         options = [word for directive in directives for word in ("-c", directive)]
         return ["sh", "-c", _SHELL, "sh", directory, *program, *options, *arguments]
 
-    def _summarize(self, log: str) -> str:
+    def _summarize_log(self, log: str) -> str:
         return " ".join(find_log_errors(log)[:4]).replace(self._copy, self._original)[:900]
 
     def check_syntax(self) -> tuple[list[Listener], str]:
         """Return each ``Listen`` that is in force, and Apache's error, or ''."""
         code, output, error_output = self._run(self._build_command("-t", "-D", "DUMP_RUN_CFG"))
         endpoints = re.findall(r"(?m)^Define: STEADFAST_LISTEN_\d+=(?:\[?(\S*?)\]?:)?(\d+)$", output)
-        error = (self._summarize(error_output) or f"exit code {code}") if code else ""
+        error = (self._summarize_log(error_output) or f"exit code {code}") if code else ""
         return [Listener("Listen", address, int(port)) for address, port in endpoints], error
 
     def try_start(self) -> str:
@@ -111,7 +111,7 @@ class Sandbox:
         for path in re.findall(r"See (/\S+) for more information", log):
             if path != log_path:
                 log = self._run(["tail", "-n", "3", path])[1] + log
-        return self._summarize(log) or ("" if is_up else "it ends without a message")
+        return self._summarize_log(log) or ("" if is_up else "it ends without a message")
 
 
 @contextlib.contextmanager

@@ -14,7 +14,7 @@ from dataclasses import dataclass
 
 from ....pipeline.errors import ValidationError, suggest
 
-#: Returns a value in its usual spelling. Raises ValueError with the end of a sentence, such as "is a whole number".
+#: Returns a value in its usual spelling. Raises ValueError with the rule that the value breaks.
 Parser = Callable[[str], str]
 
 
@@ -27,7 +27,7 @@ class _Choice:
     def __call__(self, value: str) -> str:
         spellings = {spelling: word for word in self.words for spelling in (word.lower(), word[0].lower())}
         if value.lower() not in spellings:
-            raise ValueError(f"is one of {', '.join(self.words)}")
+            raise ValueError(f"the value must be one of {', '.join(self.words)}")
         return spellings[value.lower()]
 
 
@@ -41,10 +41,10 @@ class _Number:
     def __call__(self, value: str) -> str:
         match = re.fullmatch(r"(-?\d+)([km]?)", value.strip().lower())
         if match is None:
-            raise ValueError("is a whole number")
+            raise ValueError("the value must be a whole number")
         number = int(match[1]) * {"": 1, "k": 1024, "m": 1024 * 1024}[match[2]]
         if not self.lowest <= number <= self.highest:
-            raise ValueError(f"is from {self.lowest} to {self.highest}")
+            raise ValueError(f"the value must be from {self.lowest} to {self.highest}")
         return str(number)
 
 
@@ -53,34 +53,34 @@ def _parse_boolean(value: str) -> str:
         return "true"
     if value.strip().lower() in ("false", "f", "no", "n", "off", "0"):
         return "false"
-    raise ValueError("is true or false")
+    raise ValueError("the value must be true or false")
 
 
 def parse_text(value: str) -> str:
     """Return a value that mod_jk reads as it is written. Raises ValueError."""
     if not value.strip() or re.search(r"[\x00-\x1f\x7f]", value):
-        raise ValueError("is one line of text")
+        raise ValueError("the value must be one line of text")
     if value != value.strip() or "#" in value or "$(" in value:
-        raise ValueError("has no #, no $( and no white space at its ends (mod_jk would cut or expand it)")
+        raise ValueError("the value must have no #, no $( and no white space at its ends (mod_jk would change it)")
     return value
 
 
 def _parse_short_text(value: str) -> str:
-    """mod_jk keeps these values in its shared memory. A longer one ends Apache."""
+    """Return a text of at most 60 bytes. Raises ValueError for a longer one, with which mod_jk would end Apache."""
     if len(parse_text(value).encode()) > 60:
-        raise ValueError("has at most 60 characters")
+        raise ValueError("the value must have at most 60 characters")
     return value
 
 
 def _parse_route(value: str) -> str:
     if not re.fullmatch(r"[A-Za-z0-9_.-]+", _parse_short_text(value)):
-        raise ValueError("has letters, digits, dots, - and _ only")
+        raise ValueError("the value must have letters, digits, dots, - and _ only")
     return value
 
 
 def _parse_host(value: str) -> str:
     if not re.fullmatch(r"[A-Za-z0-9_.:%-]+", _parse_short_text(value)):
-        raise ValueError("is a host name or an address")
+        raise ValueError("the value must be a host name or an address")
     return value
 
 
@@ -92,7 +92,7 @@ def split_list(value: str) -> list[str]:
 def _parse_list(value: str) -> str:
     entries = [parse_text(entry) for entry in split_list(value)]
     if not entries:
-        raise ValueError("is a list of words")
+        raise ValueError("the value must be a list of words")
     # A member that a balancer has twice ends Apache.
     return ",".join(dict.fromkeys(entries))
 
@@ -100,14 +100,14 @@ def _parse_list(value: str) -> str:
 def _parse_mounts(value: str) -> str:
     paths = _parse_list(value)
     if any(not re.fullmatch(r"!?/\S*", path) for path in paths.split(",")):
-        raise ValueError("is a list of paths, which begin with /")
+        raise ValueError("the value must be a list of paths, which begin with /")
     return paths
 
 
 def _parse_ping_mode(value: str) -> str:
     letters = value.strip().upper()
     if not letters or set(letters) - set("ACPI"):
-        raise ValueError("has letters of A (all), C (after connect), P (before each request), I (when idle)")
+        raise ValueError("the value must have letters of A (all), C (after connect), P (before each request), I (idle)")
     return letters
 
 
@@ -237,8 +237,8 @@ def parse_value(where: str, worker_type: str, key: str, value: str, is_strict: b
     try:
         parsed = parse(value[:1] if is_word and not is_strict else value)
     except ValueError as error:
-        shown = "" if key == "secret" else f", not {value!r}"
-        raise ValidationError(f"{where}: {key} {error}{shown}") from None
+        value_suffix = "" if key == "secret" else f", not {value!r}"
+        raise ValidationError(f"{where}: {key}: {error}{value_suffix}") from None
     if is_switch:
         return key if parsed == "true" else "active"
     return parsed

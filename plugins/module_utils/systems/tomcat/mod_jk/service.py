@@ -20,11 +20,11 @@ from ....pipeline.errors import suggest
 from ....pipeline.templates import add_header, format_mark, locate_error, mask_secrets
 from ....pipeline.types import Unmet
 from .. import ports
-from ..ajp import mark_secret
+from ..ajp import hash_secret
 from ..file_set import File, FileSet, write_path
 from ..types import ApacheAction
 from . import drains, status
-from .parser import parse_rendered, read_live
+from .parser import parse_live_files, parse_rendered
 from .sandbox import find_log_errors, open_sandbox
 from .types import BalancerConfig
 
@@ -36,7 +36,7 @@ class Apache:
         self._run, self._config, self._layout = run, config, config["layout"]
         self._rendered = config["steps"][step]
         self.parsed = parse_rendered(self._rendered)
-        self._live = read_live(self._layout)
+        self._live = parse_live_files(self._layout)
         needed = [self._layout["binary"], self._layout["main_file"], config["module_file"]]
         needed += [f"{self._layout['modules_dir']}/mod_ssl.so"] if "ssl" in config["modules"] else []
         self.is_installed = all(map(os.path.exists, needed))
@@ -47,10 +47,12 @@ class Apache:
         if self.is_installed:
             with open_sandbox(run, self._layout, files) as sandbox:
                 self._listeners, error = sandbox.check_syntax()
-            self.errors += [self._locate(f"Apache does not accept its configuration: {error}")] if error else []
+            self.errors += (
+                [self._prefix_location(f"Apache does not accept its configuration: {error}")] if error else []
+            )
         listen_lines = self._add_listeners()
         self._revision = self._compute_revision(listen_lines)
-        files[self._layout["generated_file"]] = File(self._format_generated(listen_lines))
+        files[self._layout["generated_file"]] = File(self._format_generated_file(listen_lines))
         self.files = FileSet(files, f"{self._layout['data_dir']}/.previous.json")
 
     @property
@@ -59,7 +61,7 @@ class Apache:
         workers = [*self.parsed.workers.workers.values(), *self._live.workers.workers.values()]
         return [worker.directives["secret"] for worker in workers if "secret" in worker.directives]
 
-    def _locate(self, message: str) -> str:
+    def _prefix_location(self, message: str) -> str:
         rendered = self._rendered
         location = locate_error([rendered["load"], rendered["conf"], rendered["workers"], *rendered["sites"]], message)
         return f"{location}: {message}" if location else message
@@ -101,7 +103,9 @@ class Apache:
         """Return a ``Listen`` line for each site whose port no other file opens."""
         lines = []
         for address, port in sorted({(site.host.address, site.host.port) for site in self.parsed.all_sites}):
-            if not any(other.port == port and ports.overlaps(address, other.address) for other in self._listeners):
+            if not any(
+                other.port == port and ports.is_overlapping(address, other.address) for other in self._listeners
+            ):
                 self._listeners.append(ports.Listener("Listen", address, port))
                 lines.append(f"Listen {port if address == '*' else ports.format_endpoint(address, port)}")
         return lines
@@ -118,9 +122,9 @@ class Apache:
         certificates = [own[path] if path in own else hash_file(path) for path in paths if path]
         workers = [{**worker.directives, "secret": ""} for worker in self.parsed.workers.workers.values()]
         public = repr([texts, listen_lines, self._config["modules"], certificates, workers])
-        return hashlib.sha256(public.encode()).hexdigest()[:12] + mark_secret(rendered["workers"]["text"])
+        return hashlib.sha256(public.encode()).hexdigest()[:12] + hash_secret(rendered["workers"]["text"])
 
-    def _format_generated(self, listen_lines: list[str]) -> str:
+    def _format_generated_file(self, listen_lines: list[str]) -> str:
         revision = f"JkWorkerProperty {status.REVISION_PROPERTY}={self._revision}"
         lines = ["<IfModule jk_module>", *(f"    {line}" for line in (revision, *listen_lines)), "</IfModule>", ""]
         return add_header("\n".join(lines), [format_mark("mod_jk")])
@@ -132,15 +136,17 @@ class Apache:
 
     def _find_wrong_activations(self) -> dict[status.Member, str]:
         """Return the members whose activation is wrong, with the right one: that of an operator, or of the files."""
-        wanted = {name: worker.activation for name, worker in self.parsed.workers.workers.items()}
+        activations = {name: worker.activation for name, worker in self.parsed.workers.workers.items()}
         for name, activation in self._config["switched"].items():
             # In this step, its Tomcat may be unable to serve.
-            if wanted.get(name) == parse_rendered(self._config["steps"][0]).workers.workers[name].activation:
-                wanted[name] = activation
-        members = [member for member in status.try_read_members(self.parsed.status_url) or () if member.name in wanted]
-        return {member: wanted[member.name] for member in members if member.activation != wanted[member.name]}
+            if activations.get(name) == parse_rendered(self._config["steps"][0]).workers.workers[name].activation:
+                activations[name] = activation
+        members = [
+            member for member in status.try_read_members(self.parsed.status_url) or () if member.name in activations
+        ]
+        return {member: activations[member.name] for member in members if member.activation != activations[member.name]}
 
-    def list_ending_sites(self) -> list[str]:
+    def list_sites_to_disable(self) -> list[str]:
         """Return the sites that are to be disabled, and are enabled now."""
         return [name for name, path in self._list_disabled_files().items() if os.path.lexists(path)]
 
@@ -160,7 +166,7 @@ class Apache:
                 for listener in self._listeners
             ):
                 return "restart", [f"port {sock['port']} moves to other addresses"]
-        if differing := self.files.find_differing():
+        if differing := self.files.list_differing_paths():
             # The generated file has the checksum, so it differs whenever another file does.
             paths = [path for path in differing if path != self._layout["generated_file"]] or differing
             return "reload", list(dict.fromkeys(f"{os.path.basename(path)} differs" for path in paths))
@@ -178,7 +184,7 @@ class Apache:
             f"Apache would listen twice on port {listener.port}. Change mod_jk_status, or remove a Listen"
             for position, listener in enumerate(self._listeners)
             for earlier in self._listeners[:position]
-            if listener.port == earlier.port and ports.overlaps(listener.address, earlier.address)
+            if listener.port == earlier.port and ports.is_overlapping(listener.address, earlier.address)
             if (":" in listener.address) == (":" in earlier.address)
         ]
         log = self.parsed.main.get("jklogfile")
@@ -187,7 +193,7 @@ class Apache:
             unmet.append(Unmet(prerequisites=["disks"], message=message))
         with open_sandbox(self._run, self._layout, self.files.files) as sandbox:
             error = mask_secrets(sandbox.try_start(), self.secrets)
-        message = self._locate(f"Apache does not start with its configuration: {error}")
+        message = self._prefix_location(f"Apache does not start with its configuration: {error}")
         if "resolve" in error:
             unmet.append(Unmet(prerequisites=["hosts", "network"], message=message))
         elif error:
@@ -208,18 +214,18 @@ class Apache:
                 return False, f"{'; '.join(messages)}. This balancer was not changed."
             self._back_up_foreign_files()
             self.files.write()
-            if not self._load(action, self.parsed.status_url, self._revision):
+            if not self._load_files(action, self.parsed.status_url, self._revision):
                 failure = self._roll_back(was_running=bool(pid))
-                self._restore_switched()
+                self._restore_manual_activations()
                 return True, failure
             self.files.commit()
         for member, activation in self._find_wrong_activations().items():
             status.set_activation(self.parsed.status_url, member, activation)
-        drains.forget_temporary()
+        drains.clear_temporary_drains()
         return action != "none", ""
 
-    def _restore_switched(self) -> None:
-        """The reload of a rollback has ended the drains of operators."""
+    def _restore_manual_activations(self) -> None:
+        """Set the worker activations of operators again. The reload of a rollback has reset them."""
         url, switched = self._live.status_url, self._config["switched"]
         for member in (status.try_read_members(url) or ()) if url and switched else ():
             if member.name in switched:
@@ -228,7 +234,7 @@ class Apache:
     def _read_written_revision(self) -> str:
         return status.parse_revision(read_text(self._layout["generated_file"]))
 
-    def _load(self, verb: str, url: str, revision: str) -> bool:
+    def _load_files(self, verb: str, url: str, revision: str) -> bool:
         """Run systemctl, and wait until Apache has loaded the files of ``revision``, but no longer than it lives."""
 
         def has_loaded() -> bool:
@@ -243,7 +249,7 @@ class Apache:
         return bool(self.read_pid()) and poll(has_loaded, bool, 2, 0.1)
 
     def _back_up_foreign_files(self) -> None:
-        for path in self.files.find_differing():
+        for path in self.files.list_differing_paths():
             text = "" if os.path.islink(path) or path.endswith(".pem") else read_text(path)
             if text and format_mark("mod_jk") not in text.partition("\n")[0]:
                 write_path(f"{path}.{time.strftime('%Y-%m-%d@%H:%M:%S')}~", text, 0o600)
@@ -255,8 +261,8 @@ class Apache:
         errors += re.findall(r".*AH\d+.*", systemd.read_journal(self._run, service_name, 12))
         self.files.roll_back()
         if was_running:
-            url, revision = read_live(self._layout).status_url, self._read_written_revision()
-            is_back = self._load("reload-or-restart", url, revision) or self._load("restart", url, revision)
+            url, revision = parse_live_files(self._layout).status_url, self._read_written_revision()
+            is_back = self._load_files("reload-or-restart", url, revision) or self._load_files("restart", url, revision)
             result = "serves with them" if is_back else "does not serve with them either"
         else:
             with contextlib.suppress(HostError):

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Follows a session as a browser does: through the balancer, or from one Tomcat to the next."""
+"""Follows sessions and redirects as a browser does: through the balancer, or from one Tomcat to the next."""
 
 from __future__ import annotations
 
@@ -9,12 +9,16 @@ import http.client
 import ssl
 from collections.abc import Callable, Sequence
 from typing import NamedTuple, Optional
-from urllib.parse import quote, urlsplit
+from urllib.parse import quote, urljoin, urlsplit
 
 from ..ajp import AjpError, Response
+from ..ports import format_endpoint
 
 #: Requests a page from a worker, with a session id or with ''.
 Request = Callable[[str, str], Response]
+
+_MAX_REDIRECTS = 10
+_REDIRECT_ADVICE = "Correct the redirect. If a proxy in front of Apache answers it, set verify: false for this site"
 
 
 class Session(NamedTuple):
@@ -68,20 +72,22 @@ def carry_session(
         previous_id = session_ids[-1] if session_ids else ""
         try:
             if read and previous_id:
-                arrived = read(worker, previous_id)
-                if arrived.status >= 400 or arrived.body != content:
+                content_before = read(worker, previous_id)
+                if content_before.status >= 400 or content_before.body != content:
                     return session_ids, [
                         f"the content of the session did not arrive at {worker} from {previous_worker}"
                     ]
-                previous_id = get_session_id(arrived, cookie, previous_id)
+                previous_id = get_session_id(content_before, cookie, previous_id)
             response = request(worker, previous_id)
             session_id = get_session_id(response, cookie, previous_id)
             if read and session_id and response.status < 400:
-                shown = read(worker, session_id)
-                if shown.status >= 400 or not shown.body.strip():
-                    problem = f"{worker} does not show the content of the session: it answers with {shown.status}"
+                content_after = read(worker, session_id)
+                if content_after.status >= 400 or not content_after.body.strip():
+                    problem = (
+                        f"{worker} does not show the content of the session: it answers with {content_after.status}"
+                    )
                     return session_ids, [problem]
-                content = shown.body
+                content = content_after.body
         except AjpError as error:
             return session_ids, [f"{worker} does not answer: {error}"]
         if response.status >= 400:
@@ -118,7 +124,7 @@ def fetch(url: str, host: str = "", cookie: str = "") -> Response:
             raise OSError(repr(error)) from None
 
 
-def visit(url: str, host: str, cookie: str, first_route: str, requests: int) -> tuple[int, list[Session]]:
+def request_in_session(url: str, host: str, cookie: str, first_route: str, requests: int) -> tuple[int, list[Session]]:
     """Request a page several times in one session, and stop at the first error page. Raises OSError.
 
     Return the last status, and the session after each response.
@@ -131,3 +137,26 @@ def visit(url: str, host: str, cookie: str, first_route: str, requests: int) -> 
         session_id, status = get_session_id(response, cookie, session_id), response.status
         sessions.append(parse_session_id(session_id))
     return status, sessions
+
+
+def check_redirects(url: str, host: str, fetch: Callable[[str, str, str], Response] = fetch) -> list[str]:
+    """Return why the redirects of a page lead nowhere. ``url`` has an address of this node; ``host``: the site."""
+    first, cookies = urlsplit(url), dict[str, str]()
+    location = url
+    for _redirect in range(_MAX_REDIRECTS):
+        try:
+            response = fetch(url, host, "; ".join(cookies.values()))
+            if response.status == 404 or response.status >= 500:
+                return [f"redirects to {location}, which answers with {response.status}. {_REDIRECT_ADVICE}"]
+            target = urlsplit(urljoin(url, response.location))
+            # The request names the site without a port, so a redirect within the site has none either.
+            present = urlsplit(url)
+            port = target.port or (present.port if target.scheme == present.scheme else None)
+        except (OSError, ValueError) as error:
+            return [f"redirects to {location}, which does not answer on this node ({error}). {_REDIRECT_ADVICE}"]
+        if not response.location or target.hostname not in (host.lower(), first.hostname):
+            return []
+        cookies.update({header.partition("=")[0]: header.partition(";")[0] for header in response.cookies})
+        endpoint = format_endpoint(str(first.hostname), port or (443 if target.scheme == "https" else 80))
+        location, url = response.location, target._replace(netloc=endpoint).geturl()
+    return [f"redirects to {location} again and again. {_REDIRECT_ADVICE}"]

@@ -45,11 +45,11 @@ def _check_tls(where: str, tls: Tls) -> None:
         raise ValidationError(f"{where}: tls.redirect_from_port is a port. Write 80")
 
 
-def _complete(entry: Site) -> Site:
+def _complete_site(entry: Site) -> Site:
     """Return the entry with all keys of ``Site``. Its mounts are still as the user has written them."""
     site, where = entry.copy(), f"mod_jk_sites {entry['name']}"
     if not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9_.-]*", site["name"]):
-        raise ValidationError(f"{where}: a name has letters, digits, dots, - and _")
+        raise ValidationError(f"{where}: the name of a site may have only letters, digits, dots, - and _")
     site["server_name"] = entry.get("server_name", "").rstrip("/")
     site["server_aliases"] = " ".join(entry["server_aliases"]).split()
     site["document_root"] = entry.get("document_root", "")
@@ -76,7 +76,7 @@ def _complete(entry: Site) -> Site:
     return site
 
 
-def _merge(first: Site, second: Site) -> Site:
+def _merge_sites(first: Site, second: Site) -> Site:
     differing = ""
     if first["document_root"] and second["document_root"] not in ("", first["document_root"]):
         differing = "document_root"
@@ -107,9 +107,9 @@ def parse_sites(entries: Sequence[Site]) -> list[Site]:
     Apache answers from the first site that has a name. So entries with one name, address and port become one site.
     """
     sites: dict[tuple[str, int, str], Site] = {}
-    for site in map(_complete, entries):
+    for site in map(_complete_site, entries):
         key = (site["address"], site["port"], "".join(list_names(site)[:1]))
-        sites[key] = _merge(sites[key], site) if key in sites else site
+        sites[key] = _merge_sites(sites[key], site) if key in sites else site
     has_several = len(sites) > 1 or any(site["redirect_url"] for site in sites.values())
     for site in sites.values():
         # The first site gets all unknown names. A wildcard must come after the names that it covers.

@@ -10,9 +10,9 @@ from ....host.listeners import Listener, list_own_addresses, read_tcp_listeners
 from ....host.process import Run
 from .. import ajp, ports
 from ..catalina.instances import is_absent
-from . import drains, redirects, sessions, status
+from . import drains, sessions, status
 from .failover_rules import get_number
-from .parser import read_live
+from .parser import parse_live_files
 from .types import BalancerState, ExpectedBalancer, Page, WorkerState
 from .workers_parser import WorkersFile
 
@@ -29,8 +29,8 @@ def read_balancer(
 
     ``absent``: hosts and instances that are down on purpose, in lower case.
     """
-    parsed = read_live(expected["layout"])
-    url, live, wanted = parsed.status_url, parsed.workers.workers, expected["workers"]
+    parsed = parse_live_files(expected["layout"])
+    url, live, expected_workers = parsed.status_url, parsed.workers.workers, expected["workers"]
     all_members = status.try_read_members(url) if url else None
     if all_members is None:
         problem = f"Apache does not answer at {url}" if url else "; ".join(parsed.errors) or "mod_jk is not set up"
@@ -47,57 +47,67 @@ def read_balancer(
             warnings=[],
         )
 
-    away = [name for name, use in wanted.items() if is_absent(use["instance"], absent)]
+    absent_workers = [name for name, use in expected_workers.items() if is_absent(use["instance"], absent)]
     activations = {name: worker.activation for name, worker in live.items()}
-    activations.update({name: use["activation"] for name, use in wanted.items()})
-    switched = drains.find_switched(all_members, live)
+    activations.update({name: use["activation"] for name, use in expected_workers.items()})
+    switched = drains.find_manual_activations(all_members, live)
     activations.update({name: switch["activation"] for name, switch in switched.items()})
     warnings = [
         f"worker {name} is {activations[name]}, {'by hand' if name in switched else 'as the inventory says'}"
-        for name in wanted
+        for name in expected_workers
         if name in switched or activations[name] != "active"
     ]
     members = [
         member
         for member in all_members
-        if member.name not in away and (member.activation, activations.get(member.name)) != ("stopped", "stopped")
+        if member.name not in absent_workers
+        and (member.activation, activations.get(member.name)) != ("stopped", "stopped")
     ]
-    in_service = [*(member.name for member in members), *(name for name in wanted if activations[name] != "stopped")]
-    checked = {name: live[name] for name in in_service if name in live and name not in away}
-    unreachable = ajp.find_unreachable({name: worker.endpoint for name, worker in checked.items()}, 3)
+    in_service = [
+        *(member.name for member in members),
+        *(name for name in expected_workers if activations[name] != "stopped"),
+    ]
+    workers_to_check = {name: live[name] for name in in_service if name in live and name not in absent_workers}
+    unreachable = ajp.find_unreachable_ports({name: worker.endpoint for name, worker in workers_to_check.items()}, 3)
 
     problems = list(parsed.errors)
     problems += [
-        f"there is no worker {name}. Run the playbook steadfast.ha.tomcat" for name in wanted if name not in live
+        f"there is no worker {name}. Run the playbook steadfast.ha.tomcat"
+        for name in expected_workers
+        if name not in live
     ]
-    problems += [f"worker {name} is not in the inventory" for name in checked if wanted and name not in wanted]
-    problems += ["all workers are stopped: users get 503"] if wanted and not in_service else []
+    problems += [
+        f"worker {name} is not in the inventory"
+        for name in workers_to_check
+        if expected_workers and name not in expected_workers
+    ]
+    problems += ["all workers are stopped: users get 503"] if expected_workers and not in_service else []
     problems += [f"cannot reach worker {name} at {error}" for name, error in unreachable.items()]
     problems += status.check_members([member for member in members if member.name not in unreachable], activations)
     failed = [member.name for member in members if not member.is_healthy or member.activation == "stopped"]
-    usable = [name for name in checked if name not in (*unreachable, *failed)]
+    usable = [name for name in workers_to_check if name not in (*unreachable, *failed)]
     sockets = read_tcp_listeners(run)
     endpoints: set[tuple[str, int]] = set()
     for page in expected["pages"]:
-        own = _list_addresses(page, sockets, addresses)
-        endpoints.update((address, page["port"]) for address in own if not ports.is_loopback(address))
+        page_addresses = _list_addresses(page, sockets, addresses)
+        endpoints.update((address, page["port"]) for address in page_addresses if not ports.is_loopback(address))
         # An application whose Tomcats are all down or stopped on purpose is not requested.
-        if not page["members"] or not set(page["members"]).isdisjoint(checked):
-            errors = _check_page(page, parsed.workers, usable, own)
+        if not page["members"] or not set(page["members"]).isdisjoint(workers_to_check):
+            errors = _check_page(page, parsed.workers, usable, page_addresses)
             problems += [error for error in errors if error not in problems]
     workers = {
         name: WorkerState(
-            instance=wanted[name]["instance"] if name in wanted else "",
+            instance=expected_workers[name]["instance"] if name in expected_workers else "",
             address=worker.endpoint[0],
             port=worker.endpoint[1],
             route=worker.route,
             packet_size=worker.packet_size,
-            secret_mark=ajp.mark_secret(parsed.workers.get_secret(name)),
+            secret_mark=ajp.hash_secret(parsed.workers.get_secret(name)),
             is_member=any(member.name == name for member in members),
             timeout_ms=get_number(worker, "ping_timeout") + get_number(worker, "socket_connect_timeout"),
             answers=name not in unreachable,
         )
-        for name, worker in checked.items()
+        for name, worker in workers_to_check.items()
     }
     return BalancerState(
         running=True,
@@ -123,7 +133,7 @@ def _check_page(page: Page, file: WorkersFile, usable: Sequence[str], addresses:
     visits += [(url, host, file.workers[name].route) for url, host in urls[:1] for name in members]
     is_refused = bool(visits)
     for url, host, route in visits:
-        code, problems = _visit(page, url, host, route)
+        code, problems = _check_url(page, url, host, route)
         if page["may_deny"] and code in (401, 403):
             continue
         is_refused = False
@@ -155,23 +165,25 @@ def _list_urls(page: Page, addresses: Sequence[str]) -> list[tuple[str, str]]:
     return [(url, name) for url in urls for name in page["names"]]
 
 
-def _visit(page: Page, url: str, host: str, route: str) -> tuple[int, list[str]]:
+def _check_url(page: Page, url: str, host: str, route: str) -> tuple[int, list[str]]:
     """Start a session at the worker of ``route``, if there is one. Return the last status, and what is wrong."""
     first_route = route if page["sticky"] else ""
     try:
-        code, seen = sessions.visit(url, host, page["cookie"], first_route, page["requests"] if route else 1)
+        code, page_sessions = sessions.request_in_session(
+            url, host, page["cookie"], first_route, page["requests"] if route else 1
+        )
     except OSError as error:
         return 0, [f"no answer: {error}"]
     if code >= 400:
         return code, [f"answers with {code}{_FORBIDDEN_CAUSES if code == ajp.FORBIDDEN else ''}"]
     if code >= 300 and page["members"] and not route:
-        return code, redirects.check_redirects(url, host)
-    if not route or not (page["sticky"] or page["replicated"]) or not (page["session"] or seen[0].name):
+        return code, sessions.check_redirects(url, host)
+    if not route or not (page["sticky"] or page["replicated"]) or not (page["session"] or page_sessions[0].name):
         return code, []
     if not page["session"]:
         # A page that was not named for this test may start a new session each time, as login pages do.
-        seen = [sessions.Session(seen[0].name, session.route) for session in seen]
-    return code, sessions.check_sessions(seen, page["sticky"], first_route)
+        page_sessions = [sessions.Session(page_sessions[0].name, session.route) for session in page_sessions]
+    return code, sessions.check_sessions(page_sessions, page["sticky"], first_route)
 
 
 def _check_replication(page: Page, file: WorkersFile, members: list[str]) -> list[str]:

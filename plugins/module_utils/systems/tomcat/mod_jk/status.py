@@ -150,16 +150,19 @@ def parse_members(text: str) -> list[Member]:
 
 
 def check_members(members: Sequence[Member], activations: Optional[Mapping[str, str]] = None) -> list[str]:
-    """Return what is wrong. ``activations``: member -> the activation that it should have, by default active."""
+    """Return a problem for each member that has failed, or whose activation is not that in ``activations``.
+
+    A member that is not in ``activations`` has to be active.
+    """
     names = [member.name for member in members]
 
-    def describe(member: Member, what: str) -> str:
+    def format_problem(member: Member, condition: str) -> str:
         balancer = f" in {member.balancer}" if names.count(member.name) > 1 else ""
-        return f"worker {member.name}{balancer} is {what}"
+        return f"worker {member.name}{balancer} is {condition}"
 
-    problems = [describe(member, member.state) for member in members if not member.is_healthy]
+    problems = [format_problem(member, member.state) for member in members if not member.is_healthy]
     problems += [
-        describe(member, member.activation)
+        format_problem(member, member.activation)
         for member in members
         if member.activation != (activations or {}).get(member.name, "active")
     ]
@@ -168,13 +171,13 @@ def check_members(members: Sequence[Member], activations: Optional[Mapping[str, 
     return problems
 
 
-def find_without_spare(members: Sequence[Member], names: Sequence[str]) -> list[str]:
+def find_balancers_without_spare(members: Sequence[Member], names: Sequence[str]) -> list[str]:
     """Return the balancers of the members ``names`` in which no other active member answers.
 
     They are pinged, because mod_jk reports a member as healthy until a request to it has failed.
     """
     others = [member for member in members if member.name not in names and member.activation == "active"]
-    unreachable = ajp.find_unreachable({member.name: (member.host, member.port) for member in others}, 3)
+    unreachable = ajp.find_unreachable_ports({member.name: (member.host, member.port) for member in others}, 3)
     balancers = {member.balancer for member in members if member.name in names} & {member.balancer for member in others}
     with_spare = {member.balancer for member in others if member.is_healthy and member.name not in unreachable}
     return sorted(balancers - with_spare)

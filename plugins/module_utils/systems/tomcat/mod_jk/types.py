@@ -275,7 +275,7 @@ class WorkerState(TypedDict):
     answers: bool
 
 
-class Switch(TypedDict):
+class ManualActivation(TypedDict):
     """The activation that an operator has given a worker, and the one in workers.properties."""
 
     activation: str
@@ -288,7 +288,7 @@ class BalancerState(TypedDict):
     running: bool
     status_url: str
     workers: dict[str, WorkerState]
-    switched: dict[str, Switch]
+    switched: dict[str, ManualActivation]
     is_stopped_by_hand: bool
     #: the pages that it has to serve now
     pages: list[Page]

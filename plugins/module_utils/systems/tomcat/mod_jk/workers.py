@@ -20,10 +20,10 @@ LOOPBACK_NAMES = ("localhost", "127.0.0.1", "::1")
 _NEVER_REPEAT = "3"
 
 
-def find_free_name(wanted: str, taken: Container[str]) -> str:
-    """Return a name for a worker that the role adds."""
-    names = (wanted[:60] if number == 1 else f"{wanted[:56]}-{number}" for number in itertools.count(1))
-    return next(name for name in names if name not in taken)
+def find_free_name(preferred_name: str, used_names: Container[str]) -> str:
+    """Return an unused worker name: the preferred one, with a number if necessary."""
+    names = (preferred_name[:60] if number == 1 else f"{preferred_name[:56]}-{number}" for number in itertools.count(1))
+    return next(name for name in names if name not in used_names)
 
 
 def list_members(workers: Workers, name: str) -> list[str]:
@@ -33,19 +33,19 @@ def list_members(workers: Workers, name: str) -> list[str]:
 
 
 def is_host_of(host: str, backend: Backend, balancer_host: str) -> bool:
-    """Tell whether a name or an address means the host of a Tomcat, as seen from a balancer."""
+    """Return whether a name or an address means the host of a Tomcat, as seen from a balancer."""
     local_names = LOOPBACK_NAMES if backend["host"] == balancer_host else ()
     return host.lower() in (backend["address"].lower(), *backend["aliases"], *local_names)
 
 
 def points_to(directives: Directives, backend: Backend, balancer_host: str) -> bool:
-    """Tell whether a worker connects to this Tomcat."""
+    """Return whether a worker connects to this Tomcat."""
     host, port = get_endpoint(directives)
     return directives["type"] == "ajp13" and port == backend["port"] and is_host_of(host, backend, balancer_host)
 
 
 def declare_workers(params: BalancerParams, backends: Sequence[Backend]) -> Workers:
-    """Return all workers with what the variables say of them. The last is the status worker. Raises ValidationError."""
+    """Return all workers with their declared directives. The last is the status worker. Raises ValidationError."""
     balancer, status, added = params["balancer"], params["status_worker"], params["added_workers"]
     overrides = params["worker_overrides"]
     default_names = [backend["worker"] for backend in backends]
@@ -53,17 +53,17 @@ def declare_workers(params: BalancerParams, backends: Sequence[Backend]) -> Work
     members = []
     for backend in backends:
         name = backend["worker"]
-        own = {
+        matching_workers = {
             other: directives for other, directives in added.items() if points_to(directives, backend, params["host"])
         }
         if name in (balancer, status) or (name in added and added[name]["type"] != "ajp13"):
             name = find_free_name(name, [balancer, status, *added, *default_names])
-        elif name in added and name not in own:
+        elif name in added and name not in matching_workers:
             raise ValidationError(
                 f"worker {name}: {backend['id']} has this name too, but another host or port. Rename the worker"
             )
-        members.append(next(iter(own), name))
-        for worker_name, directives in {name: {}, **own}.items():
+        members.append(next(iter(matching_workers), name))
+        for worker_name, directives in {name: {}, **matching_workers}.items():
             workers[worker_name] = {
                 **params["worker_options"],
                 **{key: value for key, value in directives.items() if key not in ("host", "port")},

@@ -61,7 +61,7 @@ class Properties:
                 sections.setdefault(prefix, {})[directive] = entry
         return sections
 
-    def get_listed(self) -> list[str]:
+    def get_worker_list(self) -> list[str]:
         """Return the names in ``worker.list``."""
         return schema.split_list(self.values["worker.list"].value) if "worker.list" in self.values else []
 
@@ -82,7 +82,7 @@ class Worker:
 
     @property
     def type(self) -> str:
-        """ajp13, lb or status."""
+        """The type of the worker: ajp13, lb or status."""
         return self.directives["type"]
 
     @property
@@ -92,7 +92,7 @@ class Worker:
 
     @property
     def activation(self) -> str:
-        """One of active, disabled and stopped."""
+        """The activation of the worker: active, disabled or stopped."""
         return self.directives.get("activation", "active")
 
     @property
@@ -143,7 +143,7 @@ def read_properties(lines: Iterable[Line]) -> Properties:
     """Return the names and values of these lines, with variables replaced and duplicates handled."""
     properties = Properties()
 
-    def substitute(match: re.Match[str]) -> str:
+    def expand_variable(match: re.Match[str]) -> str:
         properties.used.add(match[1])
         return properties.values[match[1]].value if match[1] in properties.values else match[0]
 
@@ -154,10 +154,10 @@ def read_properties(lines: Iterable[Line]) -> Properties:
         if not key or not value:
             properties.warnings.append(f"{where}: this line has no effect. Write NAME=VALUE, or remove it")
             continue
-        if key.startswith("worker.") and (error := _check_key(key)):
+        if key.startswith("worker.") and (error := _check_property_name(key)):
             properties.errors.append(f"{where}: {error}")
             continue
-        value = _VARIABLE.sub(substitute, value)
+        value = _VARIABLE.sub(expand_variable, value)
         if earlier := properties.values.get(key):
             separator = schema.get_separator(key)
             if separator:
@@ -168,7 +168,7 @@ def read_properties(lines: Iterable[Line]) -> Properties:
     return properties
 
 
-def _check_key(key: str) -> str:
+def _check_property_name(key: str) -> str:
     """Return why mod_jk refuses a name that starts with ``worker.``, or ''."""
     if len(key.split()) > 1:
         # What follows the first word may be a secret.
@@ -181,7 +181,7 @@ def _check_key(key: str) -> str:
     return f"unknown directive {suggest(directive, sorted(schema.SUPPORTED))}"
 
 
-def inherit(section: Section, sections: Mapping[str, Section]) -> Section:
+def resolve_references(section: Section, sections: Mapping[str, Section]) -> Section:
     """Return a section with what it inherits through ``reference``. Raises ValidationError."""
     merged, visited = dict(section), set()
     while reference := section.get("reference"):
@@ -234,7 +234,7 @@ def build_workers(properties: Properties, sections: Mapping[str, Section], used_
     """Return the workers of these sections. ``used_names`` are workers also if another one references them."""
     errors, warnings = list(properties.errors), list(properties.warnings)
     referenced = {section["reference"].value for section in sections.values() if "reference" in section}
-    used_names = {*used_names, *properties.get_listed()}
+    used_names = {*used_names, *properties.get_worker_list()}
     for section in sections.values():
         for key in section.keys() & {"balance_workers", "balanced_workers"}:
             used_names.update(schema.split_list(section[key].value))
@@ -244,7 +244,7 @@ def build_workers(properties: Properties, sections: Mapping[str, Section], used_
         if name != prefix and "." not in name and section and (name in used_names or prefix not in referenced):
             try:
                 where = next(iter(section.values())).where
-                workers[name] = build_worker(name, inherit(section, sections), where, warnings)
+                workers[name] = build_worker(name, resolve_references(section, sections), where, warnings)
             except ValidationError as error:
                 errors += error.messages
     for key, entry in properties.values.items():
@@ -252,7 +252,9 @@ def build_workers(properties: Properties, sections: Mapping[str, Section], used_
         is_of_worker = bool(re.fullmatch(r"worker\.[^.]+", prefix)) or prefix in referenced
         if not (is_of_worker or key in _GLOBAL_KEYS or key in properties.used):
             warnings.append(f"{entry.where}: this line has no effect. It is not worker.NAME.DIRECTIVE, and is not used")
-    return WorkersFile(workers, properties.get_listed(), list(dict.fromkeys(errors)), list(dict.fromkeys(warnings)))
+    return WorkersFile(
+        workers, properties.get_worker_list(), list(dict.fromkeys(errors)), list(dict.fromkeys(warnings))
+    )
 
 
 def parse_workers(lines: Iterable[Line]) -> WorkersFile:

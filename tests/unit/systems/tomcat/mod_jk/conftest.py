@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A real Apache with mod_jk on loopback, in a folder of the test. Behind it are stand-ins that speak AJP."""
+"""A real Apache with mod_jk on loopback, in a directory of the test. Behind it are stand-ins that speak AJP."""
 
 from __future__ import annotations
 
@@ -50,13 +50,13 @@ class Tomcat(socketserver.StreamRequestHandler):
         with contextlib.suppress(ConnectionError):
             while head := self.rfile.read(4):
                 packets = self.answer(self.rfile.read(int.from_bytes(head[2:], "big")), self.server.instance)
-                self.wfile.write(b"".join(b"AB" + struct.pack(">H", len(one)) + one for one in packets))
+                self.wfile.write(b"".join(b"AB" + struct.pack(">H", len(packet)) + packet for packet in packets))
 
     def answer(self, asked: bytes, instance: dict[str, Any]) -> list[bytes]:
         if asked[0] == ajp.CPING:
             return [bytes([ajp.CPONG])]
         path = asked[15 : asked.index(b"\0", 15)].decode()
-        status = 200 if any(f"{path}/".startswith(f"{one}/") for one in instance["pages"]) else 404
+        status = 200 if any(f"{path}/".startswith(f"{context}/") for context in instance["pages"]) else 404
         status = 403 if b"\x0c" + ajp.encode_string(instance["secret"]) not in asked else status
         status = 400 if len(asked) > instance["packet"] else status
         cookie = b"\0\1" + ajp.SET_COOKIE + ajp.encode_string(f"JSESSIONID=1.{instance['route']}")
@@ -64,7 +64,7 @@ class Tomcat(socketserver.StreamRequestHandler):
         return [head, b"\3" + ajp.encode_string(f"{instance['route']} {path}"), b"\5\1"]
 
 
-class Stage:
+class LocalApache:
     """Stands in for systemd, and runs the role's own code against Apache."""
 
     def __init__(self, place: Path, servers: Sequence[Any]) -> None:
@@ -113,17 +113,17 @@ class Stage:
             name: {"address": "127.0.0.1", "ports": {"ajp": port}, **own} for (name, own), port in zip(named, numbers)
         }
         text = re.sub(
-            r"PORT(\d)", lambda found: str(numbers[int(found[1]) - 1]), variables.pop("mod_jk_properties", "")
+            r"PORT(\d)", lambda match: str(numbers[int(match[1]) - 1]), variables.pop("mod_jk_properties", "")
         )
         usual = {"name": "shop", "address": self.address, "port": self.port, "mounts": ["/shop/*"]}
-        given = {
+        options = {
             "mod_jk_sites": [{**usual, **site} for site in sites or [{}]],
             "mod_jk_status": {"address": self.address, "port": 18019},
             "mod_jk_layout": self.layout,
         }
         # without mod_jk's watchdog thread, for which each stop of Apache waits a second
         self.cluster = render_cluster(
-            every, **{**given, "mod_jk_properties": text, "mod_jk_maintain_seconds": 0, **variables}
+            every, **{**options, "mod_jk_properties": text, "mod_jk_maintain_seconds": 0, **variables}
         )
         return Apache(self.run, self.cluster.configs["lb"]["balancer"])
 
@@ -155,12 +155,12 @@ class Stage:
         answer = sessions.fetch((base or f"http://{self.address}:{self.port}") + path, host, cookie)
         return answer.body.decode() if answer.status == 200 else str(answer.status)
 
-    def routes(self, path: str, **given: str) -> set[str]:
-        return {self.get(path, **given).split()[0] for _ in range(8)}
+    def routes(self, path: str, **options: str) -> set[str]:
+        return {self.get(path, **options).split()[0] for _ in range(8)}
 
 
 @pytest.fixture
-def stage(monkeypatch: pytest.MonkeyPatch) -> Iterator[Stage]:
+def local_apache(monkeypatch: pytest.MonkeyPatch) -> Iterator[LocalApache]:
     assert os.path.exists(f"{MODULES}/mod_jk.so"), "mod_jk is missing: run 'make setup'"
     with contextlib.ExitStack() as stack:
         place = Path(stack.enter_context(tempfile.TemporaryDirectory()))
@@ -171,9 +171,9 @@ def stage(monkeypatch: pytest.MonkeyPatch) -> Iterator[Stage]:
             server.daemon_threads = True
             threading.Thread(target=server.serve_forever, args=(0.01,)).start()
             stack.callback(server.shutdown)
-        found = Stage(place, servers)
-        stack.callback(found.systemctl, "stop")
-        yield found
+        apache = LocalApache(place, servers)
+        stack.callback(apache.systemctl, "stop")
+        yield apache
 
 
 @pytest.fixture(scope="session")

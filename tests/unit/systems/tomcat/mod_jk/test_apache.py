@@ -33,8 +33,8 @@ worker.tomcat2.port=PORT2
 """
 
 
-def test_paths_go_where_the_mounts_say(stage: Any) -> None:
-    stage.serve(
+def test_paths_go_where_the_mounts_say(local_apache: Any) -> None:
+    local_apache.serve(
         {
             "mounts": ["/shop/* shoplb", "/shop/api/* app2"],
             "unmounts": ["/shop/static/*", "/shop/*.gif *"],
@@ -43,153 +43,176 @@ def test_paths_go_where_the_mounts_say(stage: Any) -> None:
         mod_jk_workers=[{"name": "shoplb", "type": "lb", "balance_workers": "app1,app1,app2"}],
         mod_jk_options=["+ForwardURICompatUnparsed"],
     )
-    assert stage.get("/shop/static/a.png") == stage.get("/shop/a.gif") == stage.get("/shopping") == "404"
-    assert stage.routes("/shop") == BOTH
     assert (
-        stage.routes("/shop/api/a") == stage.routes("/shop/", cookie="JSESSIONID=1.gone; JSESSIONID=2.app2") == {"app2"}
+        local_apache.get("/shop/static/a.png")
+        == local_apache.get("/shop/a.gif")
+        == local_apache.get("/shopping")
+        == "404"
     )
-    assert stage.get("/shop/a%2Fb").endswith(" /shop/a%2Fb")
-    assert stage.get("/pid;jsessionid=1.app1").strip() == str(stage.pid())
+    assert local_apache.routes("/shop") == BOTH
+    assert (
+        local_apache.routes("/shop/api/a")
+        == local_apache.routes("/shop/", cookie="JSESSIONID=1.gone; JSESSIONID=2.app2")
+        == {"app2"}
+    )
+    assert local_apache.get("/shop/a%2Fb").endswith(" /shop/a%2Fb")
+    assert local_apache.get("/pid;jsessionid=1.app1").strip() == str(local_apache.pid())
 
 
-def test_sites_with_one_server_name_both_serve_and_no_site_hides_another(stage: Any) -> None:
-    stage.serve(
+def test_sites_with_one_server_name_both_serve_and_no_site_hides_another(local_apache: Any) -> None:
+    local_apache.serve(
         {"name": "a", "server_name": "any.example", "server_aliases": ["*.example"], "mounts": ["/* app1"]},
         {"name": "b", "server_name": "x.example"},
         {"name": "c", "server_name": "X.example", "mounts": ["/cart/*"]},
         {"name": "rest", "mounts": ["/* app2"]},
         applications=[make_application("shop"), make_application("cart"), make_application("ROOT")],
     )
-    assert stage.routes("/shop/", host="x.example") == stage.routes("/cart/", host="x.example") == BOTH
-    assert stage.get("/", "y.example") == "app1 /"
-    assert stage.get("/jk-status", "unknown") == "app2 /jk-status"
+    assert local_apache.routes("/shop/", host="x.example") == local_apache.routes("/cart/", host="x.example") == BOTH
+    assert local_apache.get("/", "y.example") == "app1 /"
+    assert local_apache.get("/jk-status", "unknown") == "app2 /jk-status"
 
 
-def test_a_host_may_be_called_as_the_balancer_or_have_dots(stage: Any) -> None:
-    stage.serve(hosts={"loadbalancer": {}, "app2.example.net": {}})
-    assert stage.routes("/shop/") == {"loadbalancer", "app2-example-net"}
+def test_a_host_may_be_called_as_the_balancer_or_have_dots(local_apache: Any) -> None:
+    local_apache.serve(hosts={"loadbalancer": {}, "app2.example.net": {}})
+    assert local_apache.routes("/shop/") == {"loadbalancer", "app2-example-net"}
 
 
-def test_tomcat_follows_the_route_and_the_packet_size_of_its_worker(stage: Any) -> None:
-    stage.serve(
+def test_tomcat_follows_the_route_and_the_packet_size_of_its_worker(local_apache: Any) -> None:
+    local_apache.serve(
         mod_jk_worker_overrides={"app1": {"route": "tomcatA"}}, mod_jk_worker_options={"max_packet_size": 65536}
     )
-    assert stage.routes("/shop/", cookie="JSESSIONID=1.tomcatA; ticket=" + "x" * 20_000) == {"tomcatA"}
+    assert local_apache.routes("/shop/", cookie="JSESSIONID=1.tomcatA; ticket=" + "x" * 20_000) == {"tomcatA"}
 
 
-def test_an_old_file_serves_the_tomcats_of_the_inventory(stage: Any) -> None:
-    stage.serve({"mounts": []}, mod_jk_properties=OLD_FILE)
-    assert stage.routes("/shop/") == BOTH
-    assert stage.routes("/shop/", cookie="JSESSIONID=1.app1") == {"app1"}
-    assert "worker.tomcat1.reply_timeout=120000\n" in (stage.root / "steadfast/workers.properties").read_text()
+def test_an_old_file_serves_the_tomcats_of_the_inventory(local_apache: Any) -> None:
+    local_apache.serve({"mounts": []}, mod_jk_properties=OLD_FILE)
+    assert local_apache.routes("/shop/") == BOTH
+    assert local_apache.routes("/shop/", cookie="JSESSIONID=1.app1") == {"app1"}
+    assert "worker.tomcat1.reply_timeout=120000\n" in (local_apache.root / "steadfast/workers.properties").read_text()
 
 
-def test_an_application_goes_only_to_the_tomcats_that_have_it(stage: Any) -> None:
+def test_an_application_goes_only_to_the_tomcats_that_have_it(local_apache: Any) -> None:
     hosts = {
         "app1": {"applications": [make_application("shop"), make_application("ROOT")]},
         "app2": {"applications": [make_application("shop"), make_application("cart")]},
     }
-    stage.serve({"mounts": ["/*"]}, hosts=hosts)
-    assert [stage.routes(path) for path in ("/", "/shop/", "/cart/a", "/cart")] == [{"app1"}, BOTH, {"app2"}, {"app2"}]
+    local_apache.serve({"mounts": ["/*"]}, hosts=hosts)
+    assert [local_apache.routes(path) for path in ("/", "/shop/", "/cart/a", "/cart")] == [
+        {"app1"},
+        BOTH,
+        {"app2"},
+        {"app2"},
+    ]
 
 
-def test_https_comes_by_a_reload(stage: Any, certificates: list[dict[str, str]]) -> None:
-    stage.serve()
-    pid, pem = stage.pid(), stage.root.parent / "own.pem"
+def test_https_comes_by_a_reload(local_apache: Any, certificates: list[dict[str, str]]) -> None:
+    local_apache.serve()
+    pid, pem = local_apache.pid(), local_apache.root.parent / "own.pem"
     pem.write_text("".join(certificates[1].values()))
     sites = [
-        {"server_name": "a.example", "port": 18443, "tls": {**certificates[0], "redirect_from_port": stage.port}},
+        {
+            "server_name": "a.example",
+            "port": 18443,
+            "tls": {**certificates[0], "redirect_from_port": local_apache.port},
+        },
         {"name": "extra", "port": 18444, "extra": f"SSLEngine on\nSSLCertificateFile {pem}\nHeader set A b"},
         {"name": "files", "port": 18445, "tls": {"certificate_file": str(pem), "key_file": str(pem)}},
     ]
-    assert "PRIVATE KEY" not in str(stage.balancer(*sites).files.build_diffs())
-    stage.serve(*sites, mod_jk_modules=["headers"])
+    assert "PRIVATE KEY" not in str(local_apache.balancer(*sites).files.build_diffs())
+    local_apache.serve(*sites, mod_jk_modules=["headers"])
     for port in (18443, 18444, 18445):
-        assert stage.routes("/shop/", host="a.example", base=f"https://{stage.address}:{port}") == BOTH
-    assert stage.pid() == pid
-    stage.wait(lambda: stage.get("/shop/") == "301")
-    assert (stage.root / "steadfast/shop.key.pem").stat().st_mode & 0o777 == 0o600
-    assert stage.balancer(*sites, mod_jk_modules=["headers"]).decide_action(pid) == ("none", [])
+        assert local_apache.routes("/shop/", host="a.example", base=f"https://{local_apache.address}:{port}") == BOTH
+    assert local_apache.pid() == pid
+    local_apache.wait(lambda: local_apache.get("/shop/") == "301")
+    assert (local_apache.root / "steadfast/shop.key.pem").stat().st_mode & 0o777 == 0o600
+    assert local_apache.balancer(*sites, mod_jk_modules=["headers"]).decide_action(pid) == ("none", [])
     pem.write_text("".join(certificates[0].values()))
-    assert stage.balancer(*sites, mod_jk_modules=["headers"]).decide_action(pid)[0] == "reload"
+    assert local_apache.balancer(*sites, mod_jk_modules=["headers"]).decide_action(pid)[0] == "reload"
     # refusals and warnings: as it is; the certificate of another name; a name that it never had
     for site, counts in (({}, [0, 0]), ({"tls": certificates[1]}, [1, 0]), ({"server_aliases": ["c"]}, [0, 1])):
-        parsed = stage.balancer({**sites[0], **site}).parsed
-        findings = check_certificates(parsed.sites, stage.cluster.configs["lb"]["balancer"]["certificates"])
+        parsed = local_apache.balancer({**sites[0], **site}).parsed
+        findings = check_certificates(parsed.sites, local_apache.cluster.configs["lb"]["balancer"]["certificates"])
         assert [len(findings.errors), len(findings.warnings)] == counts
 
 
-def test_the_role_and_mod_jk_agree_on_the_worker_of_every_path(stage: Any) -> None:
+def test_the_role_and_mod_jk_agree_on_the_worker_of_every_path(local_apache: Any) -> None:
     patterns = ["/*", "/*.jsp", "/a/*", "/a/b|/*", "/a/b*", "/?/c.jsp"]
     sites = [
         {
             "name": f"s{number}",
             "server_name": f"s{number}",
-            "mounts": [f"{one} app1", f"{two} app2"],
-            "unmounts": [three],
+            "mounts": [f"{first} app1", f"{second} app2"],
+            "unmounts": [third],
             "verify": False,
         }
-        for number, (one, two, three) in enumerate(itertools.permutations(patterns, 3))
+        for number, (first, second, third) in enumerate(itertools.permutations(patterns, 3))
     ]
-    stage.serve(*sites, applications=[make_application("ROOT")])
+    local_apache.serve(*sites, applications=[make_application("ROOT")])
     for site, path in itertools.product(
-        parse_balancer(stage.cluster).sites, ["/a", "/a/b", "/a/bc", "/a/b/c.jsp", "/a/c.jsp"]
+        parse_balancer(local_apache.cluster).sites, ["/a", "/a/b", "/a/bc", "/a/b/c.jsp", "/a/c.jsp"]
     ):
-        assert stage.get(path, site.host.names[0]).split()[0] == (mounts.find_worker(site.rules, path) or "404"), (
+        assert local_apache.get(path, site.host.names[0]).split()[0] == (
+            mounts.find_worker(site.rules, path) or "404"
+        ), (
             site.rules,
             path,
         )
 
 
-def test_health_finds_a_fault_on_each_way_to_a_page(stage: Any) -> None:
+def test_health_finds_a_fault_on_each_way_to_a_page(local_apache: Any) -> None:
     site = {"server_name": "a.example", "server_aliases": ["b.example"]}
-    stage.serve(site)
-    healthy = stage.servers[1].instance
+    local_apache.serve(site)
+    healthy = local_apache.servers[1].instance
     for wrong, words_said in (({"secret": "x"}, "403"), ({"pages": []}, "404"), ({"route": "x"}, "asked for app2")):
-        stage.servers[1].instance = {**healthy, **wrong}
-        assert words_said in stage.problems()[0]
-    stage.servers[1].instance = healthy
+        local_apache.servers[1].instance = {**healthy, **wrong}
+        assert words_said in local_apache.problems()[0]
+    local_apache.servers[1].instance = healthy
     broken = """<If "%{HTTP_HOST} == 'b.example' && %{REQUEST_URI} == '/shop'">\nRedirect 410\n</If>"""
-    stage.balancer({**site, "extra": broken}).apply()
-    stage.wait(lambda: stage.problems() == [f"http://{stage.address}:{stage.port}/shop as b.example: answers with 410"])
+    local_apache.balancer({**site, "extra": broken}).apply()
+    local_apache.wait(
+        lambda: (
+            local_apache.problems()
+            == [f"http://{local_apache.address}:{local_apache.port}/shop as b.example: answers with 410"]
+        )
+    )
 
 
 def test_what_apache_refuses_after_its_syntax_test_is_refused_first(
-    stage: Any, certificates: list[dict[str, str]]
+    local_apache: Any, certificates: list[dict[str, str]]
 ) -> None:
-    stage.serve()
-    pid = stage.pid()
-    for site, variables, said in [
+    local_apache.serve()
+    pid = local_apache.pid()
+    for site, variables, message in [
         ({"extra": "JkMout /a b"}, {}, "Invalid command 'JkMout'"),
         ({"extra": "<IfDefine !A>\nJkMount /a missing\n</IfDefine>"}, {}, "Could not find worker with name 'missing'"),
         ({"extra": "CustomLog /proc/a.log common"}, {}, "/proc/a.log"),
         ({"tls": {**certificates[0], "key": certificates[1]["key"]}}, {}, "do not match"),
         ({"extra": "SSLEngine on"}, {}, "certificate"),
-        ({"address": "127.0.0.1", "port": stage.servers[0].server_address[1]}, {}, "is used by another program"),
+        ({"address": "127.0.0.1", "port": local_apache.servers[0].server_address[1]}, {}, "is used by another program"),
         ({}, {"mod_jk_log_file": "/nonexistent/jk.log"}, "a directory that exists"),
         ({}, {"mod_jk_modules": ["header"]}, "did you mean 'headers'?"),
     ]:
-        changed, failure = stage.balancer(site, **variables).apply()
+        changed, failure = local_apache.balancer(site, **variables).apply()
         assert not changed
-        assert said in failure
-    assert stage.pid() == pid
-    assert stage.routes("/shop/") == BOTH
+        assert message in failure
+    assert local_apache.pid() == pid
+    assert local_apache.routes("/shop/") == BOTH
 
 
 def test_an_apache_that_ends_all_the_same_gets_its_files_back_at_once(
-    stage: Any, monkeypatch: pytest.MonkeyPatch
+    local_apache: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    stage.serve()
+    local_apache.serve()
     monkeypatch.setattr(Apache, "validate", lambda *_: ([], []))
     # it would not end if it waited for the timeout
-    failure = stage.balancer({"extra": "CustomLog /proc/a.log common"}, mod_jk_settle_timeout=600).apply()[1]
+    failure = local_apache.balancer({"extra": "CustomLog /proc/a.log common"}, mod_jk_settle_timeout=600).apply()[1]
     assert "/proc/a.log" in failure
     assert failure.endswith("It has its former files back, and serves with them.")
-    assert stage.routes("/shop/") == BOTH
+    assert local_apache.routes("/shop/") == BOTH
 
 
 @pytest.mark.parametrize("value", ["x" * 60, "x" * 63, 0, 1, 8192, "A"], ids=lambda value: f"{value}"[:5])
-def test_mod_jk_takes_every_directive_that_the_role_takes(stage: Any, value: Any) -> None:
+def test_mod_jk_takes_every_directive_that_the_role_takes(local_apache: Any, value: Any) -> None:
     """One worker for each directive. Host names are left out: the test asks no name server."""
     workers = []
     for kind, table in schema.DIRECTIVES.items():
@@ -204,38 +227,40 @@ def test_mod_jk_takes_every_directive_that_the_role_takes(stage: Any, value: Any
             )
             workers += [{"name": f"{name}b", "type": "lb", "balance_workers": name}] if kind == "ajp13" else []
     assert workers
-    assert stage.balancer(mod_jk_workers=workers).validate(0) == ([], [])
+    assert local_apache.balancer(mod_jk_workers=workers).validate(0) == ([], [])
 
 
-def test_a_worker_is_drained_only_while_another_answers_and_the_next_run_ends_the_drain_of_the_role(stage: Any) -> None:
-    stage.serve()
-    url = stage.balancer().parsed.status_url
-    drains.note_change(status.read_members(url)[:1], is_temporary=True)
+def test_a_worker_is_drained_only_while_another_answers_and_the_next_run_ends_the_drain_of_the_role(
+    local_apache: Any,
+) -> None:
+    local_apache.serve()
+    url = local_apache.balancer().parsed.status_url
+    drains.record_activation_change(status.read_members(url)[:1], is_temporary=True)
     status.set_activation(url, status.read_members(url)[0], "stopped")
-    assert stage.problems() == ["worker app1 is stopped"]
-    assert stage.balancer().decide_action(stage.pid())[0] == "activate"
-    stage.serve()
-    one, two = status.read_members(url)
-    assert status.find_without_spare([one, two], ["app1"]) == []
-    stage.balancer(mod_jk_worker_options={"activation": "stopped"}).apply()
-    stage.wait(lambda: stage.problems() == ["all workers are stopped: users get 503"])
-    # mod_jk still calls it well
-    assert status.find_without_spare([one, dataclasses.replace(two, host=stage.address, port=9)], ["app1"]) == [
-        "loadbalancer"
-    ]
+    assert local_apache.problems() == ["worker app1 is stopped"]
+    assert local_apache.balancer().decide_action(local_apache.pid())[0] == "activate"
+    local_apache.serve()
+    first, second = status.read_members(url)
+    assert status.find_balancers_without_spare([first, second], ["app1"]) == []
+    local_apache.balancer(mod_jk_worker_options={"activation": "stopped"}).apply()
+    local_apache.wait(lambda: local_apache.problems() == ["all workers are stopped: users get 503"])
+    # mod_jk still reports it as healthy
+    assert status.find_balancers_without_spare(
+        [first, dataclasses.replace(second, host=local_apache.address, port=9)], ["app1"]
+    ) == ["loadbalancer"]
 
 
-def test_a_site_that_refuses_all_clients_does_not_serve(stage: Any) -> None:
-    stage.serve({"extra": "<Location />\nRequire all granted\n</Location>"})
-    assert stage.read_state()["warnings"] == []
-    stage.balancer({"extra": "<Location />\nRequire all denied\n</Location>"}).apply()
-    stage.wait(lambda: "answers with 403" in str(stage.problems()))
+def test_a_site_that_refuses_all_clients_does_not_serve(local_apache: Any) -> None:
+    local_apache.serve({"extra": "<Location />\nRequire all granted\n</Location>"})
+    assert local_apache.read_state()["warnings"] == []
+    local_apache.balancer({"extra": "<Location />\nRequire all denied\n</Location>"}).apply()
+    local_apache.wait(lambda: "answers with 403" in str(local_apache.problems()))
 
 
-def test_a_site_that_refuses_the_check_fails_until_the_advice_is_followed(stage: Any) -> None:
+def test_a_site_that_refuses_the_check_fails_until_the_advice_is_followed(local_apache: Any) -> None:
     rules = "<Location />\nRequire env FRIEND\n{}</Location>"
-    stage.serve({"extra": rules.format("Require local\n")})
-    stage.balancer({"extra": rules.format("")}).apply()
-    stage.wait(lambda: "its access rules refuse the balancer itself" in str(stage.problems()))
-    stage.balancer({"extra": rules.format(""), "verify": False}).apply()
-    assert stage.problems() == []
+    local_apache.serve({"extra": rules.format("Require local\n")})
+    local_apache.balancer({"extra": rules.format("")}).apply()
+    local_apache.wait(lambda: "its access rules refuse the balancer itself" in str(local_apache.problems()))
+    local_apache.balancer({"extra": rules.format(""), "verify": False}).apply()
+    assert local_apache.problems() == []

@@ -55,7 +55,7 @@ def write_variant(chance: random.Random, name: str, values: dict[str, str]) -> l
     return [*lines, f"worker.{name}.maintain=60", f"worker.farm.balance_workers={name}"]
 
 
-def test_mod_jk_and_the_parser_agree_on_generated_workers(stage: Any) -> None:
+def test_mod_jk_and_the_parser_agree_on_generated_workers(local_apache: Any) -> None:
     chance, workers, lines = random.Random(1), {}, ["worker.list=farm", "worker.farm.type=lb"]
     for number in range(60):
         workers[f"w{number}"] = {
@@ -68,11 +68,11 @@ def test_mod_jk_and_the_parser_agree_on_generated_workers(stage: Any) -> None:
         }
         lines += write_variant(chance, f"w{number}", workers[f"w{number}"])
     text = "\n".join(lines) + "\n"
-    template = stage.root.parent / "my-workers.j2"
+    template = local_apache.root.parent / "my-workers.j2"
     template.write_text("{% include 'workers.properties.j2' %}\n\n" + text)
-    assert stage.balancer(mod_jk_workers_template=str(template)).apply() == (True, "")
+    assert local_apache.balancer(mod_jk_workers_template=str(template)).apply() == (True, "")
 
-    url, parsed = parse_balancer(stage.cluster).status_url, parse_workers(split_text(text, ""))
+    url, parsed = parse_balancer(local_apache.cluster).status_url, parse_workers(split_text(text, ""))
     assert parsed.errors == []
     shown = dict(line.split("=", 1) for line in status.send_command(url, "list").splitlines() if "=" in line)
     members = [member for member in status.read_members(url) if member.balancer == "farm"]
@@ -94,11 +94,13 @@ def test_mod_jk_and_the_parser_agree_on_generated_workers(stage: Any) -> None:
         ("", "<Location /b>\nJkMount app2\n</Location>\n# a comment goes on \\\nJkMount /a/* app1"),
     ],
 )
-def test_apache_and_the_parser_agree_on_the_worker_of_each_path(stage: Any, main: str, body: str) -> None:
-    template = stage.root.parent / "my-site.conf"
-    template.write_text(f"{main}\n<virtualhost {stage.address}:{stage.port} >\nServerName a\n{body}\n</VirtualHost>\n")
+def test_apache_and_the_parser_agree_on_the_worker_of_each_path(local_apache: Any, main: str, body: str) -> None:
+    template = local_apache.root.parent / "my-site.conf"
+    template.write_text(
+        f"{main}\n<virtualhost {local_apache.address}:{local_apache.port} >\nServerName a\n{body}\n</VirtualHost>\n"
+    )
     variables = {"mod_jk_site_template": str(template), "applications": [make_application("ROOT")]}
-    stage.serve({"mounts": ["/1 app1", "/2 app2"]}, **variables)
-    [site] = parse_balancer(stage.cluster).sites
+    local_apache.serve({"mounts": ["/1 app1", "/2 app2"]}, **variables)
+    [site] = parse_balancer(local_apache.cluster).sites
     for path in ("/a/x", "/a/x.gif", "/b", "/b/x", "/c"):
-        assert stage.get(path).split()[0] == (find_worker(site.rules, path) or "404"), path
+        assert local_apache.get(path).split()[0] == (find_worker(site.rules, path) or "404"), path

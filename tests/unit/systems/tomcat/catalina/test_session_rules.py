@@ -20,7 +20,7 @@ from module_utils.systems.tomcat.mod_jk import failover_rules
 from module_utils.systems.tomcat.mod_jk.workers_parser import parse_workers
 from module_utils.systems.tomcat.state import check_membership
 from tomcat_cluster import NEW_NODE, TWO, get_instance, list_warnings, make_application, render_cluster
-from tomcat_world import World, make_inventory
+from tomcat_model import ClusterModel, make_inventory
 
 WATCHER = '<Deployer className="a.FarmWarDeployer" watchEnabled="true"/></Cluster>'
 #: rule -> a change of both server.xml, and whether it is an error
@@ -54,8 +54,8 @@ WORKERS_FAULTS = [
 
 
 @pytest.fixture(scope="module")
-def world() -> World:
-    return World(make_inventory("12"))
+def model() -> ClusterModel:
+    return ClusterModel(make_inventory("12"))
 
 
 def test_each_rule_has_a_case() -> None:
@@ -64,10 +64,10 @@ def test_each_rule_has_a_case() -> None:
 
 
 @pytest.mark.parametrize(("name", "old", "new", "is_error"), SERVER_FAULTS)
-def test_a_fault_in_server_xml_is_found(world: World, name: str, old: str, new: str, is_error: bool) -> None:
+def test_a_fault_in_server_xml_is_found(model: ClusterModel, name: str, old: str, new: str, is_error: bool) -> None:
     instances = []
-    for instance in world.cluster.values["lb"]["instances"]:
-        config = get_instance(world.cluster, instance["host"])
+    for instance in model.cluster.values["lb"]["instances"]:
+        config = get_instance(model.cluster, instance["host"])
         if name != "check_same_replication" or instances:
             config["server_xml"] = {**config["server_xml"], "text": config["server_xml"]["text"].replace(old, new)}
         instances.append(parse_instance(instance, config))
@@ -78,8 +78,8 @@ def test_a_fault_in_server_xml_is_found(world: World, name: str, old: str, new: 
 
 
 @pytest.mark.parametrize(("name", "lines"), WORKERS_FAULTS)
-def test_a_fault_in_workers_properties_is_found(world: World, name: str, lines: str) -> None:
-    file = parse_workers(split_text(world.files["workers"]["text"] + lines, ""))
+def test_a_fault_in_workers_properties_is_found(model: ClusterModel, name: str, lines: str) -> None:
+    file = parse_workers(split_text(model.files["workers"]["text"] + lines, ""))
     assert [rule.__name__ for rule in failover_rules.RULES if rule(file).warnings] == [name]
 
 
@@ -113,7 +113,7 @@ def test_what_switches_replication_off_in_an_archive(
         archive.writestr("WEB-INF/web.xml", f"<web-app><distributable/>{web_xml}</web-app>")
         archive.writestr("META-INF/context.xml", f"<Context>{context}</Context>")
         archive.writestr("WEB-INF/lib/a.jar", library.getvalue())
-    assert len(war.inspect(f"{tmp_path}/a.war").replication_errors) == count
+    assert len(war.inspect_archive(f"{tmp_path}/a.war").replication_errors) == count
 
 
 @pytest.mark.parametrize(
@@ -127,18 +127,18 @@ def test_what_switches_replication_off_in_an_archive(
     ],
 )
 def test_verify_compares_the_members_with_the_inventory(
-    world: World, tmp_path: Path, *, text: str, absent: list[str], error: str, warning: str
+    model: ClusterModel, tmp_path: Path, *, text: str, absent: list[str], error: str, warning: str
 ) -> None:
     (tmp_path / "work").mkdir()
     (tmp_path / "work/members").write_text(text)
-    instance: Any = {**world.read_instance("app1/main"), "membership": read_membership(str(tmp_path), 7)}
-    findings = check_membership(world.expected["app1"], {"main": instance}, absent)
+    instance: Any = {**model.read_instance("app1/main"), "membership": read_membership(str(tmp_path), 7)}
+    findings = check_membership(model.expected["app1"], {"main": instance}, absent)
     assert [error in message for message in findings.errors] == [True] * bool(error)
     assert [warning in message for message in findings.warnings] == [True] * bool(warning)
 
 
-def test_verify_warns_of_given_up_redundancy_and_fails_without_service(world: World) -> None:
-    states = {host: {**NEW_NODE, **state} for host, state in world.read_states(["app1"]).items()}
+def test_verify_warns_of_given_up_redundancy_and_fails_without_service(model: ClusterModel) -> None:
+    states = {host: {**NEW_NODE, **state} for host, state in model.read_states(["app1"]).items()}
     states["lb"]["balancer"]["workers"] = {}
     health = check_health(states)
     assert health.problems == []
@@ -151,8 +151,10 @@ def test_verify_warns_of_given_up_redundancy_and_fails_without_service(world: Wo
 
 
 @pytest.mark.parametrize(("holder", "problem"), [("", "share no VIP"), ("lb2", "has 192.0.2.10"), ("lb", "")])
-def test_a_stopped_apache_is_only_a_warning_if_another_one_has_the_vip(world: World, holder: str, problem: str) -> None:
-    states = {host: {**NEW_NODE, **state} for host, state in world.read_states(["app1"]).items()}
+def test_a_stopped_apache_is_only_a_warning_if_another_one_has_the_vip(
+    model: ClusterModel, holder: str, problem: str
+) -> None:
+    states = {host: {**NEW_NODE, **state} for host, state in model.read_states(["app1"]).items()}
     states["lb"]["balancer"]["workers"] = {}
     states["lb2"] = {
         **states["lb"],

@@ -13,7 +13,7 @@ from xml.etree import ElementTree
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.catalina.parser import parse_environment
-from module_utils.systems.tomcat.catalina.war import inspect, is_valid_name
+from module_utils.systems.tomcat.catalina.war import inspect_archive, is_valid_name
 from module_utils.systems.tomcat.file_set import File, FileSet, read_path
 from tomcat_cluster import get_instance, make_application, render_cluster
 
@@ -97,7 +97,7 @@ def test_names_become_paths(name: str, good: bool) -> None:
     assert is_valid_name(name) is good
 
 
-def war(path: Path, descriptor: str | None) -> str:
+def write_war(path: Path, descriptor: str | None) -> str:
     with zipfile.ZipFile(path, "w") as archive:
         archive.writestr("index.jsp", "hello")
         if descriptor is not None:
@@ -118,69 +118,67 @@ def war(path: Path, descriptor: str | None) -> str:
         (None, False),
     ],
 )
-def test_sessions_travel_only_when_the_application_says_so(
-    tmp_path: Path, descriptor: str | None, distributable: bool
-) -> None:
-    found = inspect(war(tmp_path / "a.war", descriptor))
-    assert found.errors == []
-    assert found.is_distributable is distributable
+def test_distributable_is_read_from_web_xml(tmp_path: Path, descriptor: str | None, distributable: bool) -> None:
+    content = inspect_archive(write_war(tmp_path / "a.war", descriptor))
+    assert content.errors == []
+    assert content.is_distributable is distributable
 
 
 def test_a_broken_archive_is_refused(tmp_path: Path) -> None:
-    whole = Path(war(tmp_path / "a.war", "<web-app/>")).read_bytes()
+    whole = Path(write_war(tmp_path / "a.war", "<web-app/>")).read_bytes()
     cut = tmp_path / "cut.war"
     cut.write_bytes(whole[:-30])
-    assert "not a web application archive" in inspect(str(cut)).errors[0]
+    assert "not a web application archive" in inspect_archive(str(cut)).errors[0]
     damaged = tmp_path / "damaged.war"
     damaged.write_bytes(whole.replace(b"hello", b"hullo"))
-    assert inspect(str(damaged)).errors == ["index.jsp in it is damaged"]
-    assert "not well-formed" in inspect(war(tmp_path / "b.war", "<web-app>")).errors[0]
-    assert "not <web-app>" in inspect(war(tmp_path / "c.war", "<server/>")).errors[0]
+    assert inspect_archive(str(damaged)).errors == ["index.jsp in the archive is damaged. Build the archive again"]
+    assert "not well-formed" in inspect_archive(write_war(tmp_path / "b.war", "<web-app>")).errors[0]
+    assert "not <web-app>" in inspect_archive(write_war(tmp_path / "c.war", "<server/>")).errors[0]
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="files have to belong to root")
 def test_files_change_together_and_go_back_together(tmp_path: Path) -> None:
-    (tmp_path / "kept").write_text("old")
-    (tmp_path / "kept").chmod(0o640)
+    (tmp_path / "stored").write_text("old")
+    (tmp_path / "stored").chmod(0o640)
     (tmp_path / "gone").write_text("bye")
-    wanted = {
-        str(tmp_path / "kept"): File(content="new"),
+    desired_files = {
+        str(tmp_path / "stored"): File(content="new"),
         str(tmp_path / "fresh"): File(content="x", mode=0o640),
         str(tmp_path / "gone"): File(),
-        str(tmp_path / "link"): File(target="kept"),
+        str(tmp_path / "link"): File(target="stored"),
     }
-    files_here = FileSet(wanted, str(tmp_path / ".previous"))
-    assert sorted(files_here.write()) == sorted(wanted)
+    files_here = FileSet(desired_files, str(tmp_path / ".previous"))
+    assert sorted(files_here.write()) == sorted(desired_files)
     assert (tmp_path / "link").read_text() == "new"
     assert (tmp_path / "fresh").stat().st_mode & 0o777 == 0o640
     assert read_path(str(tmp_path / "gone")) is None
-    assert files_here.find_differing() == files_here.write() == []
+    assert files_here.list_differing_paths() == files_here.write() == []
 
     again = FileSet({}, str(tmp_path / ".previous"))
-    assert sorted(again.roll_back()) == sorted(wanted)
-    assert sorted(path.name for path in tmp_path.iterdir()) == ["gone", "kept"]
-    assert (tmp_path / "kept").read_text() == "old"
+    assert sorted(again.roll_back()) == sorted(desired_files)
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["gone", "stored"]
+    assert (tmp_path / "stored").read_text() == "old"
     # who could not read it before can't now
-    assert (tmp_path / "kept").stat().st_mode & 0o777 == 0o640
+    assert (tmp_path / "stored").stat().st_mode & 0o777 == 0o640
     assert again.roll_back() == []
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="files have to belong to root")
-def test_the_way_back_leads_to_what_worked_last(tmp_path: Path) -> None:
+def test_a_rollback_restores_the_last_committed_files(tmp_path: Path) -> None:
     path = tmp_path / "a"
     path.write_text("first")
 
-    def put(text: str) -> FileSet:
-        found = FileSet({str(path): File(content=text)}, str(tmp_path / ".previous"))
-        found.write()
-        return found
+    def write_file(text: str) -> FileSet:
+        file_set = FileSet({str(path): File(content=text)}, str(tmp_path / ".previous"))
+        file_set.write()
+        return file_set
 
-    # the second was interrupted, and nobody knows whether it worked
-    put("second")
-    put("third").roll_back()
+    # the second was interrupted, and it is unknown whether it worked
+    write_file("second")
+    write_file("third").roll_back()
     assert path.read_text() == "first"
-    put("second").commit()
+    write_file("second").commit()
     # it fails although nothing of it differs: the files are not the reason
-    assert put("second").roll_back() == []
-    put("third").roll_back()
+    assert write_file("second").roll_back() == []
+    write_file("third").roll_back()
     assert path.read_text() == "second"

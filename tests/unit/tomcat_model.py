@@ -9,8 +9,8 @@ import functools
 from typing import Any, Optional
 
 from module_utils.pipeline.plan import Plan
-from module_utils.systems.tomcat.ajp import mark_secret
-from module_utils.systems.tomcat.attributes import list_refused
+from module_utils.systems.tomcat.ajp import hash_secret
+from module_utils.systems.tomcat.attributes import list_refused_attributes
 from module_utils.systems.tomcat.catalina.parser import parse_server
 from module_utils.systems.tomcat.catalina.state import describe_server
 from module_utils.systems.tomcat.mod_jk.mounts import find_worker
@@ -32,7 +32,7 @@ def list_instances(cluster: Any) -> dict[str, Any]:
     return {f"{host}/{name}": config for host in tomcats for name, config in tomcats[host]["instances"].items()}
 
 
-class World:
+class ClusterModel:
     """Running instances, and a balancer. ``sick``: HOST/NAME -> down, hangs or fails."""
 
     def __init__(self, variables: Inventory, sick: Optional[dict[str, str]] = None) -> None:
@@ -80,7 +80,7 @@ class World:
                 "instance": by_route.get(worker.route, ""),
                 "address": worker.endpoint[0],
                 "port": worker.endpoint[1],
-                "secret_mark": mark_secret(worker.directives["secret"]),
+                "secret_mark": hash_secret(worker.directives["secret"]),
                 "answers": bool(self.find_instance(worker)),
             }
             for name, worker in self.balancer.workers.workers.items()
@@ -127,7 +127,7 @@ class World:
         up = [name for name in self.running if self.sick.get(name) in (None, "fails")]
         return next((name for name in up if (self.server(name).address, self.server(name).port) == worker.endpoint), "")
 
-    def find_serving(self, path: str = "/shop") -> dict[str, Worker]:
+    def find_serving_state(self, path: str = "/shop") -> dict[str, Worker]:
         """Return instance -> its worker, for those that get the users of a path."""
         file = self.balancer.workers
         names = file.list_members(find_worker(self.balancer.sites[0].rules, f"{path}/"))
@@ -157,21 +157,21 @@ class World:
         else:
             host, stopped, started = argument
             for name in (f"{host}/{name}" for name in stopped):
-                assert name not in self.find_serving(), "it is stopped while it gets users"
+                assert name not in self.find_serving_state(), "it is stopped while it gets users"
                 self.running.pop(name, None)
                 self.sick.pop(name, None)
             self.running.update({f"{host}/{name}": list_instances(self.cluster)[f"{host}/{name}"] for name in started})
 
     def check(self) -> None:
-        assert self.find_serving()
+        assert self.find_serving_state()
         for path in {path for instance in self.running.values() for path in instance["pages"]}:
-            has_page = [path in self.running[name]["pages"] for name in self.find_serving(path)]
+            has_page = [path in self.running[name]["pages"] for name in self.find_serving_state(path)]
             assert all(has_page) or not any(has_page)
-        for name, worker in self.find_serving().items():
+        for name, worker in self.find_serving_state().items():
             server = self.server(name)
             assert (server.secret, server.route) == (worker.directives["secret"], worker.route)
             assert server.packet_size == worker.packet_size
-            assert list_refused(server.attribute_pattern, self.balancer.request_attributes) == []
+            assert list_refused_attributes(server.attribute_pattern, self.balancer.request_attributes) == []
         servers = [self.server(name) for name in self.running]
         ports = [(server.address, listener.port) for server in servers for listener, _line in server.listeners]
         assert len(ports) == len(set(ports))

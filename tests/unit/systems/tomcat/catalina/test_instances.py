@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.tomcat.catalina.instances import check_distinct, compute_unique_id, list_instances
+from module_utils.systems.tomcat.catalina.instances import check_unique_instances, compute_unique_id, list_instances
 from module_utils.systems.tomcat.catalina.params import parse_settings
 from role_defaults import read_defaults
 
@@ -25,26 +25,26 @@ def test_the_defaults_are_those_of_the_role() -> None:
 
 
 def test_two_on_one_machine_have_the_ports_of_the_tutorial() -> None:
-    one, two = instances("web", {**ADDRESS, "instances": [{"name": "worker1"}, {"name": "worker2"}]})
-    assert (one["ports"]["ajp"], two["ports"]["ajp"]) == (8009, 8109)
-    assert (one["ports"]["http"], two["ports"]["http"]) == (8080, 8180)
-    assert (one["ports"]["cluster"], two["ports"]["cluster"]) == (4000, 4100)
-    assert one["ports"]["shutdown"] == two["ports"]["shutdown"] == -1
-    assert (one["route"], two["route"]) == ("web-worker1", "web-worker2")
+    first, second = instances("web", {**ADDRESS, "instances": [{"name": "worker1"}, {"name": "worker2"}]})
+    assert (first["ports"]["ajp"], second["ports"]["ajp"]) == (8009, 8109)
+    assert (first["ports"]["http"], second["ports"]["http"]) == (8080, 8180)
+    assert (first["ports"]["cluster"], second["ports"]["cluster"]) == (4000, 4100)
+    assert first["ports"]["shutdown"] == second["ports"]["shutdown"] == -1
+    assert (first["route"], second["route"]) == ("web-worker1", "web-worker2")
 
 
-def test_a_shutdown_port_is_spread_too() -> None:
-    given = {**ADDRESS, "instances": [{"name": "a"}, {"name": "b"}], "ports": {"shutdown": 8005}}
-    assert [instance["ports"]["shutdown"] for instance in instances("web", given)] == [8005, 8105]
+def test_each_instance_gets_its_own_shutdown_port() -> None:
+    variables = {**ADDRESS, "instances": [{"name": "a"}, {"name": "b"}], "ports": {"shutdown": 8005}}
+    assert [instance["ports"]["shutdown"] for instance in instances("web", variables)] == [8005, 8105]
 
 
-def test_the_only_instance_of_a_host_is_called_like_it_without_dots() -> None:
+def test_the_route_of_a_single_instance_is_the_host_name_without_dots() -> None:
     (instance,) = instances("app1.example.org", dict(ADDRESS))
     assert instance["route"] == "app1-example-org"
 
 
 @pytest.mark.parametrize(
-    ("given", "complaint"),
+    ("variables", "message"),
     [
         ({}, "Set tomcat_address"),
         ({**ADDRESS, "port_step": 1}, None),
@@ -64,18 +64,18 @@ def test_the_only_instance_of_a_host_is_called_like_it_without_dots() -> None:
         ({**ADDRESS, "instances": [{"name": "a", "route": "web.1"}]}, "route 'web.1'"),
     ],
 )
-def test_what_can_not_be_is_refused(given: dict[str, Any], complaint: str | None) -> None:
-    if complaint is None:
-        instances("web", given)
+def test_invalid_variables_are_refused(variables: dict[str, Any], message: str | None) -> None:
+    if message is None:
+        instances("web", variables)
         return
-    with pytest.raises(ValidationError, match=re.escape(complaint)):
-        instances("web", given)
+    with pytest.raises(ValidationError, match=re.escape(message)):
+        instances("web", variables)
 
 
 def test_a_route_that_two_hosts_have_is_refused() -> None:
     second = instances("app2", {"address": "192.0.2.2", "instances": [{"name": "main", "route": "app1"}]})
     with pytest.raises(ValidationError, match="app1/main and app2/main both have the route app1"):
-        check_distinct(instances("app1", ADDRESS) + second)
+        check_unique_instances(instances("app1", ADDRESS) + second)
 
 
 def test_members_have_ids_of_sixteen_signed_bytes_of_their_own() -> None:

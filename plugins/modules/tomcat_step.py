@@ -1,0 +1,167 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Module tomcat_step: runs one step of the role tomcat on a Tomcat host or a balancer."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: tomcat_step
+short_description: Run one step of the role tomcat on a Tomcat host or a balancer
+version_added: 0.1.0
+description:
+  - Internal. Only the role C(steadfast.ha.tomcat) calls this module.
+author: the steadfast.ha authors (@steadfast-ha)
+attributes:
+  check_mode:
+    description: Only the step V(validate) runs in check mode.
+    support: partial
+    details: The other steps are skipped.
+  diff_mode:
+    description: The step V(validate) returns the differences in RV(validation).
+    support: none
+options:
+  step:
+    description: The step to run.
+    type: str
+    choices: [validate, load_apache, wait_members, restart, remove]
+    default: validate
+  config:
+    description: The result of M(steadfast.ha.cluster_render). For V(restart) and V(load_apache), only their part of it.
+    type: dict
+  files_index:
+    description: For V(load_apache), which files of a rolling change to load. V(0) means the final ones.
+    type: int
+    default: 0
+  peers:
+    description: For V(wait_members), the peers that each instance has to list as members.
+    type: dict
+  restart:
+    description: For V(restart), the instances to restart, as the plan describes them.
+    type: dict
+  remove:
+    description: For V(remove), the C(names) of the instances, their C(host), and the C(members) of the cluster.
+    type: dict
+  service_name:
+    description: The name of the template unit, without C(@).
+    type: str
+    default: steadfast-tomcat
+  record_file:
+    description: The file in which the role has recorded the members.
+    type: path
+    default: /var/lib/steadfast-tomcat/expected.json
+  timeout:
+    description: Seconds to wait for a healthy instance, for its peers, or for the end of its connections.
+    type: float
+    default: 120
+"""
+
+EXAMPLES = r"""
+- name: Stop and disable a Tomcat instance
+  steadfast.ha.tomcat_step:
+    step: remove
+    remove: {names: [main]}
+"""
+
+RETURN = r"""
+validation:
+  description: What has to be installed, reloaded or restarted, and why the files would not work.
+  type: dict
+  returned: for the step V(validate)
+failure:
+  description: Why the restart failed, or empty. The task does not fail, so that the balancers can be changed first.
+  type: str
+  returned: for the steps V(wait_members), V(restart) and V(remove)
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.catalina import service
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.catalina.types import DEFAULT_SERVICE_NAME
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.mod_jk.service import Apache
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.state import DEFAULT_RECORD_FILE, read_record
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.validate import validate
+
+
+def validate_files(module: AnsibleModule) -> None:
+    """Compare the node with the rendered files, and test those that differ."""
+    module.exit_json(changed=False, validation=validate(module.run_command, module.params["config"]))
+
+
+def load_apache(module: AnsibleModule) -> None:
+    """Write the files of a balancer, and load them into Apache. Roll back if Apache does not serve."""
+    changed, failure = Apache(module.run_command, module.params["config"], module.params["files_index"]).apply()
+    if failure:
+        module.fail_json(changed=changed, msg=failure)
+    module.exit_json(changed=changed)
+
+
+def wait_for_members(module: AnsibleModule) -> None:
+    """Wait until each Tomcat instance lists its peers as cluster members."""
+    params = module.params
+    problems = service.wait_for_members(module.run_command, params["service_name"], params["peers"], params["timeout"])
+    if problems:
+        module.fail_json(msg=f"sessions would be lost: {'; '.join(problems)}.")
+    module.exit_json(changed=False, failure="")
+
+
+def restart_instances(module: AnsibleModule) -> None:
+    """Restart Tomcat instances with their new files. Roll back if one is not healthy."""
+    params = module.params
+    failure = service.restart_instances(module.run_command, params["config"], params["restart"], params["timeout"])
+    module.exit_json(changed=True, failure=failure)
+
+
+def remove_instances(module: AnsibleModule) -> None:
+    """Stop and disable the Tomcat instances that left the inventory, unless the node now is in another cluster."""
+    params, remove = module.params, module.params["remove"]
+    members, record = set(remove.get("members", ())), read_record(params["record_file"])
+    if members and (not record or record["host"] != remove["host"] or members.isdisjoint(record["members"])):
+        module.fail_json(msg="the machine at this address does not belong to this cluster any more")
+    try:
+        service.remove_instances(module.run_command, params["service_name"], remove["names"], params["timeout"])
+    except HostError as error:
+        module.fail_json(msg=str(error))
+    module.exit_json(changed=True, failure="")
+
+
+STEPS = {
+    "validate": validate_files,
+    "load_apache": load_apache,
+    "wait_members": wait_for_members,
+    "restart": restart_instances,
+    "remove": remove_instances,
+}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "step": {"type": "str", "choices": list(STEPS), "default": "validate"},
+            "config": {"type": "dict"},
+            "files_index": {"type": "int", "default": 0},
+            "peers": {"type": "dict"},
+            "restart": {"type": "dict"},
+            "remove": {"type": "dict"},
+            "service_name": {"type": "str", "default": DEFAULT_SERVICE_NAME},
+            "record_file": {"type": "path", "default": DEFAULT_RECORD_FILE},
+            "timeout": {"type": "float", "default": 120},
+        },
+        required_if=[
+            ("step", "validate", ["config"]),
+            ("step", "load_apache", ["config"]),
+            ("step", "wait_members", ["peers"]),
+            ("step", "restart", ["config", "restart"]),
+            ("step", "remove", ["remove"]),
+        ],
+        supports_check_mode=True,
+    )
+    step = module.params["step"]
+    if module.check_mode and step != "validate":
+        module.exit_json(skipped=True, msg=f"the step {step} does not run in check mode")
+    STEPS[step](module)
+
+
+if __name__ == "__main__":
+    main()
