@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# What all scenarios share. A scenario is a folder molecule/<name>/ with lab.yml (the topology), converge.yml, tests/,
+# What all scenarios share. A scenario is a directory molecule/<name>/ with lab.yml (the topology), converge.yml, tests/,
 # tests_after/ and a molecule.yml that may be empty but for `---`. Its lab and inventory carry the scenario's name.
 #
 # STEADFAST_RELEASE=bookworm|trixie chooses the nodes' Debian release; without it lab.yml does.
@@ -50,7 +50,7 @@ ansible:
 scenario:
   # check comes before converge: the first run on bare nodes must work in check mode too. There is no step `idempotence`: each
   # scenario runs its playbook again after the drills, which is harder, and its tests want to see nothing changed.
-  # tests/ looks at the cluster, tests_after/ at what the side effects have left.
+  # tests/ looks at the cluster, tests_after/ at the results of the side effects. lab/tests/ applies to all.
   test_sequence:
     - destroy
     - create
@@ -58,7 +58,7 @@ scenario:
     - check
     - converge
     - side_effect ${STEADFAST_SIDE_EFFECTS:-side_effect.yml}
-    - verify tests tests_after
+    - verify ../lab/tests tests tests_after
     - destroy
   create_sequence: [create, prepare]
   destroy_sequence: [destroy]

@@ -30,12 +30,12 @@ _WEB = ("web1", "web2")
 #: example -> the page that has it, its system, and its groups
 EXAMPLES: Mapping[str, tuple[str, str, Mapping[str, tuple[str, ...]]]] = {
     "readme": ("README.md", "heartbeat", {"heartbeat": _WEB}),
-    "heartbeat": ("docs/roles/heartbeat.md", "heartbeat", {"heartbeat": _WEB}),
-    "keepalived": ("docs/roles/keepalived.md", "keepalived", {"keepalived": _WEB}),
-    "pacemaker": ("docs/roles/pacemaker.md", "pacemaker", {"pacemaker": (*_WEB, "web3")}),
-    "redis_cluster": ("docs/roles/redis_cluster.md", "redis_cluster", {"redis_cluster": ("db1", "db2", "db3")}),
-    "elasticsearch": ("docs/roles/elasticsearch.md", "elasticsearch", {"elasticsearch": ("es1", "es2", "es3")}),
-    "tomcat": ("docs/roles/tomcat.md", "tomcat", {"tomcat": ("app1", "app2", "app3"), "mod_jk": ("lb1", "lb2")}),
+    "heartbeat": ("docs/systems/heartbeat.md", "heartbeat", {"heartbeat": _WEB}),
+    "keepalived": ("docs/systems/keepalived.md", "keepalived", {"keepalived": _WEB}),
+    "pacemaker": ("docs/systems/pacemaker.md", "pacemaker", {"pacemaker": (*_WEB, "web3")}),
+    "redis_cluster": ("docs/systems/redis_cluster.md", "redis_cluster", {"redis_cluster": ("db1", "db2", "db3")}),
+    "elasticsearch": ("docs/systems/elasticsearch.md", "elasticsearch", {"elasticsearch": ("es1", "es2", "es3")}),
+    "tomcat": ("docs/systems/tomcat.md", "tomcat", {"tomcat": ("app1", "app2", "app3"), "mod_jk": ("lb1", "lb2")}),
 }
 
 

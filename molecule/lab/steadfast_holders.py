@@ -33,7 +33,7 @@ class Holding:
     until: float
 
 
-def holdings(node: str, log: str) -> list[Holding]:
+def parse_holdings(node: str, log: str) -> list[Holding]:
     """Return the periods in which a node had each address. A period that has not ended lasts until infinity."""
     # For the kernel, a new mask makes a new address. It is added before the old one is removed.
     held_since: dict[tuple[str, str, str], float] = {}
@@ -52,11 +52,11 @@ def holdings(node: str, log: str) -> list[Holding]:
     ]
 
 
-def held_by_two(logs: Mapping[str, str]) -> list[tuple[Holding, Holding]]:
+def find_overlaps(logs: Mapping[str, str]) -> list[tuple[Holding, Holding]]:
     """Return each pair of holdings of one address by two nodes at the same time, the earlier one first."""
     by_address: dict[str, list[Holding]] = {}
     for node, log in logs.items():
-        for holding in holdings(node, log):
+        for holding in parse_holdings(node, log):
             by_address.setdefault(holding.address, []).append(holding)
     return [
         (first, second)
@@ -67,7 +67,7 @@ def held_by_two(logs: Mapping[str, str]) -> list[tuple[Holding, Holding]]:
     ]
 
 
-def not_agreed(logs: Mapping[str, str], events: Mapping[str, str]) -> list[str]:
+def check_handovers(logs: Mapping[str, str], events: Mapping[str, str]) -> list[str]:
     """Return a message for each overlap without a hand-over, and for each decision that a daemon made alone.
 
     `events`: node -> what its daemon logged meanwhile.
@@ -75,7 +75,7 @@ def not_agreed(logs: Mapping[str, str], events: Mapping[str, str]) -> list[str]:
     handovers = {(node, peer) for node, daemon_log in events.items() for peer in HANDOVER_EVENT.findall(daemon_log)}
     errors = [
         f"{first.address} was on {first.node} and on {second.node}, which had not been handed it"
-        for first, second in held_by_two(logs)
+        for first, second in find_overlaps(logs)
         if (second.node, first.node) not in handovers
     ]
     return errors + [

@@ -10,7 +10,6 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
     from pathlib import Path
 
 #: (host, task as Ansible names it: "role : task")
@@ -117,23 +116,13 @@ def _count_changes(plays: tuple[Play, ...]) -> Counter[Change]:
     return Counter([*planned, *others])
 
 
-def differences(predicted: tuple[Play, ...], actual: tuple[Play, ...], exceptions: Mapping[str, str]) -> list[str]:
-    """Return a message for each task and host where check mode and the real run differ.
-
-    `exceptions` maps a task to the reason why it may differ. An exception that is no longer needed is reported too.
-    """
+def differences(predicted: tuple[Play, ...], actual: tuple[Play, ...]) -> list[str]:
+    """Return a message for each task and host where check mode and the real run differ."""
     before, after = _count_changes(predicted), _count_changes(actual)
     messages = []
-    used_exceptions = set()
     for host, task in sorted(before.keys() | after.keys()):
         times = before[host, task], after[host, task]
         if times[0] == times[1]:
             continue
-        if task in exceptions:
-            used_exceptions.add(task)
-            continue
         messages.append(f"{host}: {task!r} changes {times[1]} time(s), check mode predicted {times[0]}")
-    return messages + [
-        f"{task!r} no longer differs: remove it from the exceptions"
-        for task in sorted(exceptions.keys() - used_exceptions)
-    ]
+    return messages

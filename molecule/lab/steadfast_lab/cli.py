@@ -19,7 +19,7 @@ from .lab import Lab
 from .topology import RELEASES
 
 #: System -> the function that builds its archive.
-ARCHIVES = {"elasticsearch": elasticsearch.archive, "tomcat": tomcat.archive}
+ARCHIVES = {"elasticsearch": elasticsearch.ensure_archive, "tomcat": tomcat.ensure_archive}
 
 
 def _build_parser() -> argparse.ArgumentParser:

@@ -24,24 +24,24 @@ import tempfile
 import zipfile
 from pathlib import Path
 
-from .keep import kept
+from .archive_cache import ensure_cached_archive
 from .run import run
 
-PARTS = Path(__file__).resolve().parents[1] / "elasticsearch"
+LAB_FILES = Path(__file__).resolve().parents[1] / "elasticsearch"
 VERSION = "7.17.28"
-#: The plugin of Maven that copies an artefact, always the same one.
-COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy"
+#: The plugin of Maven that copies an artefact, in a fixed version.
+MAVEN_COPY_GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy"
 
 
-def _fetch(artifact: str, folder: Path) -> Path:
-    """Have Maven put the artefact into a new folder, and return its file. LabError with Maven's own words."""
-    run(["mvn", "-B", "-q", COPY, f"-Dartifact={artifact}", f"-DoutputDirectory={folder}"], timeout=600)
-    return next(folder.iterdir())
+def _fetch_artifact(artifact: str, directory: Path) -> Path:
+    """Download a Maven artefact into a new directory and return its path. Raises LabError."""
+    run(["mvn", "-B", "-q", MAVEN_COPY_GOAL, f"-Dartifact={artifact}", f"-DoutputDirectory={directory}"], timeout=600)
+    return next(directory.iterdir())
 
 
 def _add_plugin(root: Path, version: str) -> None:
     """Pack the module mapper-extras as a plugin. Its jar is published for version 7 only."""
-    jar = _fetch(f"org.elasticsearch.plugin:mapper-extras-client:{version}", root.parent / "plugin")
+    jar = _fetch_artifact(f"org.elasticsearch.plugin:mapper-extras-client:{version}", root.parent / "plugin")
     with zipfile.ZipFile(root / "lab-plugin.zip", "w") as plugin:
         plugin.writestr(zipfile.ZipInfo(jar.name), jar.read_bytes())
         plugin.writestr(
@@ -51,9 +51,11 @@ def _add_plugin(root: Path, version: str) -> None:
         )
 
 
-def _fill(root: Path, version: str) -> None:
-    """Lay out the whole tree."""
-    packed = _fetch(f"org.elasticsearch.distribution.integ-test-zip:elasticsearch:{version}:zip", root.parent / "zip")
+def _prepare_tree(root: Path, version: str) -> None:
+    """Download Elasticsearch, unpack it into `root`, and adapt it to the lab."""
+    packed = _fetch_artifact(
+        f"org.elasticsearch.distribution.integ-test-zip:elasticsearch:{version}:zip", root.parent / "zip"
+    )
     with zipfile.ZipFile(packed) as distribution:
         distribution.extractall(root.parent)
     if version.startswith("7."):
@@ -61,43 +63,45 @@ def _fill(root: Path, version: str) -> None:
     if version == VERSION:
         for module in (root / "modules").glob("x-pack-*"):
             shutil.rmtree(module)
-        shutil.copy(PARTS / "launch", root / "bin" / "elasticsearch")
+        shutil.copy(LAB_FILES / "launch", root / "bin" / "elasticsearch")
         for name in ("jvm.options", "log4j2.properties"):
-            shutil.copy(PARTS / name, root / "config")
+            shutil.copy(LAB_FILES / name, root / "config")
     for tool in (root / "bin").iterdir():
         tool.chmod(0o755)
 
 
-def _owned_by_root(member: tarfile.TarInfo) -> tarfile.TarInfo:
-    """Make the archive the same whoever builds it."""
+def _reset_owner_and_time(member: tarfile.TarInfo) -> tarfile.TarInfo:
+    """Return the tar member with owner root and time 0, so that the archive is reproducible."""
     member.uid = member.gid = 0
     member.uname = member.gname = "root"
     member.mtime = 0
     return member
 
 
-def _pack(root: Path, part: Path) -> None:
-    """Write the tree as an archive without a word of who packed it, and when."""
+def _pack_tree(root: Path, archive_path: Path) -> None:
+    """Pack the directory `root` into a reproducible tar.gz file."""
     with contextlib.ExitStack() as open_files:
-        raw = open_files.enter_context(open(part, "wb"))
+        raw = open_files.enter_context(open(archive_path, "wb"))
         packed = open_files.enter_context(gzip.GzipFile("", "wb", compresslevel=1, fileobj=raw, mtime=0))
         tree = open_files.enter_context(tarfile.open(fileobj=packed, mode="w"))
-        tree.add(root, root.name, filter=_owned_by_root)
-    part.chmod(0o644)
+        tree.add(root, root.name, filter=_reset_owner_and_time)
+    archive_path.chmod(0o644)
 
 
-def _build(version: str, target: Path) -> None:
-    """Write the archive; it appears by a rename, whole."""
+def _build_archive(version: str, target: Path) -> None:
+    """Build the Elasticsearch archive and move it to `target` atomically."""
     with tempfile.TemporaryDirectory(dir=target.parent) as work:
         root = Path(work, f"elasticsearch-{version}")
-        _fill(root, version)
-        part = Path(work, "archive.tar.gz")
-        _pack(root, part)
-        os.replace(part, target)
+        _prepare_tree(root, version)
+        archive_path = Path(work, "archive.tar.gz")
+        _pack_tree(root, archive_path)
+        os.replace(archive_path, target)
 
 
-def archive(version: str = VERSION) -> dict[str, str]:
+def ensure_archive(version: str = VERSION) -> dict[str, str]:
     """Build the archive if it is missing; return its path, checksum and version. LabError when Maven fails."""
-    parts = [Path(__file__), *sorted(PARTS.iterdir())]
-    recipe = hashlib.sha256(b"".join(path.read_bytes() for path in parts)).hexdigest()
-    return kept("elasticsearch-server", version, recipe, lambda target: _build(version, target))
+    input_files = [Path(__file__), *sorted(LAB_FILES.iterdir())]
+    build_id = hashlib.sha256(b"".join(path.read_bytes() for path in input_files)).hexdigest()
+    return ensure_cached_archive(
+        "elasticsearch-server", version, build_id, lambda target: _build_archive(version, target)
+    )

@@ -18,7 +18,7 @@ from . import netns
 from .addresses import Network
 from .errors import LabError
 from .run import run
-from .topology import CablePlan, NodePlan, Plan
+from .topology import NodePlan, Plan
 
 # Bridged frames must not visit a layer-3 firewall; and nothing is ever routed between the lab's networks.
 SYSCTLS = {
@@ -143,10 +143,6 @@ class Fabric:
             if time.monotonic() > deadline:
                 raise LabError(f"cannot delete the ports {', '.join(sorted(wanted))}; run: lab down, then lab up")
             time.sleep(0.02)
-
-    def has_cables(self, cables: Iterable[CablePlan]) -> bool:
-        """Return whether every cable is there."""
-        return {cable.port for cable in cables} <= set(self.read_links())
 
     def remove(self) -> None:
         """Remove the namespace with all that is in it."""

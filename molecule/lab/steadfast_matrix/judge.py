@@ -23,7 +23,7 @@ _CAUSES = {
 
 
 def list_failures(cell: Cell, record: Record) -> list[str]:
-    """Return what has to be mended. A cell under a limit may cost an outage or have two holders, but must say so."""
+    """Return why a cell does not hold. A cell under a limit may cost an outage or have two holders, but must say so."""
     is_limited = not cell.remedy and find_limit(cell) is not None
     failures = [] if is_limited else list_harm(record)
     if not record["steps"]:

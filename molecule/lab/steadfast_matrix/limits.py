@@ -89,7 +89,7 @@ LIMITS: Sequence[Limit] = (
         ("apache-stop/serving", "apache-freeze/serving"),
         "The example's balancers share no address, so a user stays with the one that has failed.",
         "vip",
-        "Give them a VIP with [keepalived](../roles/keepalived.md), and let its check ask Apache for a page.",
+        "Give them a VIP with [keepalived](../systems/keepalived.md), and let its check ask Apache for a page.",
         _BALANCER_VIP,
         other_system="keepalived",
         other_group="mod_jk",

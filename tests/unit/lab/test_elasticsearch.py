@@ -17,12 +17,12 @@ def test_an_archive_is_the_same_whenever_it_is_packed(tmp_path: Path) -> None:
     tree = tmp_path / "elasticsearch-1"
     tree.mkdir()
     (tree / "file").write_text("content")
-    elasticsearch._pack(tree, tmp_path / "first")
+    elasticsearch._pack_tree(tree, tmp_path / "first")
     os.utime(tree / "file", (1, 1))
-    elasticsearch._pack(tree, tmp_path / "second")
+    elasticsearch._pack_tree(tree, tmp_path / "second")
     assert (tmp_path / "first").read_bytes() == (tmp_path / "second").read_bytes()
     (tree / "file").write_text("other")
-    elasticsearch._pack(tree, tmp_path / "third")
+    elasticsearch._pack_tree(tree, tmp_path / "third")
     assert (tmp_path / "first").read_bytes() != (tmp_path / "third").read_bytes()
 
 
@@ -30,7 +30,7 @@ def test_the_error_for_missing_maven_names_the_package(tmp_path: Path, monkeypat
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     monkeypatch.setenv("PATH", str(tmp_path))
     with pytest.raises(LabError, match="apt-get install maven"):
-        elasticsearch.archive()
+        elasticsearch.ensure_archive()
 
 
 @pytest.fixture
@@ -40,7 +40,7 @@ def home(tmp_path: Path) -> Path:
         (tmp_path / name).mkdir(parents=True)
     (tmp_path / "config" / "elasticsearch.yml").write_text("")
     script = tmp_path / "bin" / "elasticsearch"
-    script.write_bytes((elasticsearch.PARTS / "launch").read_bytes())
+    script.write_bytes((elasticsearch.LAB_FILES / "launch").read_bytes())
     java = tmp_path / "java" / "bin" / "java"
     print_version = """echo 'openjdk version "17.0.1" 2021' >&2"""
     java.write_text(f'#!/bin/sh\nif [ "$1" = -version ]; then {print_version}; else printf "%s\\n" "$@"; fi\n')

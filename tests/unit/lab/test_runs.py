@@ -19,35 +19,24 @@ def make_plays(*changed: tuple[str, str]) -> tuple[Play, ...]:
 
 
 def test_the_same_changes_in_another_order_are_no_difference() -> None:
-    assert differences(make_plays(("a", "x"), ("b", "x")), make_plays(("b", "x"), ("a", "x")), {}) == []
+    assert differences(make_plays(("a", "x"), ("b", "x")), make_plays(("b", "x"), ("a", "x"))) == []
 
 
 def test_a_change_that_check_mode_missed_is_reported() -> None:
-    (message,) = differences(make_plays(("a", "x")), make_plays(("a", "x"), ("b", "x")), {})
+    (message,) = differences(make_plays(("a", "x")), make_plays(("a", "x"), ("b", "x")))
     assert message == "b: 'x' changes 1 time(s), check mode predicted 0"
 
 
 def test_a_change_only_in_check_mode_is_reported() -> None:
-    (message,) = differences(make_plays(("a", "x"), ("a", "x")), make_plays(("a", "x")), {})
+    (message,) = differences(make_plays(("a", "x"), ("a", "x")), make_plays(("a", "x")))
     assert message == "a: 'x' changes 1 time(s), check mode predicted 2"
-
-
-def test_an_exception_excuses_its_task_on_every_host_and_no_other() -> None:
-    messages = differences(make_plays(("a", "x"), ("b", "x"), ("a", "y")), make_plays(), {"x": "reason"})
-    assert messages == ["a: 'y' changes 0 time(s), check mode predicted 1"]
-
-
-def test_an_unneeded_exception_is_reported() -> None:
-    assert differences(make_plays(("a", "x")), make_plays(("a", "x")), {"x": "reason"}) == [
-        "'x' no longer differs: remove it from the exceptions"
-    ]
 
 
 def test_a_role_that_plans_says_once_that_a_host_changes() -> None:
     role = "steadfast.ha.keepalived"
     done = make_plays(("a", f"{role} : Install"), ("a", f"{role} : Start"), ("a", "x"))
-    assert differences(make_plays(("a", f"{role} : Compare"), ("a", "x")), done, {}) == []
-    assert differences(make_plays(("a", "x")), done, {}) == ["a: 'the plan' changes 1 time(s), check mode predicted 0"]
+    assert differences(make_plays(("a", f"{role} : Compare"), ("a", "x")), done) == []
+    assert differences(make_plays(("a", "x")), done) == ["a: 'the plan' changes 1 time(s), check mode predicted 0"]
 
 
 def test_the_first_run_of_a_name_counts(tmp_path: Path) -> None:

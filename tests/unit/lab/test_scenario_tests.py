@@ -110,13 +110,13 @@ def test_what_the_side_effects_have_left_is_looked_at_after_them(project: Path) 
     sequence = [step.split() for step in config["scenario"]["test_sequence"]]
     tests = [step for step in sequence if step[0] in ("side_effect", "verify")]
     assert [step[0] for step in tests] == ["side_effect", "verify"]
-    assert tests[1] == ["verify", "tests", "tests_after"]
+    assert tests[1] == ["verify", "../lab/tests", "tests", "tests_after"]
     assert config["verifier"]["directory"] == "tests"
     for scenario in list_scenarios(project):
         scenario_config = yaml.safe_load((scenario / "molecule.yml").read_text()) or {}
         if (scenario / "side_effect.yml").exists():
             assert not scenario_config.keys() & {"scenario", "verifier"}, scenario
-            directories = ["tests", "tests_after"]
+            directories = ["../lab/tests", "tests", "tests_after"]
         else:  # its tests break the cluster themselves
             assert "verify" in scenario_config["scenario"]["test_sequence"], scenario
             assert not (scenario / "tests_after").exists(), scenario

@@ -14,12 +14,14 @@ from .errors import LabError
 from .identity import get_cache_directory
 
 
-def kept(system: str, version: str, recipe: str, make: Callable[[Path], None]) -> dict[str, str]:
-    """Return path, checksum and version of a cached archive. Call `make` to write it if it is missing.
+def ensure_cached_archive(
+    system: str, version: str, build_id: str, write_archive: Callable[[Path], None]
+) -> dict[str, str]:
+    """Return path, checksum and version of a cached archive. Call `write_archive` to write it if it is missing.
 
-    An archive with a new recipe replaces the old one of the same version. Raises LabError if Maven is missing.
+    An archive with a new `build_id` replaces the old one of the same version. Raises LabError if Maven is missing.
     """
-    target = get_cache_directory() / system / f"{system}-{version}-{recipe[:12]}.tar.gz"
+    target = get_cache_directory() / system / f"{system}-{version}-{build_id[:12]}.tar.gz"
     target.parent.mkdir(parents=True, exist_ok=True)
     with open(target.parent / "lock", "w", encoding="utf-8") as lock:
         # Scenarios of several checkouts may ask at the same time.
@@ -29,6 +31,6 @@ def kept(system: str, version: str, recipe: str, make: Callable[[Path], None]) -
                 raise LabError("the archive is made with Maven, which is not installed; run: apt-get install maven")
             for old in target.parent.glob(f"{system}-{version}-*.tar.gz"):
                 old.unlink()
-            make(target)
+            write_archive(target)
     checksum = hashlib.sha256(target.read_bytes()).hexdigest()
     return {"path": str(target), "checksum": f"sha256:{checksum}", "version": version}
